@@ -12,7 +12,7 @@
   <artifactId>broker-ear</artifactId>
   <packaging>ear</packaging>
   <name>Reprise :: broker-ear</name>
-  <description>The distribution: the EAR, and a zip of the server scripts and the command line.</description>
+  <description>The EAR, a zip of the server scripts and the command line, and the distribution with both.</description>
 
   <dependencies>
     <dependency>
@@ -37,10 +37,15 @@
       <version>${project.version}</version>
       <type>war</type>
     </dependency>
-    <!-- For reprise-server.zip; the scope keeps it out of the EAR -->
+    <!-- For the zip files; the scope keeps them out of the EAR -->
     <dependency>
       <groupId>io.reprise.broker</groupId>
       <artifactId>reprise-cli</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.mariadb.jdbc</groupId>
+      <artifactId>mariadb-java-client</artifactId>
       <scope>provided</scope>
     </dependency>
   </dependencies>
@@ -115,6 +120,59 @@
                 <zip destfile="${project.build.directory}/reprise-server.zip">
                   <fileset dir="${project.build.directory}/server" excludes="reprise"/>
                   <zipfileset file="cli/src/main/bin/reprise" filemode="755"/>
+                </zip>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>distribution</id>
+            <phase>package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <property name="top" value="reprise-${project.version}"/>
+                <property name="notices.folder" value="${project.build.directory}/licenses"/>
+                <property name="libraries" value="${project.build.directory}/libraries"/>
+                <delete dir="${libraries}"/>
+                <unzip dest="${libraries}">
+                  <file file="${project.build.directory}/broker-ear.ear"/>
+                  <file file="${io.reprise.broker:broker-rar:rar}"/>
+                  <file file="${io.reprise.broker:broker-web:war}"/>
+                  <patternset includes="**/*.jar" excludes="**/*broker-* **/netty-*"/>
+                  <flattenmapper/>
+                </unzip>
+                <!-- The libraries that carry their own licence or notice; DistributionIT finds any that is missing -->
+                <macrodef name="notices">
+                  <attribute name="of"/>
+                  <sequential>
+                    <unzip dest="${notices.folder}/@{of}">
+                      <fileset dir="${libraries}" includes="*@{of}-*.jar"/>
+                      <patternset includes="META-INF/LICENSE* META-INF/NOTICE* META-INF/resources/webjars/*/*/LICENSE"/>
+                      <flattenmapper/>
+                    </unzip>
+                  </sequential>
+                </macrodef>
+                <notices of="artemis-commons"/>
+                <notices of="artemis-core-client"/>
+                <notices of="caffeine"/>
+                <notices of="flyway-core"/>
+                <notices of="preact"/>
+                <notices of="prometheus-metrics"/>
+                <notices of="protonj2"/>
+                <notices of="qpid-jms-client"/>
+                <notices of="uplot"/>
+                <unzip src="${io.reprise.broker:reprise-cli:jar}" dest="${notices.folder}">
+                  <patternset includes="META-INF/licenses/*/*"/>
+                  <cutdirsmapper dirs="2"/>
+                </unzip>
+                <copy file="${org.mariadb.jdbc:mariadb-java-client:jar}" tofile="${project.build.directory}/lib/mariadb-java-client.jar"/>
+                <zip destfile="${project.build.directory}/${top}.zip" level="1">
+                  <zipfileset dir="${project.build.directory}/server" prefix="${top}" excludes="reprise"/>
+                  <zipfileset file="cli/src/main/bin/reprise" prefix="${top}" filemode="755"/>
+                  <zipfileset dir="${project.build.directory}" prefix="${top}" includes="broker-ear.ear lib/* licenses/**"/>
+                  <zipfileset dir="src/main" prefix="${top}" includes="monitoring/** licenses/*"/>
+                  <zipfileset dir="${project.basedir}/.." prefix="${top}" includes="LICENSE *.md docs/**"/>
+                  <zipfileset file="${project.basedir}/../LICENSE" fullpath="${top}/licenses/Apache-2.0.txt"/>
                 </zip>
               </target>
             </configuration>

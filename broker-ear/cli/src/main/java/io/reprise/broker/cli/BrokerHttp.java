@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import jakarta.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -14,6 +15,7 @@ import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -26,14 +28,22 @@ import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.ConnectionClosedException;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.TruncatedChunkException;
 import org.apache.hc.core5.http.config.CharCodingConfig;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.io.entity.EntityUtils;
+import org.apache.hc.core5.http.io.entity.InputStreamEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.jspecify.annotations.Nullable;
 
 /** Sends HTTP requests and maps every failure to a {@link CommandFailure}. It never repeats a request. */
 final class BrokerHttp implements AutoCloseable {
+    /** A bulk action or an import answers only when it has finished, and an export may search long for a match. */
+    private static final RequestConfig PATIENT =
+            RequestConfig.custom().setResponseTimeout(30, TimeUnit.MINUTES).build();
+
     private final String baseUrl;
     private final String authorization;
     private final CloseableHttpClient client;
@@ -116,10 +126,7 @@ final class BrokerHttp implements AutoCloseable {
         headers.forEach(request::addHeader);
         if (body != null) {
             request.setEntity(new ByteArrayEntity(body, null));
-            // A bulk action or an import answers only when it has finished.
-            request.setConfig(RequestConfig.custom()
-                    .setResponseTimeout(30, TimeUnit.MINUTES)
-                    .build());
+            request.setConfig(PATIENT);
         }
         try {
             return client.execute(request, this::read);
@@ -128,9 +135,38 @@ final class BrokerHttp implements AutoCloseable {
         }
     }
 
+    /** Posts a body without holding it in memory. It is sent only after the broker has accepted the credentials. */
+    JsonObject upload(String path, InputStream body, long length) {
+        HttpUriRequestBase request = request("POST", path);
+        request.setEntity(new InputStreamEntity(body, length, ContentType.APPLICATION_OCTET_STREAM));
+        request.setConfig(
+                RequestConfig.copy(PATIENT).setExpectContinueEnabled(true).build());
+        try {
+            return client.execute(request, this::read).json();
+        } catch (IOException failure) {
+            throw connectionFailure(failure, true);
+        }
+    }
+
+    /** Passes each line of a response to the reader, and fails if the response is incomplete. */
+    void download(String path, Consumer<String> reader) {
+        HttpUriRequestBase request = request("GET", path);
+        request.setConfig(PATIENT);
+        readLines(request, line -> {
+            reader.accept(line);
+            return true;
+        });
+    }
+
     /** Passes each line of a stream to the reader until it returns false. */
     void stream(String path, Predicate<String> reader) {
-        HttpUriRequestBase request = request("GET", path);
+        if (readLines(request("GET", path), reader)) {
+            throw ExitCode.UNAVAILABLE.failure("The broker ended the stream.");
+        }
+    }
+
+    /** Returns whether the response ended before the reader returned false. */
+    private boolean readLines(HttpUriRequestBase request, Predicate<String> reader) {
         try {
             ClassicHttpResponse response = client.executeOpen(null, request, null);
             if (response.getCode() != 200) {
@@ -140,10 +176,13 @@ final class BrokerHttp implements AutoCloseable {
                     new InputStreamReader(response.getEntity().getContent(), UTF_8));
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (!reader.test(line)) {
-                    return;
+                    return false;
                 }
             }
-            throw ExitCode.UNAVAILABLE.failure("The broker ended the stream.");
+            return true;
+        } catch (ConnectionClosedException | TruncatedChunkException incomplete) {
+            throw ExitCode.UNAVAILABLE.failure(
+                    "The response from " + baseUrl + " is incomplete. See the broker's log.");
         } catch (IOException failure) {
             throw connectionFailure(failure, false);
         } finally {

@@ -3,13 +3,11 @@ package io.reprise.broker.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -102,49 +100,15 @@ final class ConfigureCommand implements Runnable {
     }
 
     private void execute(Map<String, String> values, boolean offline) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(wildFlyCli(), "--file=" + script, "--resolve-parameter-values"));
+        List<String> arguments = new ArrayList<>(List.of("--file=" + script, "--resolve-parameter-values"));
         if (!offline && !cliOptions.contains("--connect")) {
-            command.add("--connect");
+            arguments.add("--connect");
         }
-        command.addAll(cliOptions);
-        // Only the owner can read a temporary file, whereas anyone can read a command line.
-        Path checked = Files.createTempFile("reprise", ".properties");
-        checked.toFile().deleteOnExit();
-        try {
-            store(values, checked);
-            command.add("--properties=" + checked);
-            int status = new ProcessBuilder(command).inheritIO().start().waitFor();
-            if (status != 0) {
-                throw ExitCode.FAILED.failure(script + " failed with exit code " + status + ".");
-            }
-        } finally {
-            Files.deleteIfExists(checked);
+        arguments.addAll(cliOptions);
+        WildFly wildFly = WildFly.at(session.setting(home, "JBOSS_HOME"), "--jboss-home");
+        int status = WildFly.run(wildFly.program("jboss-cli", arguments).inheritIO(), values);
+        if (status != 0) {
+            throw ExitCode.FAILED.failure(script + " failed with exit code " + status + ".");
         }
-    }
-
-    private static void store(Map<String, String> values, Path target) throws IOException {
-        Properties properties = new Properties();
-        values.forEach((key, value) -> properties.setProperty(key, escaped(value)));
-        try (OutputStream out = Files.newOutputStream(target)) {
-            properties.store(out, null);
-        }
-    }
-
-    /** The CLI resolves a value as an expression, and then parses it as a quoted argument. Both steps have escapes. */
-    private static String escaped(String value) {
-        String literal = value.contains("${") ? value : value.replace("$", "$$");
-        return literal.replace("\\", "\\\\").replace("\"", "\\\"");
-    }
-
-    private String wildFlyCli() {
-        String folder = session.setting(home, "JBOSS_HOME")
-                .orElseThrow(
-                        () -> ExitCode.USAGE.failure("WildFly's folder is not given. Set JBOSS_HOME or --jboss-home."));
-        Path cli = Path.of(
-                folder, "bin", System.getProperty("os.name").startsWith("Windows") ? "jboss-cli.bat" : "jboss-cli.sh");
-        if (!Files.exists(cli)) {
-            throw ExitCode.USAGE.failure(folder + " is not a WildFly folder: " + cli + " does not exist.");
-        }
-        return cli.toString();
     }
 }

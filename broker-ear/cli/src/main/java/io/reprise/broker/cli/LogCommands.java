@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "log", description = "Create, inspect and trim the VPN's replay log.")
+@Command(name = "log", description = "Create, inspect, export and trim the VPN's replay log.")
 record LogCommands(Session session) {
 
     @Command(description = "Create the replay log. It records messages from now on.")

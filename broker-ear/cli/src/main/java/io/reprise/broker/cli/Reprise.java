@@ -79,10 +79,13 @@ public final class Reprise {
                 .addSubcommand(new WatchCommand(session))
                 .addSubcommand(new SnapshotCommand(session))
                 .addSubcommand(new ReplayCommands(session))
-                .addSubcommand(new LogCommands(session))
+                .addSubcommand(new CommandLine(new LogCommands(session)).addSubcommand(new LogExportCommand(session)))
                 .addSubcommand(new DeadLetterCommands(session))
                 .addSubcommand(new DefinitionCommands(session))
                 .addSubcommand(new MigrateCommands(session))
+                .addSubcommand(new CommandLine(new Server())
+                        .addSubcommand(new InstallCommand(session))
+                        .addSubcommand(new UninstallCommand(session)))
                 .addSubcommand(new ConfigureCommand(session))
                 .addSubcommand(new Completion(root));
         root.getCommandSpec()
@@ -91,6 +94,9 @@ public final class Reprise {
                 .exitCodeList(ExitCode.descriptions());
         return root;
     }
+
+    @Command(name = "server", description = "Install Reprise on a WildFly server, or remove it.")
+    private record Server() {}
 
     @Command(
             name = "completion",

@@ -88,7 +88,7 @@ record Semp(BrokerHttp http, String vpn) {
                         "VPN '" + vpn + "' has no replay log. Create one with 'reprise log create'."));
     }
 
-    private String path(String api, String path) {
+    String path(String api, String path) {
         return "/SEMP/v2/" + api + "/msgVpns/" + BrokerHttp.encode(vpn) + path;
     }
 }

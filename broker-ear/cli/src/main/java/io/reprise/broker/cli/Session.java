@@ -96,13 +96,26 @@ final class Session implements AutoCloseable {
         if (user == null && token.isPresent()) {
             return "Bearer " + token.get().strip();
         }
-        String name = setting(user, "REPRISE_USER")
+        String name = namedUser()
                 .or(() -> terminal.ask("User:"))
                 .orElseThrow(() -> ExitCode.USAGE.failure("No user is given. Set REPRISE_USER and REPRISE_PASSWORD."));
-        String password = setting(null, "REPRISE_PASSWORD")
-                .or(terminal::askPassword)
-                .orElseThrow(() -> ExitCode.USAGE.failure("No password is given. Set REPRISE_PASSWORD."));
+        return basic(name, password("REPRISE_PASSWORD", "Password"));
+    }
+
+    static String basic(String name, String password) {
         return "Basic " + Base64.getEncoder().encodeToString((name + ":" + password).getBytes(UTF_8));
+    }
+
+    Optional<String> namedUser() {
+        return setting(user, "REPRISE_USER");
+    }
+
+    /** Returns the variable's value, or prompts for it. */
+    String password(String variable, String prompt) {
+        return setting(null, variable)
+                .or(() -> terminal.askPassword(prompt))
+                .filter(password -> !password.isEmpty())
+                .orElseThrow(() -> ExitCode.USAGE.failure("No password is given. Set " + variable + "."));
     }
 
     Optional<String> setting(@Nullable String option, String variable) {

@@ -1,5 +1,6 @@
 package io.reprise.broker.cli;
 
+import io.reprise.broker.model.build.BuildInfo;
 import jakarta.json.JsonObject;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -11,7 +12,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "status",
         description =
-                "Show health, totals, queues in trouble and the active alarms of all VPNs. Exits with 4 if the broker or the VPN is not ready.")
+                "Show health, version, totals, queues in trouble and the active alarms of all VPNs. Exits with 4 if the broker or the VPN is not ready.")
 record StatusCommand(Session session) implements Callable<Integer> {
 
     private static final int MAX_QUEUES = 100;
@@ -27,6 +28,7 @@ record StatusCommand(Session session) implements Callable<Integer> {
                 && !isDown(health, "committer." + session.semp().vpn());
         Map<String, Object> fields = new LinkedHashMap<>(health);
         try {
+            fields.putAll(Fields.child(session.http().get("/SEMP/v2/monitor/about"), "data"));
             fields.put("alarms", alarms());
             fields.put("vpn", session.semp().monitor(""));
             fields.put("queues", session.semp().list("/queues", "condition!=ok", MAX_QUEUES));
@@ -57,6 +59,10 @@ record StatusCommand(Session session) implements Callable<Integer> {
     private void describe(JsonObject status) {
         Terminal terminal = session.terminal();
         terminal.line("Reprise is " + Fields.text(status, "status") + ".");
+        if (status.containsKey("version")) {
+            terminal.line("Version "
+                    + new BuildInfo(Fields.text(status, "version"), Fields.text(status, "commit")).describe());
+        }
         new Table()
                 .column("CHECK", "name")
                 .column("STATUS", "status")

@@ -51,8 +51,17 @@ final class Terminal {
 
     /** Reads a file, or standard input if the name is {@code -}. */
     byte[] read(Path file) {
+        try (InputStream content = open(file)) {
+            return content.readAllBytes();
+        } catch (IOException failure) {
+            throw ExitCode.USAGE.failure("Cannot read " + file + ": " + failure.getMessage());
+        }
+    }
+
+    /** Opens a file, or standard input if the name is {@code -}. */
+    InputStream open(Path file) {
         try {
-            return file.toString().equals("-") ? in.readAllBytes() : Files.readAllBytes(file);
+            return file.toString().equals("-") ? in : Files.newInputStream(file);
         } catch (NoSuchFileException missing) {
             throw ExitCode.USAGE.failure("File " + file + " does not exist.");
         } catch (AccessDeniedException denied) {
@@ -119,9 +128,9 @@ final class Terminal {
                 .filter(answer -> !answer.isEmpty());
     }
 
-    Optional<String> askPassword() {
+    Optional<String> askPassword(String prompt) {
         return Optional.ofNullable(console)
-                .map(user -> user.readPassword("Password: "))
+                .map(user -> user.readPassword("%s: ", escape(prompt)))
                 .map(String::new);
     }
 }

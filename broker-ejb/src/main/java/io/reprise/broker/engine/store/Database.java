@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.store.ServerCheck;
 import io.reprise.broker.model.store.Vpn;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.VpnName;

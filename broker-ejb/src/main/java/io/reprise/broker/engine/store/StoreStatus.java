@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.store;
 
+import io.reprise.broker.model.store.ServerCheck;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -121,6 +121,12 @@ public final class MessageDocument {
         return complete(builder(withoutLength(json)), json, declaredLength(json));
     }
 
+    static JsonObject redirect(JsonObject json, TopicName topic) {
+        return JSON.createObjectBuilder(json)
+                .add(DESTINATION, destination(topic))
+                .build();
+    }
+
     private static JsonObject withoutLength(JsonObject json) {
         return JSON.createObjectBuilder(json).remove(BODY_LENGTH).build();
     }

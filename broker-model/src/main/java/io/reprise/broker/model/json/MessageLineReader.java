@@ -5,6 +5,7 @@ import static io.reprise.broker.model.json.MessageLineWriter.BODY_PART;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.topic.TopicName;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.io.IOException;
@@ -22,11 +23,18 @@ import org.jspecify.annotations.Nullable;
 public final class MessageLineReader implements AutoCloseable {
     private final InputStream input;
     private final JsonLines lines;
+    private final @Nullable TopicName destination;
     private InputStream unreadParts = InputStream.nullInputStream();
 
     /** @param source the file's name, for errors */
     public MessageLineReader(InputStream input, String source) {
+        this(input, source, null);
+    }
+
+    /** @param destination replaces the destination of every message, which may then have none */
+    public MessageLineReader(InputStream input, String source, @Nullable TopicName destination) {
         this.input = input;
+        this.destination = destination;
         try {
             this.lines = new JsonLines(input, source);
         } catch (IOException failure) {
@@ -39,7 +47,10 @@ public final class MessageLineReader implements AutoCloseable {
         try {
             unreadParts.transferTo(OutputStream.nullOutputStream());
             JsonObject document = lines.next();
-            return document == null ? null : atLine(() -> read(document));
+            return document == null
+                    ? null
+                    : atLine(() ->
+                            read(destination == null ? document : MessageDocument.redirect(document, destination)));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

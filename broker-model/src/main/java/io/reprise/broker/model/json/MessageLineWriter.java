@@ -46,6 +46,11 @@ public record MessageLineWriter(OutputStream out) {
         }
     }
 
+    /** Returns whether a line that this class wrote continues the body of a message. */
+    public static boolean isBodyPart(String line) {
+        return line.startsWith("{\"" + BODY_PART + "\"");
+    }
+
     static byte[] line(JsonObject json) {
         return (json + "\n").getBytes(UTF_8);
     }

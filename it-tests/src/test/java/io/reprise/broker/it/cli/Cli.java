@@ -40,20 +40,20 @@ public final class Cli {
     }
 
     public record Result(int exitCode, String out, String err) {
-        String ok() {
+        public String ok() {
             assertThat(exitCode).as(toString()).isZero();
             return out;
         }
 
         /** Returns the error, which must be a single line. */
-        String failed(int expectedCode) {
+        public String failed(int expectedCode) {
             assertThat(exitCode).as(toString()).isEqualTo(expectedCode);
             assertThat(err).startsWith("reprise: ").hasLineCount(1);
             return err;
         }
     }
 
-    Cli with(String variable, String value) {
+    public Cli with(String variable, String value) {
         environment.put(variable, value);
         return this;
     }

@@ -83,6 +83,10 @@ public final class Installation {
         return properties;
     }
 
+    TestSchema schema() {
+        return schema;
+    }
+
     String databasePassword() {
         return schema.password();
     }

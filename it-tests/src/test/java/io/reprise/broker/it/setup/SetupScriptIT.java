@@ -24,11 +24,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Follows docs/installation.md and docs/migrating.md on a stock WildFly. */
 @Tag("system")
 class SetupScriptIT {
-    private static final ModelNode APPLICATION = Operations.createAddress("deployment", "annotations.war");
     private static final ModelNode NAMED = Operations.createAddress("deployment", NamedAdapters.NAME);
 
     /** The name that WildFly gives to a definition without a {@code destinationName}. */
@@ -52,7 +52,8 @@ class SetupScriptIT {
     }
 
     @Test
-    void movesARunningApplicationToRepriseAndBack() throws Exception {
+    void movesARunningApplicationToRepriseAndBack(@TempDir Path folder) throws Exception {
+        UnpackedArchive archive = new UnpackedArchive(folder);
         NamedAdapters.configureServer();
         List<String> original = server.configuration();
         installation.addUser();
@@ -61,9 +62,10 @@ class SetupScriptIT {
         manage(management -> management.deploy(NamedAdapters.archive()));
         NamedAdapters.assertWorks();
 
-        installation.online("reprise-setup.cli").assertSuccess();
-        ShippedServer.reload();
-        manage(management -> management.deploy(BrokerEar.file()));
+        ProgramResult unconfirmed = archive.install(server, installation.schema());
+        assertThat(unconfirmed.output()).contains("will be reloaded", "--yes");
+        archive.install(server, installation.schema(), "--yes", "--db-password-from-env")
+                .assertSuccess();
         Installation.awaitSubscriber();
 
         greet();
@@ -83,12 +85,8 @@ class SetupScriptIT {
         installation.online("reprise-lenient-urls-undo.cli").assertSuccess();
 
         installation.online("reprise-bearer-undo.cli").assertSuccess();
-        manage(management -> management.call(Operations.createOperation("undeploy", APPLICATION)));
         manage(management -> management.call(Operations.createOperation("undeploy", NAMED)));
-        manage(management -> management.undeploy(BrokerEar.NAME));
-        installation.online("reprise-undo.cli").assertSuccess();
-        ShippedServer.reload();
-        manage(management -> management.call(Operations.createOperation("deploy", APPLICATION)));
+        archive.uninstall(server, "--yes").assertSuccess();
 
         greet();
         assertThat(ShippedServer.artemisCounter("Greetings", "messages-added")).isOne();
@@ -307,13 +305,13 @@ class SetupScriptIT {
         return Installation.get("health", authorization).statusCode();
     }
 
-    private static void greet() throws Exception {
+    static void greet() throws Exception {
         ApplicationClient application = new ApplicationClient("/annotations/greet");
         application.run("hello");
         application.awaitReceived("hello", "from queue", "from topic");
     }
 
-    private static void manage(Consumer<ServerManagement> action) {
+    static void manage(Consumer<ServerManagement> action) {
         try (ServerManagement management = ShippedServer.management()) {
             action.accept(management);
         }

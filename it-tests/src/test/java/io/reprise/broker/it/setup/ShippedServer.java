@@ -41,9 +41,11 @@ public final class ShippedServer implements AutoCloseable {
     public static final URI HTTP_URI = URI.create("http://127.0.0.1:" + (8080 + PORT_OFFSET));
 
     private final Path javaHome;
+    private final Path home;
     private ChildProcess server;
 
-    private ShippedServer(Path javaHome) {
+    private ShippedServer(Path home, Path javaHome) {
+        this.home = home;
         this.javaHome = javaHome;
     }
 
@@ -69,7 +71,23 @@ public final class ShippedServer implements AutoCloseable {
                 }
             }
         }
-        return new ShippedServer(javaHome);
+        return new ShippedServer(HOME, javaHome);
+    }
+
+    /** Creates a server in another folder, with the same ports. Its modules are a link into the distribution. */
+    static ShippedServer unpackInto(Path home) throws IOException {
+        Path shipped = WildFlyHome.fromBuild().folder();
+        for (String folder : List.of("bin", "standalone", "welcome-content")) {
+            FileTree.copy(shipped.resolve(folder), home.resolve(folder));
+        }
+        try (Stream<Path> programs = Files.list(home.resolve("bin"))) {
+            programs.forEach(
+                    program -> assertThat(program.toFile().setExecutable(true)).isTrue());
+        }
+        Files.copy(shipped.resolve("jboss-modules.jar"), home.resolve("jboss-modules.jar"));
+        Files.createSymbolicLink(
+                home.resolve("modules"), shipped.resolve("modules").toAbsolutePath());
+        return new ShippedServer(home, Path.of(System.getProperty("java.home")));
     }
 
     /** Returns the lines of the active configuration file, without indentation. */
@@ -78,7 +96,7 @@ public final class ShippedServer implements AutoCloseable {
     }
 
     List<String> configuration(String file) throws IOException {
-        try (Stream<String> lines = Files.lines(HOME.resolve("standalone/configuration/" + file))) {
+        try (Stream<String> lines = Files.lines(home.resolve("standalone/configuration/" + file))) {
             return lines.map(String::strip).filter(line -> !line.isEmpty()).toList();
         }
     }
@@ -128,15 +146,21 @@ public final class ShippedServer implements AutoCloseable {
 
     /** Runs one of the server's programs in a folder, and returns its exit status and output. */
     ProgramResult run(Path folder, String program, String... arguments) {
+        return run(folder, Map.of(), program, arguments);
+    }
+
+    ProgramResult run(Path folder, Map<String, String> variables, String program, String... arguments) {
+        Map<String, String> environment = new HashMap<>(environment());
+        environment.putAll(variables);
         List<String> command =
-                new ArrayList<>(List.of(HOME.resolve("bin").resolve(program).toString()));
+                new ArrayList<>(List.of(home.resolve("bin").resolve(program).toString()));
         command.addAll(List.of(arguments));
         ChildProcess process = ChildProcess.start(new ProcessSpec(
                 program,
                 command,
                 folder,
-                environment(),
-                HOME.resolve(Path.of(program).getFileName() + ".log"),
+                environment,
+                home.resolve(Path.of(program).getFileName() + ".log"),
                 line -> false));
         if (!process.awaitExit(TIMEOUT)) {
             process.kill();
@@ -156,13 +180,13 @@ public final class ShippedServer implements AutoCloseable {
         server = ChildProcess.start(new ProcessSpec(
                 "WildFly",
                 List.of(
-                        HOME.resolve("bin/standalone.sh").toString(),
+                        home.resolve("bin/standalone.sh").toString(),
                         "-c",
                         "standalone-full.xml",
                         "-Djboss.socket.binding.port-offset=" + PORT_OFFSET),
-                HOME,
+                home,
                 environment(databasePassword),
-                HOME.resolve("console.log"),
+                home.resolve("console.log"),
                 ShippedServer::reportsStart));
         if (server.awaitReady(TIMEOUT) != Readiness.READY) {
             throw new AssertionError("The server does not start: " + server.lastLines());
@@ -185,7 +209,7 @@ public final class ShippedServer implements AutoCloseable {
     private Map<String, String> environment() {
         return Map.of(
                 "JBOSS_HOME",
-                HOME.toString(),
+                home.toString(),
                 "JAVA_HOME",
                 javaHome.toString(),
                 "LAUNCH_JBOSS_IN_BACKGROUND",

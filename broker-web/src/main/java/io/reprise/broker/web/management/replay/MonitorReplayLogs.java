@@ -87,7 +87,7 @@ public final class MonitorReplayLogs extends EngineResource {
         return new Row(
                 view.name(),
                 attributes,
-                call.logLinks(List.of(ReplayLogCall.FILTERS, "msgs", "timeline"), "monitor", view.name()));
+                call.logLinks(List.of(ReplayLogCall.FILTERS, "msgs", "timeline", "export"), "monitor", view.name()));
     }
 
     /** Returns an empty string for id 0, which means that there is no such message. */

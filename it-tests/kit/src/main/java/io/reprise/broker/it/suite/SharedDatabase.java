@@ -6,8 +6,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,8 @@ public final class SharedDatabase {
     static synchronized Optional<ExistingMariaDb> existing() {
         if (existing == null && server == null) {
             ExistingMariaDb.of(System.getProperties()).ifPresent(named -> {
-                Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(named::dropCreated), "end of the shared database"));
+                Runtime.getRuntime()
+                        .addShutdownHook(new Thread(() -> stop(named::dropCreated), "end of the shared database"));
                 existing = named;
             });
         }

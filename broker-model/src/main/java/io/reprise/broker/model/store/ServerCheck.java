@@ -1,4 +1,4 @@
-package io.reprise.broker.engine.store;
+package io.reprise.broker.model.store;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -15,8 +15,11 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Checks all database settings at start-up, and afterwards those that affect durability [LOG.md L1, L9]. */
-final class ServerCheck {
+/**
+ * Checks all database settings at start-up, and afterwards those that affect durability [LOG.md L1, L9]. The installer
+ * applies the same checks.
+ */
+public final class ServerCheck {
     /** A commit's row has up to 1 MB, or more for a single large message. A chunk of a large body has 1 MiB. */
     private static final long MIN_PACKET_BYTES = 4L << 20;
 
@@ -47,7 +50,7 @@ final class ServerCheck {
      * @return warnings about settings that are slow or risky, but allowed
      * @throws BrokerException listing each setting that could lose messages, with its actual and allowed values
      */
-    static List<String> run(Connection connection) throws SQLException {
+    public static List<String> run(Connection connection) throws SQLException {
         ServerCheck check = new ServerCheck(connection);
         check.checkVersion();
         check.checkDurability();
@@ -60,12 +63,12 @@ final class ServerCheck {
         return List.copyOf(check.warnings);
     }
 
-    static boolean isGalera(Connection connection) throws SQLException {
+    public static boolean isGalera(Connection connection) throws SQLException {
         return new ServerCheck(connection).isOn("wsrep_on");
     }
 
     /** Fails if the connection leads to a Galera member whose settings would have prevented the start. */
-    static void requireSafeMember(Connection connection) throws SQLException {
+    public static void requireSafeMember(Connection connection) throws SQLException {
         ServerCheck check = new ServerCheck(connection);
         check.checkVersion();
         check.checkDurability();
@@ -78,7 +81,7 @@ final class ServerCheck {
     }
 
     /** Returns the settings with which a crash could lose commits; empty if there are none. */
-    static String durabilityProblems(Connection connection, boolean galera) throws SQLException {
+    public static String durabilityProblems(Connection connection, boolean galera) throws SQLException {
         ServerCheck check = new ServerCheck(connection);
         check.checkDurability();
         check.checkGaleraMode(galera);
@@ -86,7 +89,7 @@ final class ServerCheck {
     }
 
     /** Fails on a read-only server. Privileged users are exempt from {@code read_only}, so an empty update decides. */
-    static void requireWritable(Connection connection) throws SQLException {
+    public static void requireWritable(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet readOnly = statement.executeQuery("SELECT CONCAT(@@global.read_only) NOT IN ('0', 'OFF')")) {
             if (readOnly.next() && readOnly.getBoolean(1)) {

@@ -1,0 +1,60 @@
+package io.reprise.broker.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Proves an installation: sends a persistent message through a queue of its own, which it then deletes. */
+record RoundTrip(BrokerHttp http, String vpn) {
+    private static final int READY_SECONDS = 90;
+
+    void run() throws InterruptedException {
+        awaitReady();
+        Semp semp = new Semp(http, vpn);
+        String queue = "reprise-install-check-" + UUID.randomUUID();
+        semp.create("/queues", Map.of("queueName", queue, "ingressEnabled", true, "egressEnabled", true));
+        try {
+            sendAndReceive("/rest/v1/" + BrokerHttp.encode(vpn) + "/QUEUE/" + queue, queue);
+        } finally {
+            semp.delete(Semp.queue(queue));
+        }
+    }
+
+    private void sendAndReceive(String queue, String text) {
+        http.send("POST", queue, Map.of("Content-Type", "text/plain"), text.getBytes(UTF_8))
+                .json();
+        String consumer = queue + "/consumers/"
+                + BrokerHttp.encode(Fields.text(http.send("POST", queue + "/consumers", Map.of()), "consumerId"));
+        List<JsonObject> received =
+                Fields.rows(http.send("POST", consumer + "/messages", Map.of("wait", "PT20S")), "messages");
+        if (received.size() != 1 || !Fields.text(received.get(0), "body").equals(text)) {
+            throw ExitCode.FAILED.failure("The broker stored a message, but did not deliver it.");
+        }
+        http.send("POST", consumer + "/settlements", Map.of("accept", List.of(Fields.text(received.get(0), "token"))));
+        http.delete(consumer);
+    }
+
+    private void awaitReady() throws InterruptedException {
+        for (int polls = 0; ; polls++) {
+            Response health = http.send("GET", "/health/ready/" + BrokerHttp.encode(vpn), Map.of(), null);
+            if (health.status() == 200) {
+                return;
+            }
+            if (health.status() == 401 || health.status() == 403 || polls == READY_SECONDS * 4) {
+                JsonObject report = Fields.parse(health.body())
+                        .filter(body -> body.containsKey("checks"))
+                        .orElseThrow(health::failure);
+                throw ExitCode.UNAVAILABLE.failure("The broker is deployed, but not ready: "
+                        + Fields.rows(report, "checks").stream()
+                                .filter(check -> !Fields.text(check, "status").equals("UP"))
+                                .map(check -> Fields.text(Fields.child(check, "data"), "detail"))
+                                .collect(Collectors.joining("; ")));
+            }
+            Thread.sleep(250);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package io.reprise.broker.cli;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.xpath.XPathExpressionException;
+import javax.xml.xpath.XPathFactory;
+import org.w3c.dom.Document;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/** What a server's configuration file says about Reprise. A running server keeps the file up to date. */
+record ServerState(Document file, List<String> scannedDeployments) {
+    static final String EAR = "broker-ear.ear";
+    private static final String DATASOURCE = "//datasource[@pool-name='RepriseDS']";
+    private static final String DEPLOYMENT = "/server/deployments/deployment";
+
+    static ServerState read(WildFly wildFly, String fileName) throws IOException {
+        Path path = wildFly.configuration(fileName);
+        if (!Files.isRegularFile(path)) {
+            throw ExitCode.USAGE.failure(path + " does not exist. Name the server's file with --server-config.");
+        }
+        try {
+            DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
+            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+            DocumentBuilder parser = factory.newDocumentBuilder();
+            parser.setErrorHandler(new DefaultHandler());
+            return new ServerState(parser.parse(path.toFile()), scanned(wildFly));
+        } catch (SAXException | ParserConfigurationException malformed) {
+            throw ExitCode.FAILED.failure(path + " is not valid XML: " + malformed.getMessage());
+        }
+    }
+
+    private static List<String> scanned(WildFly wildFly) throws IOException {
+        List<String> names = new ArrayList<>();
+        Path folder = wildFly.home().resolve("standalone/deployments");
+        if (Files.isDirectory(folder)) {
+            try (DirectoryStream<Path> archives = Files.newDirectoryStream(folder, "*.{war,ear,jar,rar}")) {
+                archives.forEach(archive -> names.add(String.valueOf(archive.getFileName())));
+            }
+        }
+        return names;
+    }
+
+    boolean hasMessaging() {
+        return has("//extension[@module='org.wildfly.extension.messaging-activemq']");
+    }
+
+    boolean isSetUp() {
+        return has(DATASOURCE);
+    }
+
+    String databaseUrl() {
+        return text(DATASOURCE + "/connection-url").strip();
+    }
+
+    /** Returns the datasource's {@code user-name} or {@code password} as written; empty if it has none. */
+    String credential(String name) {
+        return text(DATASOURCE + "/security/@" + name + " | " + DATASOURCE + "/security/" + name);
+    }
+
+    String mode() {
+        return has("//system-properties/property[@name='reprise.mode' and @value='replace']") ? "replace" : "coexist";
+    }
+
+    boolean isClusterNode() {
+        return has("//system-properties/property[@name='reprise.cluster.channelFactory']");
+    }
+
+    boolean hasBridge() {
+        return has("//jms-bridge[starts-with(@name, 'reprise-')]");
+    }
+
+    boolean hasBroker() {
+        return has(DEPLOYMENT + "[@name='" + EAR + "']");
+    }
+
+    /** Returns the SHA-1 of the broker that is deployed and enabled; empty if there is none. */
+    String brokerDigest() {
+        return text(DEPLOYMENT + "[@name='" + EAR + "' and not(@enabled='false')]/content/@sha1");
+    }
+
+    boolean hasApplications() {
+        return !scannedDeployments.isEmpty()
+                || has(DEPLOYMENT + "[@name!='" + EAR + "' and @name!='reprise-mariadb-driver.jar']");
+    }
+
+    private boolean has(String path) {
+        return text("boolean(" + path + ")").equals("true");
+    }
+
+    private String text(String path) {
+        try {
+            return XPathFactory.newInstance().newXPath().evaluate(path, file);
+        } catch (XPathExpressionException malformed) {
+            throw new IllegalArgumentException(path, malformed);
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package io.reprise.broker.it.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.it.cli.Cli;
+import io.reprise.broker.it.portable.Archives;
+import io.reprise.broker.it.process.FreePort;
+import io.reprise.broker.it.setup.ShippedServer.ProgramResult;
+import io.reprise.broker.it.suite.TestSchema;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Installs from the archive on a stopped WildFly, both outside the checkout. {@link SetupScriptIT} has a running one. */
+@Tag("system")
+class DistributionIT {
+    @TempDir
+    Path folder = Path.of("");
+
+    @Test
+    void installsTwiceRunsAnApplicationAndUninstalls() throws Exception {
+        UnpackedArchive archive = new UnpackedArchive(folder.resolve("with space"));
+        TestSchema empty = TestSchema.create();
+        TestSchema missing = new TestSchema(empty.jdbcUrl() + "_new", empty.user(), empty.password());
+        try (ShippedServer server = ShippedServer.unpackInto(wildFly())) {
+            List<String> stock = server.configuration();
+            Map<Path, String> untouched = serverFiles();
+
+            assertThat(succeeded(archive.install(server, missing, "--dry-run")))
+                    .contains("would create", "would run reprise-setup.cli in replace mode", "would add alice");
+            assertThat(serverFiles()).isEqualTo(untouched);
+            assertThat(empty.column("SHOW DATABASES LIKE '%\\_new'")).isEmpty();
+
+            Path file = wildFly().resolve("standalone/configuration/standalone-full.xml");
+            Files.writeString(
+                    file.resolveSibling("own.xml"), Files.readString(file).replace("java:/JmsXA ", ""));
+            assertThat(archive.install(server, missing, "--dry-run", "--server-config=own.xml")
+                            .output())
+                    .contains("reprise: Refused: replace mode needs the stock JNDI names");
+
+            assertThat(succeeded(archive.install(server, missing))).contains("a message was stored");
+            assertThat(archive.install(server, empty).output()).contains("is set up with the database");
+
+            server.start("");
+            List<String> installed = server.configuration();
+            assertThat(succeeded(archive.install(server, missing)))
+                    .contains("running", "is set up in replace mode", "is deployed", "a message was stored");
+            assertThat(server.configuration()).isEqualTo(installed);
+            assertThat(Installation.get("SEMP/v2/config/msgVpns/default/queues").body())
+                    .doesNotContain("install-check");
+
+            SetupScriptIT.manage(management -> management.deploy(Archives.annotations()));
+            Installation.awaitSubscriber();
+            SetupScriptIT.greet();
+            assertThat(ShippedServer.artemisCounter("Greetings", "messages-added"))
+                    .isZero();
+            SetupScriptIT.manage(management -> management.undeploy("annotations.war"));
+            server.kill();
+
+            assertThat(succeeded(archive.uninstall(server, "--dry-run"))).contains("would undeploy");
+            succeeded(archive.uninstall(server));
+            assertThat(server.configuration()).containsExactlyInAnyOrderElementsOf(stock);
+            assertThat(succeeded(archive.uninstall(server))).contains("not installed");
+            assertThat(missing.column("SHOW TABLES")).contains("log_entry");
+        }
+    }
+
+    @Test
+    void failedCheckNamesItsCauseAndChangesNothing() throws Exception {
+        ShippedServer.unpackInto(wildFly());
+        Files.writeString(wildFly().resolve("standalone/configuration/application-users.properties"), "bob=00");
+        Map<Path, String> untouched = serverFiles();
+        TestSchema schema = TestSchema.create();
+        String name = schema.column("SELECT DATABASE()").get(0);
+        schema.execute("CREATE USER limited_" + name + " IDENTIFIED BY 'p'");
+        schema.execute("GRANT SELECT, INSERT, UPDATE, DELETE, CREATE ON " + name + ".* TO limited_" + name);
+        Cli cli = new Cli().with("REPRISE_PASSWORD", "secret").with("REPRISE_DB_PASSWORD", schema.password());
+        String install = "server install --wildfly " + wildFly() + " --db-url ";
+        String onSchema = install + schema.jdbcUrl();
+
+        assertThat(cli.run(install + "jdbc:mariadb://127.0.0.1:" + FreePort.any() + "/r")
+                        .failed(4))
+                .contains("Cannot use");
+        assertThat(cli.run(onSchema + "?password=hidden").failed(2)).doesNotContain("hidden");
+        assertThat(cli.run(onSchema + "?transactionReplay=true").failed(1)).contains("would not start");
+        assertThat(cli.run(onSchema + " --server-config standalone.xml").failed(2))
+                .contains("no messaging");
+        assertThat(cli.run(onSchema + " --user bob").failed(3)).contains("another password");
+        assertThat(cli.run(onSchema + " --driver " + wildFly().resolve("jboss-modules.jar"))
+                        .failed(2))
+                .contains("is not the jar of MariaDB");
+        assertThat(cli.with("REPRISE_DB_PASSWORD", "p").run(onSchema).failed(3)).contains("CREATE USER");
+        assertThat(cli.run(onSchema + " --db-user limited_" + name).failed(3))
+                .contains("may not run ALTER, CREATE INDEX, DROP.", "GRANT ALL");
+        assertThat(serverFiles()).isEqualTo(untouched);
+        assertThat(schema.column("SHOW TABLES")).isEmpty();
+    }
+
+    @Test
+    void archiveHasTheScriptsTheDashboardAndTheLicenceOfEveryLibrary() throws IOException {
+        Path root = new UnpackedArchive(folder).folder();
+        List<String> listed = Stream.of(Files.readString(root.resolve("licenses/THIRD-PARTY.txt"))
+                        .split("\\s+"))
+                .filter(word -> word.endsWith("-*"))
+                .map(word -> word.replace("*", ""))
+                .toList();
+        List<String> withNotices;
+        try (Stream<Path> folders = Files.list(root.resolve("licenses"))) {
+            withNotices = folders.map(path -> path.getFileName() + "-").toList();
+        }
+        Map<String, Boolean> libraries = new TreeMap<>();
+        try (InputStream ear = Files.newInputStream(root.resolve("broker-ear.ear"))) {
+            findLibraries(ear, libraries);
+        }
+
+        assertThat(libraries).isNotEmpty().allSatisfy((jar, hasNotice) -> {
+            assertThat(listed).as("THIRD-PARTY.txt names %s", jar).anyMatch(jar::contains);
+            assertThat(!hasNotice || withNotices.stream().anyMatch(jar::contains))
+                    .as("broker-ear/pom.xml unpacks the notices of %s", jar)
+                    .isTrue();
+        });
+        assertThat(List.of(
+                        "offline/reprise-setup.cli",
+                        "docs/installation.md",
+                        "licenses/Apache-2.0.txt",
+                        "licenses/LGPL-2.1.txt",
+                        "licenses/uplot/LICENSE",
+                        "licenses/slf4j-api/LICENSE.txt"))
+                .allSatisfy(file -> assertThat(root.resolve(file)).isNotEmptyFile());
+    }
+
+    /** Records for each third-party jar inside whether it has a licence or notice, and returns that for this archive. */
+    private static boolean findLibraries(InputStream archive, Map<String, Boolean> libraries) throws IOException {
+        boolean hasNotice = false;
+        ZipInputStream zip = new ZipInputStream(archive);
+        for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+            String name = entry.getName();
+            hasNotice |= name.matches("META-INF/(.*/)?(LICENSE|NOTICE).*");
+            if (name.matches(".*\\.[jwr]ar")) {
+                boolean nestedNotice = findLibraries(zip, libraries);
+                if (!name.contains("broker-")) {
+                    libraries.put(name, nestedNotice);
+                }
+            }
+        }
+        return hasNotice;
+    }
+
+    private Path wildFly() {
+        return folder.resolve("wildfly");
+    }
+
+    private Map<Path, String> serverFiles() throws IOException {
+        Map<Path, String> files = new TreeMap<>();
+        try (Stream<Path> all = Files.walk(wildFly().resolve("standalone"))) {
+            for (Path file : all.toList()) {
+                files.put(file, Files.size(file) + " " + Files.getLastModifiedTime(file));
+            }
+        }
+        return files;
+    }
+
+    private static String succeeded(ProgramResult result) {
+        result.assertSuccess();
+        return result.output();
+    }
+}
