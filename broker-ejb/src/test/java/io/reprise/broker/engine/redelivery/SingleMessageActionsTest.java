@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DeathReason;
@@ -18,7 +19,10 @@ import io.reprise.broker.model.management.ActionOutcome;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -135,6 +139,33 @@ class SingleMessageActionsTest {
 
         assertThat(outcome.join()).isEqualTo(ActionOutcome.GONE);
         awaitCounts(0, 0, 0);
+    }
+
+    @Test
+    void waitsForAPreparedAcknowledgementToRollBack() {
+        BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
+        broker.vpn().prepare(branch, WorkUnit.acknowledging(TestVpn.next(session))).orThrow();
+        assertThat(actNow(MOVE)).isEqualTo(ActionOutcome.PENDING);
+
+        broker.vpn().rollbackPrepared(branch).orThrow();
+
+        awaitCounts(0, 0, 1);
+    }
+
+    @Test
+    void aReplayCancelsTheActionSoThatItCannotHitTheCopy() {
+        ReplayLogs.enable(broker.administration());
+        messages("q").deleteOne(poison);
+        poison = broker.vpn().commit(WorkUnit.publishing(TestVpn.message("q", "logged"))).orThrow().firstMsgId();
+        TestVpn.next(session);
+        assertThat(actNow(DELETE)).isEqualTo(ActionOutcome.PENDING);
+
+        broker.administration().replays().start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+
+        session.release(TestVpn.next(session));
+        Delivery copy = TestVpn.next(session);
+        assertThat(copy.msgId()).isEqualTo(poison);
+        assertThat(copy.replay()).isPositive();
     }
 
     @Test

@@ -23,6 +23,7 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.object.ObjectKind;
@@ -119,6 +120,9 @@ class SingletonsTest {
                 () -> replay.copy(ALICE, id, QUEUE, "q"),
                 () -> routing.endpoints(ALICE).endpoints(QUEUE, "", 10),
                 () -> messages.retry(""),
+                () -> messages.retryGroup("0123456789ab"),
+                () -> messages.act(1, new MessageAction.Move("other"), Duration.ZERO),
+                () -> messages.actOnAll("", new MessageAction.DeadLetter(), Duration.ZERO),
                 () -> messages.retryOne(1),
                 () -> messages.deadLetter(""),
                 () -> messages.copyFrom("q", id),

@@ -10,6 +10,7 @@ import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.web.management.VpnCall;
 import jakarta.ws.rs.PathParam;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -47,9 +48,13 @@ public final class EndpointCall extends VpnCall {
     }
 
     public Map<String, String> links(String api, String objectName) {
-        List<String> childCollections = api.equals("monitor")
-                ? List.of("subscriptions", "msgs", "txFlows", "settings")
-                : List.of("subscriptions");
+        List<String> childCollections = new ArrayList<>(List.of("subscriptions"));
+        if (api.equals("monitor")) {
+            childCollections.addAll(List.of("msgs", "txFlows", "settings"));
+            if (kind() == EndpointKind.QUEUE) {
+                childCollections.add("deadLetterGroups");
+            }
+        }
         return links(childCollections, api, collection().segment(), objectName);
     }
 

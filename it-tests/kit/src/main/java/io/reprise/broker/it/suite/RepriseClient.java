@@ -304,7 +304,7 @@ public final class RepriseClient {
                 .until(() -> statistic(queue, "activeFlows") >= consumers);
     }
 
-    /** Deletes all messages of the queue that are not in flight, and returns their number. */
+    /** Deletes all messages of the queue except those in their first attempt, and returns their number. */
     public long purge(String queue) {
         return call("PUT", action(queue, "deleteMsgs"), new ModelNode().setEmptyObject())
                 .get("data", "deletedMsgCount")
