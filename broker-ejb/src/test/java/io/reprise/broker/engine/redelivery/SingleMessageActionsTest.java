@@ -144,7 +144,9 @@ class SingleMessageActionsTest {
     @Test
     void waitsForAPreparedAcknowledgementToRollBack() {
         BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
-        broker.vpn().prepare(branch, WorkUnit.acknowledging(TestVpn.next(session))).orThrow();
+        broker.vpn()
+                .prepare(branch, WorkUnit.acknowledging(TestVpn.next(session)))
+                .orThrow();
         assertThat(actNow(MOVE)).isEqualTo(ActionOutcome.PENDING);
 
         broker.vpn().rollbackPrepared(branch).orThrow();
@@ -156,11 +158,16 @@ class SingleMessageActionsTest {
     void aReplayCancelsTheActionSoThatItCannotHitTheCopy() {
         ReplayLogs.enable(broker.administration());
         messages("q").deleteOne(poison);
-        poison = broker.vpn().commit(WorkUnit.publishing(TestVpn.message("q", "logged"))).orThrow().firstMsgId();
+        poison = broker.vpn()
+                .commit(WorkUnit.publishing(TestVpn.message("q", "logged")))
+                .orThrow()
+                .firstMsgId();
         TestVpn.next(session);
         assertThat(actNow(DELETE)).isEqualTo(ActionOutcome.PENDING);
 
-        broker.administration().replays().start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.administration()
+                .replays()
+                .start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
 
         session.release(TestVpn.next(session));
         Delivery copy = TestVpn.next(session);

@@ -24,7 +24,7 @@ final class ActionOperations {
         return List.of(
                 Description.of("EndpointActions.retryMsgs", "Returns dead messages to their source endpoints.")
                         .except("topicEndpoints")
-                        .accepts("Selection", EMPTY)
+                        .accepts("RetrySelection", EMPTY)
                         .returns("RetriedMsgs")
                         .failsWith(ErrorCode.INVALID_SELECTOR, ErrorCode.NOT_ALLOWED),
                 Description.of(
@@ -152,7 +152,6 @@ final class ActionOperations {
                 "Selection",
                 Fields.of("The messages to act on.")
                         .text("selector", "A Jakarta Messaging selector. If omitted, all messages match.")
-                        .text("groupId", "Only for retryMsgs, instead of a selector: a group from deadLetterGroups.")
                         .schema());
         putMessageActions(schemas);
         putRepair(schemas);
@@ -211,6 +210,12 @@ final class ActionOperations {
     }
 
     private static void putMessageActions(Map<String, Schema<?>> schemas) {
+        schemas.put(
+                "RetrySelection",
+                Fields.of("The dead letters to retry. Set at most one field; without one, all match.")
+                        .text("selector", "A Jakarta Messaging selector.")
+                        .text("groupId", "A group from deadLetterGroups.")
+                        .schema());
         schemas.put(
                 "MoveMsg",
                 Fields.of("Where the message goes.")
