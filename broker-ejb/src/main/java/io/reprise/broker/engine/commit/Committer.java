@@ -87,7 +87,7 @@ final class Committer implements Runnable {
         this.logQuota = logQuota;
         this.parked = parked;
         this.heads = dependencies.heads();
-        this.currentDraft = new Draft(state, heads, dispatch, directory, 0);
+        this.currentDraft = new Draft(state, heads, dispatch, new DraftHistory(directory, 0), 0);
         this.summary = VpnSummary.of(state);
     }
 
@@ -184,7 +184,8 @@ final class Committer implements Runnable {
     }
 
     private Draft newDraft() {
-        Draft draft = new Draft(state, heads, dispatch, directory, clock.millis());
+        Draft draft =
+                new Draft(state, heads, dispatch, new DraftHistory(directory, store.maxRowBytes()), clock.millis());
         currentDraft = draft;
         return draft;
     }

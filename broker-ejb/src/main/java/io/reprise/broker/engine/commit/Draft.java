@@ -2,7 +2,6 @@ package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.deliver.VpnDispatch;
-import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect;
@@ -102,7 +101,7 @@ public final class Draft {
      * @param nowMillis the wall-clock time, from which deadlines are computed. The spooled time is the later of this
      *     and the previous entry's time, so that it never goes backwards [LOG.md L20].
      */
-    Draft(VpnState state, SubjectHeads heads, VpnDispatch dispatch, EndpointDirectory directory, long nowMillis) {
+    Draft(VpnState state, SubjectHeads heads, VpnDispatch dispatch, DraftHistory history, long nowMillis) {
         this.state = state;
         this.subjects = new DraftSubjects(heads, state);
         this.nowMillis = nowMillis;
@@ -111,7 +110,7 @@ public final class Draft {
         this.horizons = new DraftHorizons(state);
         this.keys = new DraftKeys(this, dispatch);
         this.duplicateIds = new DraftDuplicateIds(state, timeMillis);
-        this.history = new DraftHistory(directory);
+        this.history = history;
     }
 
     public VpnState state() {

@@ -14,6 +14,7 @@ import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.message.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Collects a {@link Draft}'s notes for message histories, or nothing if the VPN keeps none [LOG.md L33]. Used only by the
@@ -22,16 +23,19 @@ import java.util.List;
 public final class DraftHistory {
 
     /** Notes count towards an entry's size, so only a single huge operation can reach this. Its remaining notes are left out. */
-    private static final int MAX_BYTES = 2 * Committer.MAX_ENTRY_BYTES;
+    private static final int MAX_BYTES = 4 * Committer.MAX_ENTRY_BYTES;
 
     private static final int NOTE_BYTES = 24;
 
     private final EndpointDirectory directory;
     private final boolean on;
+    private final long maxBytes;
     private final List<HistoryNote> notes = new ArrayList<>(0);
     private int bytes;
 
-    DraftHistory(EndpointDirectory directory) {
+    /** @param maxRowBytes the limit on an entry, of which one operation may take half */
+    DraftHistory(EndpointDirectory directory, long maxRowBytes) {
+        this.maxBytes = Math.min(MAX_BYTES, maxRowBytes / 3);
         this.directory = directory;
         this.on = directory.vpn().settings().maxMsgHistoryBytes() > 0;
     }
@@ -63,12 +67,17 @@ public final class DraftHistory {
                     outcome,
                     delivery.consumer(),
                     failure == null ? "" : failure.exceptionClass(),
-                    failure == null ? "" : failure.message()));
+                    failure == null ? "" : withoutClass(failure)));
         }
     }
 
+    /** Returns the exception's message and root cause, or a webhook's answer. A stack trace for each attempt would fill the quota. */
+    private static String withoutClass(DeliveryFailure failure) {
+        return failure.summary().replaceFirst("^" + Pattern.quote(failure.exceptionClass()) + "([:;] )?", "");
+    }
+
     public void add(HistoryNote note) {
-        if (on && bytes < MAX_BYTES) {
+        if (on && bytes < maxBytes) {
             notes.add(note);
             bytes += NOTE_BYTES + textBytes(note);
         }

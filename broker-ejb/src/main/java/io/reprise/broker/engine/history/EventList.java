@@ -24,6 +24,7 @@ final class EventList {
     private final List<Event> events = new ArrayList<>();
     private final Set<Long> endpointIds = new HashSet<>();
     private final Map<Long, DeletedName> deletedNames = new HashMap<>();
+    private int maxEvents = MessageHistory.MAX_EVENTS;
     private long omitted;
 
     /** A message on an endpoint, under the id that it has there. The endpoint is 0 for an event that concerns none. */
@@ -41,8 +42,12 @@ final class EventList {
         this.directory = directory;
     }
 
+    void limit(int count) {
+        maxEvents = Math.min(maxEvents, count);
+    }
+
     void add(Event event) {
-        if (events.size() == MessageHistory.MAX_EVENTS) {
+        if (events.size() == maxEvents) {
             events.remove(MessageHistory.FIRST_EVENTS);
             omitted++;
         }

@@ -25,6 +25,8 @@ import java.util.Set;
  */
 public final class HistoryReader {
 
+    private static final int MAX_EVENTS_PER_PAGE = 10_000;
+
     private final VpnCore core;
     private final long originBits;
     private final MessageHistoryQuery query;
@@ -183,7 +185,10 @@ public final class HistoryReader {
 
     private void follow() {
         Set<Integer> wanted = new HashSet<>();
-        found.forEach(timeline -> timeline.addHashesTo(wanted));
+        for (Timeline timeline : found) {
+            timeline.limitEvents(MAX_EVENTS_PER_PAGE / found.size());
+            timeline.addHashesTo(wanted);
+        }
         HistoryScan scan = scan(followFrom, extent.end(), false);
         for (MessageHistoryBlock block = scan.next(); block != null; block = scan.next()) {
             List<EntryHead> records = scan.records(block, wanted);

@@ -5,12 +5,15 @@ import io.reprise.broker.engine.log.Effect.HistoryNotes;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.HistoryNote;
+import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A record of the message history is the head of a log entry, without the effects that do not concern messages. Stateless. */
@@ -35,14 +38,35 @@ final class HistoryRecords {
                 effects.add(effect);
             }
         }
-        if (notes == null
-                || (notes.notes().isEmpty()
-                        && effects.isEmpty()
-                        && head.messages().isEmpty())) {
+        if (notes == null) {
+            return null;
+        }
+        List<MessageSlot> messages = withoutLiveCopies(head.messages(), notes);
+        if (notes.notes().isEmpty() && effects.isEmpty() && messages.isEmpty()) {
             return null;
         }
         effects.add(notes);
-        return new EntryHead(0, head.lastTimeMillis(), 0, 0, head.messages(), effects);
+        return new EntryHead(0, head.lastTimeMillis(), 0, 0, messages, effects);
+    }
+
+    /** Leaves out what the broker stores for live subscribers: direct snapshots, and the copies of delayed messages. */
+    private static List<MessageSlot> withoutLiveCopies(List<MessageSlot> messages, HistoryNotes notes) {
+        if (messages.stream().allMatch(HistoryRecords::isOnEndpoint)) {
+            return messages;
+        }
+        Set<Long> sent = new HashSet<>();
+        for (HistoryNote note : notes.notes()) {
+            if (note instanceof HistoryNote.Sent noted) {
+                sent.add(noted.msgId());
+            }
+        }
+        return messages.stream()
+                .filter(slot -> isOnEndpoint(slot) || sent.contains(slot.msgId()))
+                .toList();
+    }
+
+    private static boolean isOnEndpoint(MessageSlot slot) {
+        return slot.placements().size() > (slot.isPlacedOn(VpnState.SNAPSHOTS) ? 1 : 0);
     }
 
     private static boolean concernsMessages(Effect effect) {
@@ -56,6 +80,9 @@ final class HistoryRecords {
     static long affectedEndpoint(Effect effect) {
         if (effect instanceof Effect.ReplayStarted started) {
             return started.endpointId();
+        }
+        if (effect instanceof Effect.ReplayJoined joined) {
+            return joined.endpointId();
         }
         if (effect instanceof Effect.ReplayEnded ended) {
             return ended.endpointId();

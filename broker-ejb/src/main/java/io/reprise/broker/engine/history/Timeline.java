@@ -43,6 +43,7 @@ final class Timeline {
     // A replay or an endpoint's deletion removes messages without naming them, so the copies that remain are tracked.
     private final Set<Copy> waiting = new LinkedHashSet<>();
     private final Set<Copy> setAside = new LinkedHashSet<>();
+    private final Set<Copy> kept = new LinkedHashSet<>();
     private final Set<Copy> replayed = new LinkedHashSet<>();
 
     private Headers headers = Headers.NONE;
@@ -61,6 +62,10 @@ final class Timeline {
         timeline.topic = duplicate.topic();
         timeline.events.add(new Event(timeMillis, Type.DUPLICATE, new Copy(0, 0), "", duplicate.client(), null));
         return timeline;
+    }
+
+    void limitEvents(int count) {
+        events.limit(count);
     }
 
     long rootMsgId() {
@@ -197,6 +202,7 @@ final class Timeline {
     private void removed(Copy copy, Removal removal, @Nullable Attempt attempt, List<MessageSlot> aliases) {
         waiting.remove(copy);
         setAside.remove(copy);
+        kept.remove(copy);
         replayed.remove(copy);
         MessageSlot moved = aliases.stream()
                 .filter(slot -> isDeadLetter(slot) ? isFrom(slot, copy) : isMove(removal))
@@ -262,29 +268,35 @@ final class Timeline {
             add(Type.REPLAYED, copy, "");
         } else if (effect instanceof Effect.ReplayStarted started) {
             for (Copy copy : take(started.endpointId(), List.of(waiting))) {
-                setAside.add(copy);
+                (started.scope().keepsBacklog() ? kept : setAside).add(copy);
                 add(Type.SET_ASIDE, copy, "a replay started");
             }
+        } else if (effect instanceof Effect.ReplayJoined joined) {
+            take(joined.endpointId(), List.of(kept)).forEach(copy -> restored(copy, "the replay keeps the backlog"));
         } else if (effect instanceof Effect.ReplayEnded ended) {
             replayEnded(ended);
         } else if (effect instanceof Effect.EndpointDeleted deleted) {
-            take(deleted.endpointId(), List.of(waiting, setAside, replayed))
+            take(deleted.endpointId(), List.of(waiting, setAside, kept, replayed))
                     .forEach(copy -> add(Type.DISCARDED, copy, "the endpoint was deleted"));
         }
     }
 
     private void replayEnded(Effect.ReplayEnded ended) {
         String reason = ended.failure() == ReplayFailure.CANCELLED ? "the replay was cancelled" : "the replay failed";
-        for (Copy copy : take(ended.endpointId(), List.of(setAside))) {
+        for (Copy copy : take(ended.endpointId(), List.of(setAside, kept))) {
             replayed.remove(copy);
             if (ended.failure() == ReplayFailure.NONE) {
                 add(Type.DISCARDED, copy, "a replay replaced the backlog");
             } else {
-                waiting.add(copy);
-                add(Type.QUEUED, copy, reason);
+                restored(copy, reason);
             }
         }
         take(ended.endpointId(), List.of(replayed)).forEach(copy -> add(Type.DISCARDED, copy, reason));
+    }
+
+    private void restored(Copy copy, String reason) {
+        waiting.add(copy);
+        add(Type.QUEUED, copy, reason);
     }
 
     /** Removes an endpoint's copies from some sets, and returns them. */

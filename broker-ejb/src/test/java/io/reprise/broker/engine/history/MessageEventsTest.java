@@ -4,16 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.history.MessageEvent.Type;
 import io.reprise.broker.model.history.MessageHistory;
 import io.reprise.broker.model.history.MessageHistoryQuery;
+import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.ReplayLogSettings;
+import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
@@ -21,11 +26,14 @@ import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.Map;
+import java.util.UUID;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class MessageEventsTest extends HistoryFixture {
 
+    private static final ReplayLogSettings LOG =
+            ReplayLogSettings.DEFAULTS.with(Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 1));
     private static final BranchId BRANCH = new BranchId(1, new byte[] {1}, new byte[] {1});
 
     @Test
@@ -111,6 +119,25 @@ class MessageEventsTest extends HistoryFixture {
     }
 
     @Test
+    void followsAMoveAndACopyAndKeepsAWebhooksAnswer() {
+        broker.createQueue("parked");
+        long msgId = publish(order("a"));
+        Delivery delivery = TestVpn.next(broker.consume("q"));
+        delivery.recordFailure(DeliveryFailure.ofWebhook("answered 500", 500, "Out of\nstock"));
+        broker.vpn.fail(delivery).await().orThrow();
+
+        messages("q").act(msgId, new MessageAction.Move("parked"), TestVpn.SOON);
+        messages("q").copyFrom("parked", history("a").replicationGroupMsgId());
+
+        assertThat(story("a"))
+                .endsWith(
+                        "Failed on queue 'q' in attempt 1 by client 'test': answered 500: Out of stock",
+                        "Moved from queue 'q'",
+                        "Queued on queue 'parked' as message 2",
+                        "Copied to queue 'q' as message 3");
+    }
+
+    @Test
     void namesADeletedEndpointAndNotItsSuccessor() {
         publish(order("a"));
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q");
@@ -162,10 +189,7 @@ class MessageEventsTest extends HistoryFixture {
     @SuppressWarnings("deprecation") // TestVpn has no other access to replays
     void recordsWhatAReplayDeliversAgainRestoresAndDiscards() {
         publish(order("unlogged"));
-        broker.administration.createReplayLog(
-                "all",
-                ReplayLogSettings.DEFAULTS.with(
-                        Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 1)));
+        broker.administration.createReplayLog("all", LOG);
         publish(order("logged"));
         Replays replays = broker.administration.replays();
 
@@ -182,6 +206,22 @@ class MessageEventsTest extends HistoryFixture {
                         "Set aside on queue 'q': a replay started",
                         "Discarded from queue 'q': a replay replaced the backlog");
         assertThat(history("logged").summary()).isEqualTo("Published, set aside twice, replayed twice, acknowledged");
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void aReplayThatKeepsTheBacklogDiscardsNothing() {
+        publish(order("waiting"));
+        broker.administration.createReplayLog("all", LOG);
+        Replays replays = broker.administration.replays();
+
+        replays.start(
+                EndpointKind.QUEUE,
+                "q",
+                new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 0, "", true));
+        awaitReplay(replays, ReplayState.COMPLETE);
+
+        assertThat(story("waiting")).endsWith("Queued on queue 'q' as message 1: the replay keeps the backlog");
     }
 
     private void replay(Replays replays) {
@@ -211,6 +251,41 @@ class MessageEventsTest extends HistoryFixture {
                 .extracting(event -> event.type())
                 .startsWith(Type.PUBLISHED)
                 .endsWith(Type.DELETED);
+    }
+
+    @Test
+    void findsTheLastMessageOfALargeTransaction() {
+        configure(Map.of("maxMsgHistoryUsage", 10));
+        WorkUnit unit = new WorkUnit();
+        for (int i = 1; i <= 10_000; i++) {
+            unit.publish(order("order-" + i).messageId("ID:" + new UUID(0, i)).build());
+        }
+
+        broker.vpn.named("importer@192.168.100.200").commit(unit).orThrow();
+
+        assertThat(history("order-10000").summary()).isEqualTo("Published, queued");
+    }
+
+    @Test
+    void aDirectMessageIsRecordedOnlyIfAnEndpointStoresIt() {
+        broker.vpn
+                .live()
+                .publish(order("stored").deliveryMode(DeliveryMode.DIRECT).build());
+        Awaitility.await().until(() -> broker.spooled("q") == 1);
+        broker.vpn
+                .live()
+                .publish(Message.to(TopicName.of("price"))
+                        .deliveryMode(DeliveryMode.DIRECT)
+                        .retained(true)
+                        .text("1")
+                        .build());
+        Awaitility.await().pollInSameThread().until(() -> {
+            broker.backgroundTasks.runAll();
+            return broker.core().summary().lastMsgId() == 2;
+        });
+
+        assertThat(story("stored")).endsWith("Queued on queue 'q' as message 1");
+        assertThat(find(MessageHistoryQuery.msgId(2))).isEmpty();
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
  * @param msgId the message's id on that endpoint; a move assigns a new one
  * @param attempt the number of the delivery on that endpoint, starting at 1
  * @param clientName the publisher or consumer
- * @param exceptionMessage may quote the payload, so it is as private as the payload
+ * @param exceptionMessage with the root cause, or a webhook's answer. It may quote the payload, so it is as private as the payload
  */
 public record MessageEvent(
         long timeMillis,
@@ -83,13 +84,15 @@ public record MessageEvent(
 
     /** Returns the event as an English sentence, without its time. The wording may change. */
     public String description() {
-        String exception = exceptionClass + (exceptionMessage.isEmpty() ? "" : ": " + exceptionMessage);
+
         return type.sentence.formatted(endpoint())
                 + (type == Type.QUEUED || type == Type.COPIED ? " as message " + msgId : "")
                 + (attempt == 0 ? "" : " in attempt " + attempt)
                 + client()
-                + (reason.isEmpty() ? "" : ": " + reason)
-                + (exception.isEmpty() ? "" : ": " + exception);
+                + Stream.of(reason, exceptionClass, exceptionMessage)
+                        .filter(text -> !text.isEmpty())
+                        .map(text -> ": " + text)
+                        .collect(Collectors.joining());
     }
 
     MessageEvent withoutException() {

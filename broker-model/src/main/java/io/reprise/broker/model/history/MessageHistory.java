@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * What happened to one message, on all endpoints. Its headers are empty if its publication is not in the VPN's message history.
  *
  * @param msgId the id under which it was published; 0 for a dropped duplicate
- * @param events oldest first; at most {@value #MAX_EVENTS}
+ * @param events oldest first; at most {@value #MAX_EVENTS}, and fewer on a page of many messages
  * @param omittedEvents how many more events there are. They lie after the first {@value #FIRST_EVENTS}
  */
 public record MessageHistory(
@@ -25,7 +25,7 @@ public record MessageHistory(
         long omittedEvents) {
 
     public static final int MAX_EVENTS = 500;
-    public static final int FIRST_EVENTS = 100;
+    public static final int FIRST_EVENTS = 20;
 
     public MessageHistory {
         events = List.copyOf(events);

@@ -26,7 +26,7 @@ class FindMessageIT {
 
     private final Cli admin = new Cli("admin");
 
-    /** Has the roles reprise-operator and reprise-browse. */
+    /** Has the roles that docs/operations.md gives on-call staff. */
     private final Cli onCall = new Cli("support");
 
     @Deployment(testable = false)
@@ -60,11 +60,12 @@ class FindMessageIT {
                         "Failed on queue 'refunds' in attempt 1 by client",
                         "RefundBean",
                         "Could not book",
+                        "caused by java.lang.ArithmeticException: The ledger is offline",
                         "Failed on queue 'refunds' in attempt 2",
                         "Dead-lettered from queue 'refunds'",
                         "Retried from queue '#DEAD_MSG_QUEUE'",
                         "Acknowledged on queue 'refunds' in attempt 1"));
-        System.out.println(onCall.run("message history order-1").ok());
+
         List<JsonObject> logged = onCall.rows("message search --log --correlation-id order-1");
         assertThat(logged).hasSize(1);
         String id = logged.get(0).getString("replicationGroupMsgId");

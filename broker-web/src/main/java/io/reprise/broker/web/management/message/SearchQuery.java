@@ -1,5 +1,6 @@
 package io.reprise.broker.web.management.message;
 
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.model.search.SearchProgress;
 import io.reprise.broker.model.selector.SelectorParser;
@@ -37,7 +38,11 @@ public record SearchQuery(String selector, boolean hasTimeLimit, SearchTime time
         String selector =
                 Objects.requireNonNullElse(parameters.get(SELECTOR), "").strip();
         if (!selector.isEmpty()) {
-            problems.check(() -> SelectorParser.parse(selector));
+            try {
+                SelectorParser.parse(selector);
+            } catch (BrokerException invalid) {
+                problems.add(invalid.code(), "parameter " + SELECTOR + ": " + invalid.getMessage());
+            }
         }
         return new SearchQuery(
                 selector, parameters.get(SearchTime.PARAMETER) != null, new SearchTime(parameters, problems));

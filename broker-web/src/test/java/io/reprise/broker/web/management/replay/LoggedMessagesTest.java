@@ -149,7 +149,7 @@ class LoggedMessagesTest {
             fromTime=1&fromMsg=RMID(1) | one of the two
             from=1                                         | parameter from: unknown
             where=payloadPreview==x                        | payloadPreview: unknown
-            where=correlationId==x                         | correlationId: unknown
+            where=contentType==x                         | contentType: unknown
             """)
     void rejectsInvalidQueryParameters(String query, String text) {
         TestResponse answer = server.as("admin").get(MSGS + "?" + engine.withIds(query));
