@@ -10,6 +10,7 @@ import io.reprise.broker.it.suite.RepriseClient;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import jakarta.jms.Queue;
 import java.time.Duration;
 import java.util.Map;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -38,6 +39,25 @@ class ShopClientIT {
     }
 
     @Test
+    void clockAndFaultsApplyToRemoteClients(TestBroker broker, ConnectionFactory factory) {
+        JMSContext context = factory.createContext();
+        Queue offers = context.createQueue("offers");
+        broker.advance(Duration.ofDays(7));
+        context.createProducer().setDeliveryDelay(Duration.ofHours(1).toMillis()).send(offers, "later");
+        context.createProducer().send(offers, "now");
+        JMSConsumer consumer = context.createConsumer(offers);
+        assertEquals("now", consumer.receiveBody(String.class, 30_000));
+        broker.assertThatMessage().withBody("now").wasConsumed();
+
+        broker.deliverNextMessageTwice();
+        broker.advance(Duration.ofHours(1));
+
+        assertEquals("later", consumer.receiveBody(String.class, 30_000));
+        assertEquals("later", consumer.receiveBody(String.class, 30_000));
+        broker.assertNothingLeft();
+    }
+
+    @Test
     void replaysTheShipmentsOfTheLastHour(TestBroker broker, RepriseClient management) {
         broker.sendToQueue("orders", "2");
         broker.assertThatMessage().withBody("shipped 2").wasPublishedTo("shipments");
@@ -60,7 +80,8 @@ class ShopClientIT {
 
         AssertionError failure = assertThrows(AssertionError.class, () -> broker.assertNothingLeft(Duration.ZERO));
 
-        System.out.println(failure.getMessage());
-        assertTrue(failure.getMessage().contains("'four'"), failure.getMessage());
+        String text = failure.getMessage();
+        System.out.println(text);
+        assertTrue(text.contains("NumberFormatException") && text.contains("has the condition"), text);
     }
 }

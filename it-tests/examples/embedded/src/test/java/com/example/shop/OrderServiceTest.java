@@ -132,6 +132,7 @@ class OrderServiceTest {
         broker.sendToQueue("orders", "one");
         broker.assertThatMessage().withBody("one").wasAttempted(1);
 
-        assertThatThrownBy(() -> broker.assertNothingLeft(Duration.ZERO)).hasMessageContaining("'one'");
+        assertThatThrownBy(() -> broker.assertNothingLeft(Duration.ZERO))
+                .hasMessageContainingAll("Failed on queue 'orders' in attempt 1", "has the condition");
     }
 }

@@ -1,5 +1,9 @@
 package io.reprise.broker.it.junit;
 
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.management.VpnAdministration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,13 +34,19 @@ class MessageAssertTest extends KitFixture {
     }
 
     @Test
-    void failureShowsTheHistoryAndTheCondition() {
+    void failureShowsTheHistoryAndTheCondition(Broker api) {
         broker.sendToQueue("orders", "1");
         failOnce("1");
+        broker.advance(Duration.ofDays(30));
+        VpnAdministration vpn = api.administration("default");
+        EndpointSettings settings = vpn.endpoint(EndpointKind.QUEUE, "orders").orElseThrow().settings();
+        vpn.changeEndpoint(EndpointKind.QUEUE, "orders", settings.with(Map.of("egressEnabled", false)), -1);
 
         assertThatThrownBy(now().withBody("1").on("orders")::wasConsumed)
-                .satisfies(failure -> System.out.println(failure.getMessage()))
-                .hasMessageContaining("Expected a message with the body '1' on 'orders' to be consumed");
+                .hasMessageContainingAll(
+                        "Expected a message with the body '1' on 'orders' to be consumed",
+                        "Failed on queue 'orders' in attempt 1",
+                        "The queue 'orders' (messages: 1, consumers: 0) has the condition disabled");
     }
 
     @Test

@@ -1,5 +1,11 @@
 package io.reprise.broker.it.junit;
 
+import java.util.Arrays;
+import jakarta.jms.JMSException;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.json.MessageLineWriter;
+import java.io.OutputStream;
+import io.reprise.broker.model.topic.TopicName;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -38,6 +44,25 @@ class TestFilesTest extends KitFixture {
         assertThat(count).isEqualTo(2);
         assertThat(broker.assertThatMessage().on("orders").bodies()).containsExactly("é\r\n", "2");
         assertThatThrownBy(() -> broker.createQueue("café")).hasMessageContaining("exists");
+    }
+
+    @Test
+    void loadsAnExportWithItsPropertiesAndALargeBody() throws IOException, JMSException {
+        byte[] body = new byte[2_500_000];
+        Arrays.fill(body, (byte) 0xC3);
+        Message logged = Message.to(TopicName.of("news")).property("count", (short) 5).bytes(body).build();
+        Path export = folder.resolve("export.jsonl");
+        try (OutputStream out = Files.newOutputStream(export)) {
+            new MessageLineWriter(out).write(logged, "rmid1:00000-00000000000-00000000-00000001", 1);
+        }
+        broker.createQueue("copy", "news");
+
+        broker.loadMessages(export.toString());
+
+        var received = context.createConsumer(context.createQueue("copy")).receive(TIMEOUT_MILLIS);
+        assertThat(received.getBody(byte[].class)).isEqualTo(body);
+        assertThat(received.getObjectProperty("count")).isEqualTo((short) 5);
+        assertThat(received.getJMSMessageID()).startsWith("ID:");
     }
 
     @Test

@@ -25,16 +25,6 @@ class TestServerIT {
     private static WildFlyServer server;
     private static TestEnvironment environment;
 
-    @MessageDriven(
-            activationConfig = {
-                @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),
-                @ActivationConfigProperty(propertyName = "destination", propertyValue = "orders")
-            })
-    public static class Listener implements MessageListener {
-        @Override
-        public void onMessage(Message message) {}
-    }
-
     @BeforeAll
     static void start() {
         environment = ServerEnvironment.start(booted -> server = booted);
@@ -51,7 +41,7 @@ class TestServerIT {
         environment.driver().beginClass();
         broker.loadDefinitions("junit/shop.json");
         server.management()
-                .deploy(ShrinkWrap.create(WebArchive.class, "shop.war").addClass(Listener.class));
+                .deploy(ShrinkWrap.create(WebArchive.class, "shop.war").addClass(OrderSink.class));
         environment.driver().beginTest();
 
         assertThat(CleanStartTimes.slowest(broker, environment.driver()::beginTest))

@@ -1,5 +1,6 @@
 package io.reprise.broker.it.junit.agent;
 
+import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.it.junit.driver.MessageFilter;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
@@ -107,8 +108,16 @@ record Diagnosis(BrokerSpi broker, TestControl control) {
     private String condition(String vpnName, EndpointKind kind, String name) {
         try {
             EndpointStatistics statistics = endpoints(vpnName).endpointStatistics(kind, name);
-            return "The " + kind.text() + " '" + name + "': messages " + statistics.spooledMsgCount() + ", consumers "
-                    + statistics.activeFlows();
+            EndpointHealth health = endpoints(vpnName).endpointHealth(kind, name);
+            return "The %s '%s' (messages: %d, consumers: %d) has the condition %s. %s"
+                    .formatted(
+                            kind.text(),
+                            name,
+                            statistics.spooledMsgCount(),
+                            statistics.activeFlows(),
+                            health.condition().slug(),
+                            health.reason())
+                    .strip();
         } catch (BrokerException missing) {
             return String.valueOf(missing.getMessage());
         }

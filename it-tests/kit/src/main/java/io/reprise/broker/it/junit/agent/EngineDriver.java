@@ -1,5 +1,6 @@
 package io.reprise.broker.it.junit.agent;
 
+import io.reprise.broker.model.json.MessageDocument;
 import io.reprise.broker.it.junit.driver.BrokerDriver;
 import io.reprise.broker.it.junit.driver.MessageFilter;
 import io.reprise.broker.it.junit.driver.ObservedMessage;
@@ -97,7 +98,7 @@ public final class EngineDriver implements BrokerDriver {
         List<Message> messages = new ArrayList<>();
         try (MessageLineReader lines = new MessageLineReader(new ByteArrayInputStream(content), fileName)) {
             for (MessageLine line = lines.next(); line != null; line = lines.next()) {
-                messages.add(line.whole());
+                messages.add(stamped(line.whole()));
             }
         }
         for (int sent = 0; sent < messages.size(); sent++) {
@@ -109,6 +110,13 @@ public final class EngineDriver implements BrokerDriver {
             }
         }
         return messages.size();
+    }
+
+    /** Fills in a missing message id and timestamp, as {@code reprise publish --from} does. */
+    private static Message stamped(Message message) {
+        return message.messageId() != null && message.senderTimestampMillis() != 0
+                ? message
+                : MessageDocument.read(MessageDocument.write(message), System.currentTimeMillis());
     }
 
     @Override
@@ -133,12 +141,7 @@ public final class EngineDriver implements BrokerDriver {
     }
 
     private static Message textMessage(TopicName topic, String text, Map<String, Object> properties) {
-        return Message.to(topic)
-                .messageId("ID:" + UUID.randomUUID())
-                .senderTimestampMillis(System.currentTimeMillis())
-                .properties(properties)
-                .text(text)
-                .build();
+        return stamped(Message.to(topic).properties(properties).text(text).build());
     }
 
     private void send(Message message) {

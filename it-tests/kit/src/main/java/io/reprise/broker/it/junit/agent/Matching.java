@@ -82,6 +82,6 @@ final class Matching {
     }
 
     private static List<String> exceptionClasses(@Nullable DeliveryFailure failure) {
-        return failure == null ? List.of() : List.of(failure.exceptionClass());
+        return failure == null ? List.of() : failure.chain().stream().map(DeliveryFailure.Cause::exceptionClass).toList();
     }
 }
