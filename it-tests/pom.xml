@@ -421,10 +421,13 @@
                 <id>released-coordinates</id>
                 <goals>
                   <goal>integration-test</goal>
+                  <goal>verify</goal>
                 </goals>
                 <configuration>
                   <projectsDirectory>src/test/release</projectsDirectory>
                   <cloneProjectsTo>${project.build.directory}/released</cloneProjectsTo>
+                  <!-- Each execution empties its folder of reports, and would hide the other's failures -->
+                  <reportsDirectory>${project.build.directory}/released-reports</reportsDirectory>
                   <preBuildHookScript>free-ports</preBuildHookScript>
                 </configuration>
               </execution>
