@@ -1,14 +1,10 @@
 package io.reprise.broker.engine.testing;
 
 import io.reprise.broker.engine.deliver.EngineConnection;
-import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.CallScope;
-import io.reprise.broker.engine.feature.VpnEpoch;
-import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
-import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.message.Message;
@@ -16,10 +12,8 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.BodyStoreSpi;
-import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
-import io.reprise.broker.model.vpn.Caller;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -50,13 +44,7 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
         if (lost == null) {
             return vpn.submit(rest);
         }
-        PendingOutcome outcome = rest.isEmpty() ? PendingOutcome.done() : vpn.submit(rest);
-        outcome.whenDecided(Runnable::run, result -> {
-            if (result instanceof CommitOutcome.Stored) {
-                deliverAgain(lost);
-            }
-        });
-        return outcome;
+        return new LostAcknowledgement(scope, lost).after(rest.isEmpty() ? PendingOutcome.done() : vpn.submit(rest));
     }
 
     @Override
@@ -75,7 +63,7 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
     @Override
     public CommitOutcome commitPrepared(Xid xid) {
         CommitOutcome outcome = vpn.commitPrepared(xid);
-        faults.completed(xid).ifPresent(this::deliverAgain);
+        faults.completed(xid).ifPresent(lost -> new LostAcknowledgement(scope, lost).deliverAgain());
         return outcome;
     }
 
@@ -107,34 +95,6 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
         return dueMillis == 0
                 ? message
                 : message.withDeliveryTimeMillis(Math.max(dueMillis, dueMillis + clock.leadMillis()));
-    }
-
-    /** Counts the attempt, so that the next delivery is marked as redelivered, and then ends its back-off. */
-    private void deliverAgain(Delivery delivery) {
-        try {
-            VpnEpoch epoch = scope.epoch();
-            epoch.core().dispatch().tokens().settle(delivery, own -> {
-                PendingOutcome counted = own.fail();
-                counted.whenDecided(epoch.background(), result -> endBackOff(epoch, own.ref()));
-                return counted;
-            });
-        } catch (BrokerException restarted) {
-            // The recovered VPN delivers the message again by itself.
-        }
-    }
-
-    private void endBackOff(VpnEpoch epoch, AckRef ref) {
-        EndpointConfig endpoint = epoch.core().directory().byId(ref.endpointId());
-        try {
-            if (endpoint != null) {
-                scope.host()
-                        .instance(RedeliverySpi.class)
-                        .messages(Caller.management(name()), endpoint.kind(), endpoint.name())
-                        .releaseOne(ref.msgId());
-            }
-        } catch (BrokerException notDelayed) {
-            // The endpoint has no back-off, or the message has reached its delivery limit.
-        }
     }
 
     @Override

@@ -43,7 +43,10 @@ class ShopClientIT {
         JMSContext context = factory.createContext();
         Queue offers = context.createQueue("offers");
         broker.advance(Duration.ofDays(7));
-        factory.createContext().createProducer().setDeliveryDelay(Duration.ofHours(1).toMillis()).send(offers, "later");
+        factory.createContext()
+                .createProducer()
+                .setDeliveryDelay(Duration.ofHours(1).toMillis())
+                .send(offers, "later");
         context.createProducer().send(offers, "now");
         JMSConsumer consumer = context.createConsumer(offers);
         assertEquals("now", consumer.receiveBody(String.class, 30_000));

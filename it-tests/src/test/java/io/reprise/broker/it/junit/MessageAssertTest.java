@@ -1,13 +1,13 @@
 package io.reprise.broker.it.junit;
 
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.management.VpnAdministration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.vpn.Broker;
 import jakarta.jms.JMSContext;
 import java.time.Duration;
 import java.util.Map;
@@ -39,7 +39,8 @@ class MessageAssertTest extends KitFixture {
         failOnce("1");
         broker.advance(Duration.ofDays(30));
         VpnAdministration vpn = api.administration("default");
-        EndpointSettings settings = vpn.endpoint(EndpointKind.QUEUE, "orders").orElseThrow().settings();
+        EndpointSettings settings =
+                vpn.endpoint(EndpointKind.QUEUE, "orders").orElseThrow().settings();
         vpn.changeEndpoint(EndpointKind.QUEUE, "orders", settings.with(Map.of("egressEnabled", false)), -1);
 
         assertThatThrownBy(now().withBody("1").on("orders")::wasConsumed)

@@ -6,13 +6,12 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
 /** Acknowledges every order. */
-    @MessageDriven(
-            activationConfig = {
-                @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),
-                @ActivationConfigProperty(propertyName = "destination", propertyValue = "orders")
-            })
-    public class OrderSink implements MessageListener {
-        @Override
-        public void onMessage(Message message) {}
-    }
-
+@MessageDriven(
+        activationConfig = {
+            @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),
+            @ActivationConfigProperty(propertyName = "destination", propertyValue = "orders")
+        })
+public class OrderSink implements MessageListener {
+    @Override
+    public void onMessage(Message message) {}
+}

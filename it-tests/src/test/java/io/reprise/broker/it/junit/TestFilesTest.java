@@ -1,20 +1,20 @@
 package io.reprise.broker.it.junit;
 
-import java.util.Arrays;
-import jakarta.jms.JMSException;
-import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.json.MessageLineWriter;
-import java.io.OutputStream;
-import io.reprise.broker.model.topic.TopicName;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.model.json.MessageLineWriter;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.topic.TopicName;
+import jakarta.jms.JMSException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +50,10 @@ class TestFilesTest extends KitFixture {
     void loadsAnExportWithItsPropertiesAndALargeBody() throws IOException, JMSException {
         byte[] body = new byte[2_500_000];
         Arrays.fill(body, (byte) 0xC3);
-        Message logged = Message.to(TopicName.of("news")).property("count", (short) 5).bytes(body).build();
+        Message logged = Message.to(TopicName.of("news"))
+                .property("count", (short) 5)
+                .bytes(body)
+                .build();
         Path export = folder.resolve("export.jsonl");
         try (OutputStream out = Files.newOutputStream(export)) {
             new MessageLineWriter(out).write(logged, "rmid1:00000-00000000000-00000000-00000001", 1);

@@ -1,11 +1,11 @@
 package io.reprise.broker.it.junit.agent;
 
-import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.it.junit.driver.MessageFilter;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.history.MessageHistory;
 import io.reprise.broker.model.history.MessageHistoryQuery;
+import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.message.Message;

@@ -1,6 +1,5 @@
 package io.reprise.broker.it.junit.agent;
 
-import io.reprise.broker.model.json.MessageDocument;
 import io.reprise.broker.it.junit.driver.BrokerDriver;
 import io.reprise.broker.it.junit.driver.MessageFilter;
 import io.reprise.broker.it.junit.driver.ObservedMessage;
@@ -11,6 +10,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.json.MessageDocument;
 import io.reprise.broker.model.json.MessageLine;
 import io.reprise.broker.model.json.MessageLineReader;
 import io.reprise.broker.model.message.Message;
@@ -37,7 +37,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out a test's calls on a broker in this JVM, which must be in test mode. Thread-safe. */

@@ -82,6 +82,10 @@ final class Matching {
     }
 
     private static List<String> exceptionClasses(@Nullable DeliveryFailure failure) {
-        return failure == null ? List.of() : failure.chain().stream().map(DeliveryFailure.Cause::exceptionClass).toList();
+        return failure == null
+                ? List.of()
+                : failure.chain().stream()
+                        .map(DeliveryFailure.Cause::exceptionClass)
+                        .toList();
     }
 }
