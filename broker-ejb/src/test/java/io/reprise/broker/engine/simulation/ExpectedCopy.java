@@ -29,6 +29,9 @@ final class ExpectedCopy {
     long msgId;
 
     boolean replayed;
+    /** Whether an administrator moved it here, which ended its schedule key. */
+    boolean moved;
+
     boolean present = true;
 
     /** Whether a newer message with its last-value key replaces it. */
@@ -139,6 +142,7 @@ final class ExpectedCopy {
     /** A moved message is no longer a dead letter, and its times start again. */
     ExpectedCopy movedTo(EndpointLedger queue) {
         ExpectedCopy copy = new ExpectedCopy(queue, sent);
+        copy.moved = true;
         copy.expiresMillis = expiry(queue, sent.send().ttlMillis());
         copy.arrive(sent.deliveryTimeMillis());
         return copy;

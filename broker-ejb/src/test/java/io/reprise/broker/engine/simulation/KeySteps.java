@@ -70,7 +70,7 @@ final class KeySteps {
                 ledger.withdrawn.add(sent);
                 ledger.endpoints()
                         .forEach(endpoint -> endpoint.allCopies().stream()
-                                .filter(copy -> copy.sent == sent && copy.firstOrigin.isEmpty())
+                                .filter(copy -> copy.sent == sent && copy.firstOrigin.isEmpty() && !copy.moved)
                                 .forEach(endpoint::discard));
             }
         }
