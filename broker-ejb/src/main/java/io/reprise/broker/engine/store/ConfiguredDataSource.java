@@ -27,7 +27,7 @@ final class ConfiguredDataSource implements DataSource {
     public Connection getConnection() throws SQLException {
         boolean interrupted = Thread.interrupted();
         try {
-            return checkGaleraMember(borrow());
+            return prepareIfNew(borrow());
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
@@ -35,9 +35,9 @@ final class ConfiguredDataSource implements DataSource {
         }
     }
 
-    private Connection checkGaleraMember(Connection connection) throws SQLException {
+    private Connection prepareIfNew(Connection connection) throws SQLException {
         try {
-            settings.checkMember(connection);
+            settings.prepareIfNew(connection);
             return connection;
         } catch (SQLException failure) {
             Connections.discard(connection);
@@ -45,7 +45,8 @@ final class ConfiguredDataSource implements DataSource {
         }
     }
 
-    private Connection borrow() throws SQLException {
+    /** Returns a connection without the steps that depend on the kind of server. */
+    Connection borrow() throws SQLException {
         for (int attempt = 1; ; attempt++) {
             Connection connection = pool.getConnection();
             try {

@@ -44,8 +44,7 @@ public final class Database implements VpnCatalog {
         this.poolSize = poolSize;
         this.closePool = closePool;
         boolean galera;
-        try (Connection connection =
-                new ConfiguredDataSource(pool, new SessionSettings(options, false)).getConnection()) {
+        try (Connection connection = new ConfiguredDataSource(pool, new SessionSettings(options, false)).borrow()) {
             galera = ServerCheck.isGalera(connection);
             warnings = ServerCheck.run(connection);
             schema = connection.getCatalog();

@@ -1,21 +1,30 @@
 package io.reprise.broker.engine.store;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.store.ServerCheck;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The settings applied to every connection, whatever the pool's and the server's defaults [LOG.md L1]. Safety must not
  * depend on the JDBC URL.
  */
 final class SessionSettings {
+    private static final System.Logger LOG = SafeLogger.of(SessionSettings.class);
+
+    /** ER_SPECIFIC_ACCESS_DENIED_ERROR */
+    private static final int PRIVILEGE_MISSING = 1227;
+
     private final DatabaseOptions options;
     private final String statement;
     private final boolean galera;
+    private final AtomicBoolean rowImageReported = new AtomicBoolean();
     private final Set<Connection> checked = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     SessionSettings(DatabaseOptions options, boolean galera) {
@@ -33,11 +42,42 @@ final class SessionSettings {
                 + (galera ? ", wsrep_sync_wait = 3" : "");
     }
 
-    /** Each new connection to Galera may lead to a member that has not been checked yet. */
-    void checkMember(Connection connection) throws SQLException {
-        if (galera && !checked.contains(Connections.physical(connection))) {
-            ServerCheck.requireSafeMember(connection);
+    /** Runs once for each physical connection. One to Galera may lead to a member that has not been checked yet. */
+    void prepareIfNew(Connection connection) throws SQLException {
+        if (!checked.contains(Connections.physical(connection))) {
+            if (galera) {
+                ServerCheck.requireSafeMember(connection);
+            } else {
+                logBodiesOnce(connection);
+            }
             checked.add(Connections.physical(connection));
+        }
+    }
+
+    /** By default the binary log gets each body three times: in the inserted row, in the text of the insert, and in the deleted row. */
+    private void logBodiesOnce(Connection connection) throws SQLException {
+        try (Statement sql = connection.createStatement()) {
+            if (repeatsBodies(sql)) {
+                sql.execute("SET SESSION binlog_row_image = 'MINIMAL', binlog_annotate_row_events = OFF");
+            }
+        } catch (SQLException failure) {
+            if (failure.getErrorCode() != PRIVILEGE_MISSING) {
+                throw failure;
+            }
+            if (rowImageReported.compareAndSet(false, true)) {
+                LOG.log(
+                        System.Logger.Level.INFO,
+                        "The binary log gets each message body up to three times. To log it once, set binlog_row_image = "
+                                + "MINIMAL and binlog_annotate_row_events = OFF in MariaDB, or grant BINLOG ADMIN to "
+                                + "the broker's database user");
+            }
+        }
+    }
+
+    private static boolean repeatsBodies(Statement sql) throws SQLException {
+        try (ResultSet row = sql.executeQuery(
+                "SELECT @@log_bin AND (@@binlog_row_image <> 'MINIMAL' OR @@binlog_annotate_row_events)")) {
+            return row.next() && row.getBoolean(1);
         }
     }
 
