@@ -89,6 +89,16 @@
     <dispatcher>REQUEST</dispatcher>
     <dispatcher>ERROR</dispatcher>
   </filter-mapping>
+  <!-- Must follow console-session, which checks the CSRF token. -->
+  <filter>
+    <filter-name>publish-shortcut</filter-name>
+    <filter-class>io.reprise.broker.web.messaging.PublishShortcut</filter-class>
+    <async-supported>true</async-supported>
+  </filter>
+  <filter-mapping>
+    <filter-name>publish-shortcut</filter-name>
+    <url-pattern>/rest/v1/*</url-pattern>
+  </filter-mapping>
   <!-- undertow-handlers.conf adds SameSite, and Secure over HTTPS. -->
   <session-config>
     <session-timeout>30</session-timeout>

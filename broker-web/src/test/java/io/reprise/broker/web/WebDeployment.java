@@ -10,6 +10,7 @@ import io.reprise.broker.web.console.SessionFilter;
 import io.reprise.broker.web.console.SessionServlet;
 import io.reprise.broker.web.error.ErrorPageServlet;
 import io.reprise.broker.web.live.LiveStreams;
+import io.reprise.broker.web.messaging.PublishShortcut;
 import io.reprise.broker.web.receive.Receiving;
 import io.reprise.broker.web.settings.WebSettings;
 import io.reprise.broker.web.undertow.SempRootHandler;
@@ -223,6 +224,12 @@ final class WebDeployment implements AutoCloseable {
                                 new ImmediateInstanceFactory<>(new SessionFilter(this::now)))
                         .setAsyncSupported(true))
                 .addFilterUrlMapping("console-session", "/*", DispatcherType.REQUEST)
+                .addFilter(Servlets.filter(
+                                "publish-shortcut",
+                                PublishShortcut.class,
+                                new ImmediateInstanceFactory<>(new PublishShortcut(this::broker, this::now)))
+                        .setAsyncSupported(true))
+                .addFilterUrlMapping("publish-shortcut", "/rest/v1/*", DispatcherType.REQUEST)
                 .addSecurityConstraint(constraint("/console/*", EmptyRoleSemantic.PERMIT))
                 .addListener(liveStreams(streams))
                 .addListener(receiving(streams))

@@ -35,7 +35,11 @@ public final class StrictJson {
     /** Parsson's default of 15,000,000 characters is less than a message may have. Callers bound their input. */
     private static final String SIZE_LIMIT = "org.eclipse.parsson.maxParsingLimit";
 
-    private static final JsonParserFactory PARSERS = Json.createParserFactory(Map.of(SIZE_LIMIT, Integer.MAX_VALUE));
+    /** Parsson's parsers do not take the standard key strategy. */
+    private static final String REJECT_DUPLICATE_KEYS = "org.eclipse.parsson.rejectDuplicateKeys";
+
+    private static final JsonParserFactory PARSERS =
+            Json.createParserFactory(Map.of(REJECT_DUPLICATE_KEYS, true, SIZE_LIMIT, Integer.MAX_VALUE));
     private static final JsonReaderFactory READERS = Json.createReaderFactory(
             Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE, SIZE_LIMIT, Integer.MAX_VALUE));
 
@@ -100,8 +104,7 @@ public final class StrictJson {
         // A parser may ignore a byte order mark [RFC 8259 §8.1].
         String json = text.startsWith("\uFEFF") ? text.substring(1) : text;
         try {
-            requireOneObject(json, source);
-            return parseTrusted(json);
+            return parseOneObject(json, source);
         } catch (BrokerException refusal) {
             throw refusal;
         } catch (JsonParsingException malformed) {
@@ -143,18 +146,17 @@ public final class StrictJson {
                 ErrorCode.PARSE_ERROR, source, String.valueOf(reason), "one JSON object in UTF-8");
     }
 
-    /**
-     * Checks for trailing content, which JsonReader ignores. Reads event by event, because skipObject loops forever on
-     * truncated input.
-     */
-    private static void requireOneObject(String text, String source) {
+    /** Unlike JsonReader, rejects trailing content. */
+    private static JsonObject parseOneObject(String text, String source) {
         try (JsonParser parser = PARSERS.createParser(new StringReader(text))) {
             if (parser.next() != JsonParser.Event.START_OBJECT) {
                 throw unreadable(source, "it does not begin with {");
             }
+            JsonObject object = parser.getObject();
             while (parser.hasNext()) {
                 parser.next();
             }
+            return object;
         }
     }
 

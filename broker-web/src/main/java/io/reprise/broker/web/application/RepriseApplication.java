@@ -48,6 +48,7 @@ import io.reprise.broker.web.management.vpn.MonitorVpns;
 import io.reprise.broker.web.management.vpn.NodeResource;
 import io.reprise.broker.web.management.vpn.RepairResource;
 import io.reprise.broker.web.management.vpn.TransactionResource;
+import io.reprise.broker.web.messaging.BatchResource;
 import io.reprise.broker.web.messaging.DestinationPath;
 import io.reprise.broker.web.messaging.PublishResource;
 import io.reprise.broker.web.messaging.UploadResource;
@@ -113,6 +114,7 @@ public final class RepriseApplication extends Application {
                 new ClearStats(),
                 new UnsupportedCollections(),
                 new PublishResource(clock),
+                new BatchResource(clock),
                 new UploadResource(clock),
                 new ConsumerResource(),
                 new ProduceResource(clock),

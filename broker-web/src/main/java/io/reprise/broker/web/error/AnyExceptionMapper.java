@@ -1,5 +1,6 @@
 package io.reprise.broker.web.error;
 
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.web.broker.EngineResource;
@@ -13,12 +14,18 @@ public final class AnyExceptionMapper extends ErrorMapper implements ExceptionMa
 
     @Override
     public Response toResponse(Throwable fault) {
+        BrokerException error = describe(fault, request.getMethod() + " " + uri.getPath());
+        return errorResponse(error.code(), String.valueOf(error.getMessage()));
+    }
+
+    /** Logs an unexpected failure of a request, and returns what the client may learn of it. */
+    public static BrokerException describe(Throwable fault, String request) {
         String incident = UUID.randomUUID().toString();
-        String method = request.getMethod();
         if (EngineResource.isUnavailable(fault)) {
-            return errorResponse(ErrorCode.VPN_DOWN, "The broker is not running in this server");
+            return new BrokerException(ErrorCode.VPN_DOWN, "The broker is not running in this server");
         }
-        LOG.log(System.Logger.Level.ERROR, "incident " + incident + ": " + method + " " + uri.getPath(), fault);
-        return errorResponse(ErrorCode.INTERNAL_ERROR, "internal error; see the server log for incident " + incident);
+        LOG.log(System.Logger.Level.ERROR, "incident " + incident + ": " + request, fault);
+        return new BrokerException(
+                ErrorCode.INTERNAL_ERROR, "internal error; see the server log for incident " + incident);
     }
 }

@@ -24,9 +24,8 @@ sealed interface MessageContent {
      * Determines the kind of content from the headers, and adds errors to {@code problems}. A structured event is read
      * at once, and may throw MESSAGE_TOO_BIG or PARSE_ERROR.
      */
-    static MessageContent read(HttpHeaders request, InputStream body, Problems problems) {
-        MultivaluedMap<String, String> headers = request.getRequestHeaders();
-        String contentLength = request.getHeaderString(HttpHeaders.CONTENT_LENGTH);
+    static MessageContent read(MultivaluedMap<String, String> headers, InputStream body, Problems problems) {
+        String contentLength = headers.getFirst(HttpHeaders.CONTENT_LENGTH);
         if (!EventMode.isStructured(headers)) {
             Optional<CloudEvent> event = BinaryEvent.read(headers, problems);
             return new Payload(event, PayloadType.read(headers, problems), body, contentLength);

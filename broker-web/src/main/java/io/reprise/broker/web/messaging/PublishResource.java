@@ -22,6 +22,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
@@ -73,16 +74,22 @@ public final class PublishResource extends EngineResource {
 
     private Response publish(
             VpnSpi vpn, Supplier<TopicName> destination, UriInfo uri, HttpHeaders headers, InputStream body) {
+        Problems problems = new Problems();
+        QueryParameters.read(uri.getQueryParameters(), Set.of(), problems);
         try (ChargedBody charged = new ChargedBody(body, MemoryBudget.of(broker()))) {
-            return publish(vpn, message(destination, uri, headers, charged));
+            return publish(vpn, message(destination, headers.getRequestHeaders(), charged, problems, clock));
         }
     }
 
     static Response publish(VpnSpi vpn, Message message) {
-        Map<String, Object> result =
-                message.deliveryMode().isGuaranteed() ? publishGuaranteed(vpn, message) : publishDirect(vpn, message);
-        return Response.ok(JsonText.writeObject(result), MediaType.APPLICATION_JSON_TYPE)
+        return Response.ok(publishForResult(vpn, message), MediaType.APPLICATION_JSON_TYPE)
                 .build();
+    }
+
+    /** Publishes a message, and returns the body of the response. */
+    static byte[] publishForResult(VpnSpi vpn, Message message) {
+        return JsonText.writeObject(
+                message.deliveryMode().isGuaranteed() ? publishGuaranteed(vpn, message) : publishDirect(vpn, message));
     }
 
     private static Map<String, Object> publishGuaranteed(VpnSpi vpn, Message message) {
@@ -95,11 +102,15 @@ public final class PublishResource extends EngineResource {
         return Map.of("direct", true);
     }
 
-    private Message message(Supplier<TopicName> destination, UriInfo uri, HttpHeaders headers, InputStream body) {
-        Problems problems = new Problems();
-        QueryParameters.read(uri.getQueryParameters(), Set.of(), problems);
+    /** Reads a request's message, or throws its errors together with those already in {@code problems}. */
+    static Message message(
+            Supplier<TopicName> destination,
+            MultivaluedMap<String, String> headers,
+            InputStream body,
+            Problems problems,
+            InstantSource clock) {
         Optional<TopicName> topic = problems.parse(destination);
-        MessageHeaders messageHeaders = MessageHeaders.read(headers.getRequestHeaders(), problems);
+        MessageHeaders messageHeaders = MessageHeaders.read(headers, problems);
         MessageContent content = MessageContent.read(headers, body, problems);
         if (content.isEvent()) {
             messageHeaders.rejectEventProperties();

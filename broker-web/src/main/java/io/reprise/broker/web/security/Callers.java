@@ -1,6 +1,7 @@
 package io.reprise.broker.web.security;
 
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
@@ -34,6 +35,16 @@ public final class Callers {
 
     public static VpnSpi vpn(RoutingSpi routing, String vpnName, HttpServletRequest request) {
         ClientIdentity caller = of(request);
-        return routing.open(Caller.client(vpnName, caller)).named(caller.username() + "@" + caller.address());
+        return named(routing.open(Caller.client(vpnName, caller)), caller);
+    }
+
+    /** Connects without a call through the container. */
+    public static VpnSpi vpn(BrokerSpi broker, String vpnName, HttpServletRequest request) {
+        ClientIdentity caller = of(request);
+        return named(broker.vpn(vpnName, caller), caller);
+    }
+
+    private static VpnSpi named(VpnSpi vpn, ClientIdentity caller) {
+        return vpn.named(caller.username() + "@" + caller.address());
     }
 }

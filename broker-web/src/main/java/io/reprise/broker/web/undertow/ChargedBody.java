@@ -24,12 +24,19 @@ public final class ChargedBody extends FilterInputStream {
 
     private final ClientConnection connection = ClientConnection.current();
     private final MemoryAccount memory;
+    private final int copies;
     private volatile @Nullable String shedReason;
     private volatile boolean reading;
     private volatile long readBeganNanos;
 
     public ChargedBody(InputStream body, MemoryBudget budget) {
+        this(body, budget, COPIES);
+    }
+
+    /** @param copies how often each byte is counted */
+    public ChargedBody(InputStream body, MemoryBudget budget, int copies) {
         super(body);
+        this.copies = copies;
         memory = budget.open(MemoryUse.INBOUND, this::shed);
     }
 
@@ -49,14 +56,14 @@ public final class ChargedBody extends FilterInputStream {
         reading = true;
         int read = super.read(into, offset, length);
         reading = false;
-        memory.add((long) COPIES * read);
+        memory.add((long) copies * read);
         memory.relieve();
         return read;
     }
 
     /** Stops counting bytes that have been read and are no longer in memory. */
     public void release(int bytes) {
-        memory.release((long) COPIES * bytes);
+        memory.release((long) copies * bytes);
     }
 
     /** The container closes the request's own stream. */

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 /** Percent-encodes the characters that the listener lets through but {@link java.net.URI}, and so Jakarta REST, rejects. */
 record UrlEscaper(HttpHandler next) implements HttpHandler {
+    private static final Pattern PLAIN = Pattern.compile("[\\w./-]*+");
     private static final Pattern ILLEGAL = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]+");
 
     /** With {@code allow-unescaped-characters-in-url}, the listener has decoded the path except for slashes and backslashes. */
@@ -27,16 +28,24 @@ record UrlEscaper(HttpHandler next) implements HttpHandler {
 
     @Override
     public void handleRequest(HttpServerExchange exchange) throws Exception {
+        if (!exchange.getQueryString().isEmpty()
+                || !PLAIN.matcher(exchange.getRequestURI()).matches()) {
+            try {
+                escapeTarget(exchange);
+            } catch (BrokerException invalid) {
+                HandlerErrors.send(exchange, invalid.code(), "malformed request: " + invalid.getMessage());
+                return;
+            }
+        }
+        next.handleRequest(exchange);
+    }
+
+    private static void escapeTarget(HttpServerExchange exchange) {
         String path = exchange.getRequestURI();
         var options = exchange.getConnection().getUndertowOptions();
         boolean lenient = options.get(UndertowOptions.ALLOW_UNESCAPED_CHARACTERS_IN_URL, false);
         boolean decoded = lenient && options.get(UndertowOptions.DECODE_URL, true);
-        try {
-            requireUtf8(path, decoded);
-        } catch (BrokerException invalid) {
-            HandlerErrors.send(exchange, invalid.code(), "malformed request: " + invalid.getMessage());
-            return;
-        }
+        requireUtf8(path, decoded);
         if (!exchange.isHostIncludedInRequestURI()) {
             exchange.setRequestURI(
                     decoded
@@ -51,7 +60,6 @@ record UrlEscaper(HttpHandler next) implements HttpHandler {
             // Servlets get this form, and Jakarta REST would decode it a second time.
             exchange.setDecodedQueryString(exchange.getQueryString());
         }
-        next.handleRequest(exchange);
     }
 
     /** Rejects invalid UTF-8. If the listener has decoded the path, invalid bytes have already become the replacement character. */

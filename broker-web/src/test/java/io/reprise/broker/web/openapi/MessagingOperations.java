@@ -53,6 +53,13 @@ final class MessagingOperations {
                                 "The message was stored, accepted as direct, or recognised as a duplicate.",
                                 "")
                         .failsWith(nacks()),
+                Description.of("BatchResource.publish", "Publishes up to 10,000 messages atomically.")
+                        .id("publishBatch")
+                        .accepts(
+                                "MessageBatch",
+                                "{\"messages\":[{\"destination\":\"/TOPIC/orders/new\",\"body\":\"an order\"}]}")
+                        .plain(JSON, Fields.reference("BatchPublished"), "The messages are on disk.", "")
+                        .failsWith(nacks()),
                 Description.of(
                                 "UploadResource.upload",
                                 "Publishes one message of any size: its fields as one line of JSON, then its body.")
@@ -199,6 +206,28 @@ final class MessagingOperations {
                         .number("msgId", "The id under which it is stored.")
                         .flag("direct", "The message was accepted as direct.")
                         .flag("duplicate", "This publisher sequence was already stored.")
+                        .schema());
+        schemas.put(
+                "BatchMessage",
+                Fields.of("A message. It may have all fields of a message file.")
+                        .text("destination", "/TOPIC/… or /QUEUE/…, not encoded.")
+                        .add("body", new Schema<>(), "Text, Base64, or the values of a map or stream message.")
+                        .oneOf("encoding", "Present if the body is Base64.", "base64")
+                        .required("destination")
+                        .schema()
+                        .additionalProperties(true));
+        schemas.put(
+                "MessageBatch",
+                Fields.of("The messages of one commit.")
+                        .list("messages", "BatchMessage", "In the order of publishing.")
+                        .required("messages")
+                        .schema());
+        schemas.put(
+                "BatchPublished",
+                Fields.of("The result of a batch.")
+                        .number("publishedMsgCount", "The messages that were stored.")
+                        .number("duplicateMsgCount", "The messages that were already stored.")
+                        .number("firstMsgId", "The id of the first stored message, if any. The others follow it.")
                         .schema());
         schemas.put(
                 "Produced",

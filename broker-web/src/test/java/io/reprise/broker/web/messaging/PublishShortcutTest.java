@@ -1,0 +1,67 @@
+package io.reprise.broker.web.messaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.model.json.MessageDocument;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.RoutingSpi;
+import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Sends each request twice. A weight in {@code Accept} makes the second one go through Jakarta REST. */
+class PublishShortcutTest {
+    @RegisterExtension
+    final HttpServer server = new HttpServer().withQueue();
+
+    @ParameterizedTest
+    @CsvSource({
+        "client, default/QUEUE/q, Solace-Priority, 7, 200",
+        "client, default/TOPIC/a/b.c/consumers, Solace-User-Property-n, 5; type=int8, 200",
+        "client, default/TOPIC/a, Solace-Delivery-Mode, Direct, 200",
+        "client, default/TOPIC/a, Content-Type, text/plain; charset=UTF-8, 200",
+        "client, default/TOPIC/a, Content-Type, application/cloudevents+json, 400",
+        "client, default/TOPIC/a, Solace-Priority, high, 400",
+        "client, default/TOPIC/a, ce-id, 1, 400",
+        "client, default/TOPIC/a, If-Match, *, 400",
+        "client, default/TOPIC/a?x=1, Solace-Priority, 7, 400",
+        "client, default/QUEUE/no%2Fsuch, Solace-Priority, 7, 404",
+        "client, missing/QUEUE/q, Solace-Priority, 7, 404",
+        "monitor, default/QUEUE/q, Solace-Priority, 7, 403"
+    })
+    void answersAndPublishesAsTheResourceDoes(String user, String path, String header, String value, int status) {
+        TestResponse shortcut = post(user, path, header, value, "*/*");
+        TestResponse resource = post(user, path, header, value, "*/*;q=0.5");
+
+        assertThat(shortcut.status()).isEqualTo(status).isEqualTo(resource.status());
+        assertThat(withoutId(shortcut)).isEqualTo(withoutId(resource));
+        assertThat(shortcut.header("Content-Type")).isEqualTo(resource.header("Content-Type"));
+        List<Message> published = new ArrayList<>(server.engine().published());
+        published.addAll(server.engine().publishedDirect());
+        assertThat(published).hasSizeGreaterThanOrEqualTo(status == 200 ? 2 : 0);
+        assertThat(published.stream().map(MessageDocument::write).distinct()).hasSizeLessThan(2);
+    }
+
+    @Test
+    void onlyTheResourceCallsTheSingleton() {
+        post("client", "default/QUEUE/q", "Solace-Priority", "7", "*/*");
+        assertThat(server.spy().calls(RoutingSpi.class, "open")).isEmpty();
+
+        post("client", "default/QUEUE/q", "Solace-Priority", "7", "*/*;q=0.5");
+        assertThat(server.spy().calls(RoutingSpi.class, "open")).hasSize(1);
+    }
+
+    private TestResponse post(String user, String path, String header, String value, String accept) {
+        return server.as(user)
+                .post("rest/v1/" + path, "text", header, value, "Accept", accept, "Solace-Message-ID", "same");
+    }
+
+    private static String withoutId(TestResponse response) {
+        return response.text().replaceFirst("\"msgId\":\\d+", "\"msgId\"");
+    }
+}
