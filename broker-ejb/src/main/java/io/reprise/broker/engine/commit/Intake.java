@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Any thread may offer operations, and only the committer polls them. The queues are lock-free.
  */
 public final class Intake {
-    private final Queue<Operation> settlements = new ConcurrentLinkedQueue<>();
+    private final SettlementLane settlements = new SettlementLane();
     private final Queue<Operation> publishes = new ConcurrentLinkedQueue<>();
     private final PromotionLane promotions;
     /** Operations that {@link #poll} returned and that must be decided again. Used only by the committer thread. */
@@ -52,7 +52,6 @@ public final class Intake {
 
     /** Queues an operation. A publish waits up to {@code waitMillis} for capacity, and is then rejected. */
     public void offer(Operation operation, long waitMillis) {
-        operation.setTimeouts(timeouts);
         if (!capacity.acquire(operation, waitMillis)) {
             operation.withdraw(new CommitOutcome.Rejected(
                     ErrorCode.BACK_PRESSURE,
@@ -60,15 +59,32 @@ public final class Intake {
                             + " ms"));
             return;
         }
+        enqueue(operation);
+    }
+
+    /** Whether less than half of the capacity is in use, so that a small publish may be offered {@link #offerAtOnce at once}. */
+    public boolean hasAmpleRoom() {
+        return capacity.isAmple();
+    }
+
+    /** Queues an operation without waiting, even if others have used up the capacity since {@link #hasAmpleRoom}. */
+    public void offerAtOnce(Operation operation) {
+        capacity.overdraw(operation);
+        enqueue(operation);
+    }
+
+    private void enqueue(Operation operation) {
+        operation.setTimeouts(timeouts);
         queued.incrementAndGet();
-        (operation.intakeKib() > 0 ? publishes : settlements).add(operation);
+        boolean mustWake =
+                operation.intakeKib() > 0 ? publishes.add(operation) : settlements.add(operation, System.nanoTime());
         CommitOutcome closed = closedWith;
         if (closed != null) {
             operation.withdraw(closed);
         }
         if (operation.hasWaitingCaller() && groupCommit.arrived()) {
             LockSupport.unpark(committer);
-        } else {
+        } else if (mustWake) {
             wake();
         }
     }
@@ -184,15 +200,15 @@ public final class Intake {
         idle = true;
         try {
             boolean interrupted = false;
-            while (putBack.isEmpty() && settlements.isEmpty() && publishes.isEmpty() && closedWith == null) {
+            while (putBack.isEmpty() && publishes.isEmpty() && closedWith == null) {
                 long nowNanos = System.nanoTime();
                 long untilMarkNanos = marks.nanosUntilForced(nowNanos);
                 long leftNanos = maxWaitNanos == Long.MAX_VALUE ? maxWaitNanos : maxWaitNanos - (nowNanos - startNanos);
-                long untilPromotionNanos = promotions.nanosUntilDue(nowNanos);
-                if (untilMarkNanos <= 0 || leftNanos <= 0 || untilPromotionNanos <= 0) {
+                long untilDueNanos = Math.min(settlements.nanosUntilDue(nowNanos), promotions.nanosUntilDue(nowNanos));
+                if (untilMarkNanos <= 0 || leftNanos <= 0 || untilDueNanos <= 0) {
                     break;
                 }
-                park(untilMarkNanos, Math.min(leftNanos, untilPromotionNanos));
+                park(untilMarkNanos, Math.min(leftNanos, untilDueNanos));
                 interrupted |= Thread.interrupted();
             }
             if (interrupted) {
@@ -225,7 +241,7 @@ public final class Intake {
      */
     void close(CommitOutcome outcome) {
         markClosed(outcome);
-        withdrawAll(publishes, outcome);
+        withdrawPublishes(outcome);
         promotions.close(outcome);
         Thread thread = committer;
         if (thread != null) {
@@ -239,8 +255,8 @@ public final class Intake {
         capacity.close();
     }
 
-    private static void withdrawAll(Queue<Operation> lane, CommitOutcome outcome) {
-        lane.forEach(operation -> operation.withdraw(outcome));
+    private void withdrawPublishes(CommitOutcome outcome) {
+        publishes.forEach(operation -> operation.withdraw(outcome));
     }
 
     public boolean isClosed() {
@@ -255,8 +271,8 @@ public final class Intake {
     /** Completes all queued operations with the given outcome, after the committer has stopped. */
     void abandon(CommitOutcome outcome) {
         markClosed(outcome);
-        withdrawAll(settlements, outcome);
-        withdrawAll(publishes, outcome);
+        settlements.withdrawAll(outcome);
+        withdrawPublishes(outcome);
         promotions.close(outcome);
     }
 

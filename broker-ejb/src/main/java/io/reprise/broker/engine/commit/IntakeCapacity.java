@@ -17,14 +17,26 @@ final class IntakeCapacity {
     private final MemoryBudget memory;
     private final MemoryAccount account;
     private final int totalKib;
-    private final Semaphore availableKib;
+    private final Permits availableKib;
     private final AtomicBoolean closed = new AtomicBoolean();
+
+    private static final class Permits extends Semaphore {
+        private static final long serialVersionUID = 1L;
+
+        Permits(int permits) {
+            super(permits);
+        }
+
+        void overdraw(int permits) {
+            reducePermits(permits);
+        }
+    }
 
     IntakeCapacity(int totalKib, MemoryBudget memory) {
         this.memory = memory;
         this.account = memory.openQueued();
         this.totalKib = totalKib;
-        this.availableKib = new Semaphore(totalKib);
+        this.availableKib = new Permits(totalKib);
     }
 
     int totalKib() {
@@ -33,6 +45,17 @@ final class IntakeCapacity {
 
     boolean isAvailable() {
         return availableKib.availablePermits() > 0 && !isOverBudget();
+    }
+
+    boolean isAmple() {
+        return availableKib.availablePermits() > totalKib / 2 && !isOverBudget();
+    }
+
+    /** Takes the capacity for an operation even if it is not available. */
+    void overdraw(Operation operation) {
+        int kib = kib(operation);
+        availableKib.overdraw(kib);
+        account.add(kib * 1024L + operation.uploadedBytes());
     }
 
     private boolean isOverBudget() {

@@ -61,6 +61,11 @@ public abstract class Operation implements PendingOutcomeSpi {
         return false;
     }
 
+    /** Whether it may wait briefly for an entry that is written anyway; see {@link SettlementLane}. Must not change. */
+    protected boolean isDeferrable() {
+        return false;
+    }
+
     /** Sets the deadline for waiting for replay log space, unless it is set. Called only by the committer. */
     final void startParkDeadline(long nanos) {
         if (!hasParkDeadline) {

@@ -380,6 +380,11 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
         return session.flow().redeliveryOverride();
     }
 
+    /** Whether another message may be waiting until this one's acknowledgement is stored. */
+    public boolean holdsBackOthers() {
+        return session.dispatch().sessionDispatcher().awaitsAcknowledgements(session);
+    }
+
     /** Whether its consumer is an AMQP or MQTT client. */
     public boolean isRemote() {
         return session().isRemote();

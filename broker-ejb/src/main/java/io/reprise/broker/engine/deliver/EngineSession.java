@@ -15,6 +15,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.work.HandOff;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
@@ -358,6 +359,10 @@ final class EngineSession implements ConsumerSession {
 
     void execute(@Nullable Runnable runnable) {
         if (runnable == null) {
+            return;
+        }
+        if (runnable instanceof HandOff) {
+            runnable.run();
             return;
         }
         try {

@@ -274,6 +274,14 @@ final class SessionDispatcher {
         return true;
     }
 
+    /** Whether delivery depends on a session's acknowledgements, because of group order or its limit of unacknowledged messages. */
+    boolean awaitsAcknowledgements(EngineSession session) {
+        synchronized (monitor) {
+            return monitor.config().ordersGroups()
+                    || !session.flow().hasCapacity(monitor.config().settings().maxDeliveredUnackedMsgsPerFlow());
+        }
+    }
+
     void wakeAll() {
         monitor.changeAndWakeAll(() -> {});
     }

@@ -30,6 +30,7 @@ import io.reprise.broker.model.spi.BodyStoreSpi;
 import io.reprise.broker.model.spi.BodyUpload;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
+import io.reprise.broker.model.spi.memory.MessageMemory;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -40,6 +41,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A caller's connection to a VPN: checks its work units (transactions) and queues them for the commit thread. Thread-safe. */
 public final class EngineVpn implements VpnSpi {
+    /** Messages of this size need no upload, even if each of their characters takes three bytes. */
+    private static final int MAX_SMALL_UNIT_BYTES = MessageEncoding.UPLOAD_THRESHOLD_BYTES / 4;
+
+    /** Covers the encoded headers that a message's size leaves out. */
+    private static final int MESSAGE_HEADER_BYTES = 256;
+
     private final CallScope scope;
     private final ClientCounters client;
 
@@ -67,6 +74,28 @@ public final class EngineVpn implements VpnSpi {
     public PendingOutcome submit(WorkUnit unit) {
 
         return encodeAndSubmit(unit, (publishing, encoded) -> publishing.submit(encoded, unit));
+    }
+
+    @Override
+    public @Nullable PendingOutcome trySubmit(WorkUnit unit) {
+        VpnEpoch epoch = scope.vpn().epochOrNull();
+        return epoch != null
+                        && !unit.isEmpty()
+                        && isSmall(unit)
+                        && epoch.core().intake().hasAmpleRoom()
+                ? encodeAndSubmit(unit, (publishing, encoded) -> publishing.submitAtOnce(encoded, unit))
+                : null;
+    }
+
+    private static boolean isSmall(WorkUnit unit) {
+        long bytes = 0;
+        for (Message message : unit.publishes()) {
+            bytes += MessageMemory.bytes(message) + MESSAGE_HEADER_BYTES;
+            if (message.largeBody() != null || bytes > MAX_SMALL_UNIT_BYTES) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override

@@ -47,8 +47,19 @@ public final class Publishing {
             return core.decide(
                     TicketDecider.ENTRY_BYTES, (operation, draft) -> TicketDecider.resolve(ticket, operation, draft));
         }
+        return core.offer(begin(work, unit));
+    }
+
+    /** Queues a small unit without waiting for capacity. */
+    PendingOutcome submitAtOnce(EncodedUnit work, WorkUnit unit) {
+        UnitOperation operation = begin(work, unit);
+        core.intake().offerAtOnce(operation);
+        return operation;
+    }
+
+    private UnitOperation begin(EncodedUnit work, WorkUnit unit) {
         undecided.add(work.messages());
-        return core.offer(new UnitOperation(work, unit, undecided, acceptor, core.timeoutMillis()));
+        return new UnitOperation(work, unit, undecided, acceptor, core.timeoutMillis());
     }
 
     PendingOutcome prepare(BranchId branch, EncodedUnit work) {

@@ -5,6 +5,7 @@ import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.Outcomes;
 import io.reprise.broker.engine.commit.RoutingDecision;
+import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Removal;
@@ -26,6 +27,7 @@ final class UnitOperation extends Operation {
     private final @Nullable CommitTicket ticket;
     private final int entryBytes;
     private final boolean answeredAtAdmission;
+    private final boolean deferrable;
     private final UndecidedSubjects undecided;
     private boolean isDecided;
     private int admittedMessages;
@@ -42,6 +44,9 @@ final class UnitOperation extends Operation {
         this.work = work;
         this.undecided = undecided;
         this.answeredAtAdmission = unit.isAnsweredAtAdmission();
+        this.deferrable = unit.isUnawaited()
+                && work.messages().isEmpty()
+                && work.acknowledgements().stream().noneMatch(EngineDelivery::holdsBackOthers);
         this.sessionChanges = unit.sessionChanges();
         int bytes = entryBytes(work.messages(), work.acknowledgements().size());
         for (SessionChange change : sessionChanges) {
@@ -75,7 +80,12 @@ final class UnitOperation extends Operation {
     protected boolean hasWaitingCaller() {
         return work.messages().isEmpty() && !work.acknowledgements().isEmpty()
                 ? !work.acknowledgements().get(0).isRemote()
-                : !answeredAtAdmission;
+                : !answeredAtAdmission && !deferrable;
+    }
+
+    @Override
+    protected boolean isDeferrable() {
+        return deferrable;
     }
 
     @Override

@@ -47,6 +47,12 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
         return new LostAcknowledgement(scope, lost).after(rest.isEmpty() ? PendingOutcome.done() : vpn.submit(rest));
     }
 
+    /** Every unit takes the one path that applies the faults. */
+    @Override
+    public @Nullable PendingOutcome trySubmit(WorkUnit unit) {
+        return null;
+    }
+
     @Override
     public CommitOutcome prepare(Xid xid, WorkUnit unit) {
         if (fails(unit)) {

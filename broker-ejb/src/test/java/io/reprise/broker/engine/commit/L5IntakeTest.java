@@ -15,14 +15,21 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.Publisher;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.QueuedPublisher;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +83,63 @@ class L5IntakeTest {
         EntryHead first = broker.entriesFrom(from).get(0);
         assertThat(first.effects()).hasAtLeastOneElementOfType(Removed.class);
         assertThat(broker.spooled("q")).isEqualTo(65);
+    }
+
+    @Test
+    void anAcknowledgementThatNobodyAwaitsIsStoredWithoutOtherTraffic() {
+        broker.createQueue("q", "q");
+        Delivery delivery = broker.publishAndReceive(broker.consume("q"), "q", "m");
+
+        broker.vpn.submit(WorkUnit.acknowledging(delivery).unawaited()).await().orThrow();
+
+        assertThat(broker.spooled("q")).isZero();
+    }
+
+    @Test
+    void anAcknowledgementIsDeferredOnlyIfNoMessageCanWaitForIt() {
+        broker.createQueue("free", "free");
+        broker.createQueue("full", TestVpn.queue().with(Map.of("maxDeliveredUnackedMsgsPerFlow", 1L)), "full");
+        broker.createQueue("grouped", TestVpn.queue().with(Map.of("groupOrderEnabled", true)), "grouped");
+
+        assertThat(Stream.of("free", "full", "grouped").filter(queue -> {
+                    Delivery delivery = broker.publishAndReceive(broker.consume(queue), queue, "m");
+                    return ((Operation) broker.spi()
+                                    .submit(WorkUnit.acknowledging(delivery).unawaited()))
+                            .isDeferrable();
+                }))
+                .containsExactly("free");
+    }
+
+    @Test
+    void aPublishThatCouldBlockIsQueuedAndLaterOnesStayBehindIt() {
+        broker.createQueue("q", "q");
+        Queue<Runnable> tasks = new ArrayDeque<>();
+        Publisher publisher = QueuedPublisher.eager(broker::spi, tasks::add);
+
+        publisher.submit(WorkUnit.publishing(message("q", "small"))).await().orThrow();
+        publisher.submit(WorkUnit.publishing(message("q", "x".repeat(300_000))));
+        PendingOutcome last = publisher.submit(WorkUnit.publishing(message("q", "last")));
+
+        assertThat(broker.spooled("q")).isOne();
+        tasks.remove().run();
+        last.await().orThrow();
+        assertThat(broker.drain(broker.consume("q"))).extracting(String::length).containsExactly(5, 300_000, 4);
+    }
+
+    @Test
+    void submittingWithoutBlockingLeavesHalfOfTheInputQueueFree() {
+        startWith(Duration.ofSeconds(20), 64);
+        ScriptedStore.Gate gate = broker.holdCommitter();
+
+        long submitted = Stream.generate(() -> broker.spi().trySubmit(WorkUnit.publishing(message("q", "m"))))
+                .limit(100)
+                .takeWhile(Objects::nonNull)
+                .count();
+
+        gate.open();
+        assertThat(submitted).isEqualTo(32);
+        broker.publish("q", "last").orThrow();
+        assertThat(broker.spooled("q")).isEqualTo(33);
     }
 
     @Test

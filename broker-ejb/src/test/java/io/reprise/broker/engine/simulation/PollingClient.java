@@ -32,7 +32,7 @@ final class PollingClient extends Client {
     @Override
     PendingOutcome settle(Delivery delivery, Outcome outcome) {
         return switch (outcome) {
-            case ACCEPT -> binding.vpn.submit(WorkUnit.acknowledging(delivery));
+            case ACCEPT -> binding.vpn.submit(acknowledging(delivery));
             case FAIL -> binding.vpn.fail(delivery);
             case REJECT -> binding.vpn.reject(delivery);
             case RELEASE -> {
@@ -40,6 +40,12 @@ final class PollingClient extends Client {
                 yield PendingOutcome.done();
             }
         };
+    }
+
+    /** Every other acknowledgement is left to the broker to defer. */
+    private static WorkUnit acknowledging(Delivery delivery) {
+        WorkUnit unit = WorkUnit.acknowledging(delivery);
+        return delivery.msgId() % 2 == 0 ? unit.unawaited() : unit;
     }
 
     @Override

@@ -17,6 +17,7 @@ public final class WorkUnit {
     private final List<Delivery> acknowledgements = new ArrayList<>(1);
     private final List<SessionChange> sessionChanges = new ArrayList<>(0);
     private boolean answeredAtAdmission;
+    private boolean unawaited;
     private @Nullable CommitTicket ticket;
 
     /**
@@ -53,6 +54,19 @@ public final class WorkUnit {
         ticket = value;
         answeredAtAdmission = false;
         return this;
+    }
+
+    /**
+     * Declares that no client waits for this unit. If it publishes nothing, the broker may then hold it for up to 2 ms,
+     * so that it shares another unit's commit. Its order and its outcome do not change.
+     */
+    public WorkUnit unawaited() {
+        unawaited = true;
+        return this;
+    }
+
+    public boolean isUnawaited() {
+        return unawaited;
     }
 
     public @Nullable CommitTicket ticket() {
@@ -97,6 +111,7 @@ public final class WorkUnit {
         copy.acknowledgements.addAll(acknowledgements);
         copy.sessionChanges.addAll(sessionChanges);
         copy.answeredAtAdmission = answeredAtAdmission;
+        copy.unawaited = unawaited;
         copy.ticket = ticket;
         return copy;
     }

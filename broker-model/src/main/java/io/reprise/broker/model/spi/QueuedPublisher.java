@@ -27,6 +27,7 @@ public final class QueuedPublisher implements Publisher {
     private static final int REQUEST_OVERHEAD_BYTES = 256;
 
     private final Function<WorkUnit, PendingOutcome> submit;
+    private final Function<WorkUnit, @Nullable PendingOutcome> trySubmit;
     private final Consumer<Message> publishDirect;
     private final SerialWork work;
     private final List<Request> queue = new ArrayList<>();
@@ -51,13 +52,31 @@ public final class QueuedPublisher implements Publisher {
         }
     }
 
+    /** Returns a publisher that saves the thread switch for a unit that cannot block and has nothing queued before it. */
+    public static QueuedPublisher eager(Supplier<VpnSpi> vpn, Executor executor) {
+        return new QueuedPublisher(
+                unit -> vpn.get().submit(unit),
+                unit -> vpn.get().trySubmit(unit),
+                message -> vpn.get().live().publish(message),
+                executor);
+    }
+
     public QueuedPublisher(VpnSpi vpn, Executor executor) {
         this(vpn::submit, message -> vpn.live().publish(message), executor);
     }
 
     public QueuedPublisher(
             Function<WorkUnit, PendingOutcome> submit, Consumer<Message> publishDirect, Executor executor) {
+        this(submit, unit -> null, publishDirect, executor);
+    }
+
+    private QueuedPublisher(
+            Function<WorkUnit, PendingOutcome> submit,
+            Function<WorkUnit, @Nullable PendingOutcome> trySubmit,
+            Consumer<Message> publishDirect,
+            Executor executor) {
         this.submit = submit;
+        this.trySubmit = trySubmit;
         this.publishDirect = publishDirect;
         this.work = new SerialWork(
                 executor,
@@ -67,7 +86,23 @@ public final class QueuedPublisher implements Publisher {
 
     @Override
     public PendingOutcome submit(WorkUnit unit) {
-        return add(unit.publishes().stream().mapToLong(MessageMemory::bytes).sum(), () -> submit.apply(unit));
+        PendingOutcome submitted = submitIfIdle(unit);
+        return submitted != null
+                ? submitted
+                : add(unit.publishes().stream().mapToLong(MessageMemory::bytes).sum(), () -> submit.apply(unit));
+    }
+
+    private @Nullable PendingOutcome submitIfIdle(WorkUnit unit) {
+        synchronized (this) {
+            if (queuedBytes > 0) {
+                return null;
+            }
+        }
+        try {
+            return trySubmit.apply(unit);
+        } catch (RuntimeException e) {
+            return failed(e);
+        }
     }
 
     @Override
@@ -124,12 +159,17 @@ public final class QueuedPublisher implements Publisher {
     private static PendingOutcome start(Request request) {
         try {
             return request.action().get();
-        } catch (BrokerException e) {
-            return PendingOutcome.refused(e);
         } catch (RuntimeException e) {
-            SafeLogger.of(QueuedPublisher.class).log(System.Logger.Level.ERROR, "Publishing failed", e);
-            return PendingOutcome.of(new CommitOutcome.Unknown("Publishing failed; see the broker's log"));
+            return failed(e);
         }
+    }
+
+    private static PendingOutcome failed(RuntimeException cause) {
+        if (cause instanceof BrokerException refusal) {
+            return PendingOutcome.refused(refusal);
+        }
+        SafeLogger.of(QueuedPublisher.class).log(System.Logger.Level.ERROR, "Publishing failed", cause);
+        return PendingOutcome.of(new CommitOutcome.Unknown("Publishing failed; see the broker's log"));
     }
 
     private synchronized List<Runnable> free(List<Request> batch) {

@@ -5,6 +5,7 @@ import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.DeliverySettler;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import javax.transaction.xa.Xid;
+import org.jspecify.annotations.Nullable;
 
 /** A caller's thread-safe connection to a VPN. For the methods' contracts, see {@link MessageVpn}. */
 public interface VpnSpi extends DeliverySettler {
@@ -21,6 +23,10 @@ public interface VpnSpi extends DeliverySettler {
     VpnSpi named(String clientName);
 
     CommitOutcome commit(WorkUnit unit);
+
+    /** Like {@link #submit}, but never blocks. Returns null, without any effect, if submitting the unit could block. */
+    @Nullable
+    PendingOutcome trySubmit(WorkUnit unit);
 
     CommitOutcome prepare(Xid xid, WorkUnit unit);
 

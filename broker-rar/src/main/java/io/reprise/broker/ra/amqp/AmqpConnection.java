@@ -48,10 +48,9 @@ final class AmqpConnection {
         wire = transport.wire();
         vpn = wire.opened(containerId);
         nodes = new Nodes(wire.context(), client, vpn, containerId);
-        publisher = new QueuedPublisher(vpn, wire.context().blockingPool());
-        consumers =
-                vpn.openRemoteConnection(wire.outbound().whenRoom(wire.context().blockingPool()));
-        commits = new Commits(wire, transport.reader());
+        publisher = QueuedPublisher.eager(() -> vpn, wire.context().blockingPool());
+        consumers = wire.openReceivers(vpn, wire.context().blockingPool());
+        commits = new Commits(wire, transport.reader(), vpn);
     }
 
     void serve(Connection proton) {

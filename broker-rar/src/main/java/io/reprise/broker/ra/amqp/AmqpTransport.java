@@ -67,7 +67,7 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
     private AmqpTransport(WireConnection wire) {
         this.wire = wire;
         writer = new FrameWriter(wire);
-        reader = new FrameReader(wire, this::onHeader, this::ingest);
+        reader = new FrameReader(wire, this::onHeader, this::ingest, this::flushAcceptances);
     }
 
     public static WireHandler accept(WireConnection wire) {
@@ -152,6 +152,12 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
                             .convertToReadOnly());
         } catch (EngineStateException e) {
             onFailure(e);
+        }
+    }
+
+    void flushAcceptances() {
+        if (connection != null) {
+            connection.commits().acceptances().flush();
         }
     }
 

@@ -3,7 +3,9 @@ package io.reprise.broker.ra.amqp;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.consumer.DeliverySettler;
 import io.reprise.broker.model.spi.wire.CloseReason;
+import io.reprise.broker.ra.wire.Acceptances;
 import io.reprise.broker.ra.wire.WireConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,12 +19,34 @@ final class Commits {
     private final WireConnection wire;
     private final FrameReader reader;
     private final List<Runnable> waiting = new ArrayList<>();
+    private final Acceptances acceptances;
     private int pending;
     private long pendingBytes;
 
-    Commits(WireConnection wire, FrameReader reader) {
+    Commits(WireConnection wire, FrameReader reader, DeliverySettler settler) {
         this.wire = wire;
         this.reader = reader;
+        this.acceptances = new Acceptances(settler, this::trackAcceptance);
+    }
+
+    Acceptances acceptances() {
+        return acceptances;
+    }
+
+    private void trackAcceptance(PendingOutcome commit, Runnable whenStored) {
+        track(commit, 0, outcome -> {
+            requireAcknowledged(outcome);
+            if (outcome instanceof CommitOutcome.Stored) {
+                whenStored.run();
+            }
+        });
+    }
+
+    /** Disconnects if an acceptance was not stored, as AMQP cannot refuse one. The message is requeued, marked as possibly seen. */
+    void requireAcknowledged(CommitOutcome outcome) {
+        if (outcome instanceof CommitOutcome.Rejected rejected) {
+            wire.disconnect(CloseReason.UNAVAILABLE, "An acknowledgement was not stored: " + rejected.text());
+        }
     }
 
     /** Reports an outcome on the event loop. An unknown outcome closes the connection instead, leaving the transfer unsettled. */
@@ -65,6 +89,7 @@ final class Commits {
 
     /** Runs an action when every tracked outcome is known, and reads no frames until then. */
     void afterAll(Runnable action) {
+        acceptances.hurry();
         if (pending == 0) {
             action.run();
         } else {

@@ -7,15 +7,15 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.RepeatedFailures;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.AnnotatedDelivery;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerHandler;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.NetworkReceiver;
-import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.ra.amqp.message.Modifications;
 import io.reprise.broker.ra.jms.ConsumerRequest;
+import io.reprise.broker.ra.wire.Acceptances;
 import java.util.Objects;
 import org.apache.qpid.protonj2.engine.OutgoingDelivery;
 import org.apache.qpid.protonj2.engine.Sender;
@@ -135,7 +135,9 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
     @Override
     void sentPresettled(long token) {
         if (!receiver().isLive()) {
-            receiver().settle(token, Outcome.ACCEPT).whenSettled(wire::execute, this::requireAcknowledged);
+            WorkUnit unit = new WorkUnit().unawaited();
+            receiver().acknowledge(token, unit);
+            connection.vpn().submit(unit).whenSettled(wire::execute, connection.commits()::requireAcknowledged);
         }
     }
 
@@ -166,6 +168,11 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
             return;
         }
         transfer.setLinkedResource(null);
+        if (state instanceof Accepted) {
+            accept(transfer, token);
+            return;
+        }
+        acceptances().flush();
         if (outcome instanceof Modified modified && receiver().find(token) instanceof AnnotatedDelivery delivery) {
             try {
                 Modifications.record(delivery, modified);
@@ -184,6 +191,21 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
         } else if (isActive()) {
             settle(transfer, token, effect, state);
         }
+    }
+
+    /** A client that has settled the transfer itself expects no answer. */
+    private void accept(OutgoingDelivery transfer, long token) {
+        Runnable answer = () -> confirm(transfer, Accepted.getInstance());
+        if (isActive() && transfer.isRemotelySettled()) {
+            acceptances().add(receiver(), token, null);
+            answer.run();
+        } else if (isActive()) {
+            acceptances().add(receiver(), token, answer);
+        }
+    }
+
+    private Acceptances acceptances() {
+        return connection.commits().acceptances();
     }
 
     private static Outcome effectOf(@Nullable Object outcome) {
@@ -218,19 +240,7 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
     }
 
     private void settle(OutgoingDelivery transfer, long token, Outcome effect, @Nullable DeliveryState answer) {
-        connection.commits().track(receiver().settle(token, effect), 0, outcome -> {
-            if (effect == Outcome.ACCEPT) {
-                requireAcknowledged(outcome);
-            }
-            confirm(transfer, answer);
-        });
-    }
-
-    /** Disconnects if an acceptance was not stored, as AMQP cannot refuse one. The message is requeued, marked as possibly seen. */
-    private void requireAcknowledged(CommitOutcome outcome) {
-        if (outcome instanceof CommitOutcome.Rejected rejected) {
-            wire.disconnect(CloseReason.UNAVAILABLE, "An acknowledgement was not stored: " + rejected.text());
-        }
+        connection.commits().track(receiver().settle(token, effect), 0, outcome -> confirm(transfer, answer));
     }
 
     private void confirm(OutgoingDelivery transfer, @Nullable DeliveryState answer) {
@@ -241,6 +251,7 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
 
     @Override
     void stop() {
+        acceptances().flush();
         super.stop();
         if (receiver != null) {
             receiver().close();

@@ -16,6 +16,7 @@ import org.apache.qpid.protonj2.engine.impl.ProtonSession;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.apache.qpid.protonj2.types.transport.Attach;
 import org.apache.qpid.protonj2.types.transport.Close;
+import org.apache.qpid.protonj2.types.transport.Disposition;
 import org.apache.qpid.protonj2.types.transport.End;
 import org.apache.qpid.protonj2.types.transport.ErrorCondition;
 import org.apache.qpid.protonj2.types.transport.Flow;
@@ -77,6 +78,9 @@ final class EngineFilter implements EngineHandler {
 
     @Override
     public void handleRead(EngineHandlerContext context, IncomingAMQPEnvelope frame) {
+        if (!(frame.getBody() instanceof Disposition)) {
+            transport.flushAcceptances();
+        }
         opened |= frame.getBody() instanceof Open;
         if (!opened && frame.getBody() != null) {
             transport.disconnect(

@@ -19,14 +19,16 @@ final class FrameReader extends ByteToMessageDecoder {
     private final WireConnection wire;
     private final Consumer<byte[]> headers;
     private final Consumer<byte[]> frames;
+    private final Runnable afterRead;
     private boolean headerNext = true;
     private int holds;
     private int reservedBytes;
 
-    FrameReader(WireConnection wire, Consumer<byte[]> headers, Consumer<byte[]> frames) {
+    FrameReader(WireConnection wire, Consumer<byte[]> headers, Consumer<byte[]> frames, Runnable afterRead) {
         this.wire = wire;
         this.headers = headers;
         this.frames = frames;
+        this.afterRead = afterRead;
     }
 
     void expectHeader() {
@@ -46,6 +48,15 @@ final class FrameReader extends ByteToMessageDecoder {
                 wire.channel().pipeline().fireChannelRead(Unpooled.EMPTY_BUFFER).fireChannelReadComplete();
             }
         });
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object bytes) throws Exception {
+        try {
+            super.channelRead(context, bytes);
+        } finally {
+            afterRead.run();
+        }
     }
 
     @Override

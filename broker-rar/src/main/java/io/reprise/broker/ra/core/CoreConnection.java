@@ -53,9 +53,8 @@ final class CoreConnection {
         names = new CoreNames(client, protocol.temporaryNames, protocol.messageIds);
         addresses = new Addresses(wire.context(), names, rights);
         Executor workers = wire.context().blockingPool();
-        publisher = new QueuedPublisher(
-                unit -> vpn.submit(unit), message -> vpn.live().publish(message), workers);
-        receivers = vpn.openRemoteConnection(wire.outbound().whenRoom(workers));
+        publisher = QueuedPublisher.eager(this::vpn, workers);
+        receivers = wire.openReceivers(vpn, workers);
     }
 
     /** Thread-safe. */

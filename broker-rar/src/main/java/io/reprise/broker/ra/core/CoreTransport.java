@@ -50,7 +50,7 @@ final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHa
     CoreTransport(CoreProtocol protocol, WireConnection wire) {
         this.protocol = protocol;
         this.wire = wire;
-        reader = new PacketReader(wire, this::onPacket);
+        reader = new PacketReader(wire, this::onPacket, this::flushAcceptances);
         login = new CoreLogin(wire, protocol.securitySettings);
         wire.idleTimeout(wire.context().settings().idleTimeout());
     }
@@ -59,7 +59,17 @@ final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHa
         return reader;
     }
 
+    private void flushAcceptances() {
+        if (connection != null) {
+            connection.order.acceptances().flush();
+        }
+    }
+
     private void onPacket(Packet packet) {
+        if (packet.getType() != PacketImpl.SESS_ACKNOWLEDGE
+                && packet.getType() != PacketImpl.SESS_INDIVIDUAL_ACKNOWLEDGE) {
+            flushAcceptances();
+        }
         if (packet instanceof Ping ping) {
             wire.idleTimeout(Duration.ofMillis(Math.max(0, ping.getConnectionTTL())));
             reply(ping, ping);
@@ -128,8 +138,8 @@ final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHa
 
     private void open(CreateSessionMessage request, WireClient client, Rights rights) {
         try {
-            connection =
-                    new CoreConnection(protocol, new RequestOrder(wire, reader), client, rights, request.getName());
+            connection = new CoreConnection(
+                    protocol, new RequestOrder(wire, reader, client.vpn()), client, rights, request.getName());
         } catch (BrokerException e) {
             wire.disconnect(CloseReason.UNAVAILABLE, String.valueOf(e.getMessage()));
             return;

@@ -26,13 +26,15 @@ final class PacketReader extends ByteToMessageDecoder {
 
     private final WireConnection wire;
     private final Consumer<Packet> packets;
+    private final Runnable afterRead;
     private boolean greeted;
     private int holds;
     private int reservedBytes;
 
-    PacketReader(WireConnection wire, Consumer<Packet> packets) {
+    PacketReader(WireConnection wire, Consumer<Packet> packets, Runnable afterRead) {
         this.wire = wire;
         this.packets = packets;
+        this.afterRead = afterRead;
     }
 
     /** Stops reading until the matching {@link #resume}. */
@@ -48,6 +50,15 @@ final class PacketReader extends ByteToMessageDecoder {
                 wire.channel().pipeline().fireChannelRead(Unpooled.EMPTY_BUFFER).fireChannelReadComplete();
             }
         });
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object bytes) throws Exception {
+        try {
+            super.channelRead(context, bytes);
+        } finally {
+            afterRead.run();
+        }
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerHandler;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.NetworkReceiver;
-import io.reprise.broker.model.spi.wire.CloseReason;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -159,7 +158,7 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
     @Override
     void sent(Transfer transfer) {
         if (session.options.isPreAcknowledge()) {
-            accept(transfer.token);
+            acceptNow(transfer.token);
         }
         endStream();
     }
@@ -201,9 +200,9 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
         for (long acknowledged : ids) {
             long token = Objects.requireNonNull(open.remove(acknowledged)).token();
             if (transaction == null && acknowledged == streamedId) {
-                afterStream.add(() -> accept(token));
+                afterStream.add(() -> acceptNow(token));
             } else if (transaction == null) {
-                accept(token);
+                session.connection.order.acceptances().add(receiver(), token, null);
             } else {
                 transaction.acknowledge(receiver(), token);
             }
@@ -211,14 +210,10 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
         return true;
     }
 
-    /** Disconnects if an acknowledgement was not stored. The message is requeued, marked as possibly seen. */
-    private void accept(long token) {
-        session.connection.order.track(receiver().settle(token, Outcome.ACCEPT), 0, failure -> {
-            if (failure != null) {
-                wire.disconnect(
-                        CloseReason.UNAVAILABLE, "An acknowledgement was not stored: " + CoreErrors.text(failure));
-            }
-        });
+    /** Accepts outside a socket read, whose end would submit the acknowledgement. */
+    private void acceptNow(long token) {
+        session.connection.order.acceptances().add(receiver(), token, null);
+        session.connection.order.flushAcceptances();
     }
 
     /** The engine decides by its own clock. Until then this consumer does not get the message again. */

@@ -3,6 +3,9 @@ package io.reprise.broker.ra.core;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.consumer.DeliverySettler;
+import io.reprise.broker.model.spi.wire.CloseReason;
+import io.reprise.broker.ra.wire.Acceptances;
 import io.reprise.broker.ra.wire.WireConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,13 +20,40 @@ final class RequestOrder {
     private final WireConnection wire;
     private final PacketReader reader;
     private final List<Runnable> waiting = new ArrayList<>();
+    private final Acceptances acceptances;
     private int pending;
     private long pendingBytes;
     private boolean full;
 
-    RequestOrder(WireConnection wire, PacketReader reader) {
+    RequestOrder(WireConnection wire, PacketReader reader, DeliverySettler settler) {
         this.wire = wire;
         this.reader = reader;
+        this.acceptances = new Acceptances(settler, this::trackAcceptance);
+    }
+
+    Acceptances acceptances() {
+        return acceptances;
+    }
+
+    /** Submits the acknowledgements so far. While a request waits for all outcomes, none of them may be deferred. */
+    void flushAcceptances() {
+        if (waiting.isEmpty()) {
+            acceptances.flush();
+        } else {
+            acceptances.hurry();
+        }
+    }
+
+    /** Disconnects if an acknowledgement was not stored. The message is requeued, marked as possibly seen. */
+    private void trackAcceptance(PendingOutcome commit, Runnable whenStored) {
+        track(commit, 0, failure -> {
+            if (failure == null) {
+                whenStored.run();
+            } else {
+                wire.disconnect(
+                        CloseReason.UNAVAILABLE, "An acknowledgement was not stored: " + CoreErrors.text(failure));
+            }
+        });
     }
 
     WireConnection wire() {
@@ -65,6 +95,7 @@ final class RequestOrder {
 
     /** Runs an action when every tracked outcome is known, and reads no packets until then. */
     void afterAll(Runnable action) {
+        acceptances.hurry();
         if (pending == 0) {
             action.run();
         } else {

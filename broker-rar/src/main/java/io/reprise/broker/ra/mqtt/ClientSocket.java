@@ -3,11 +3,14 @@ package io.reprise.broker.ra.mqtt;
 import io.netty.handler.codec.mqtt.MqttConnAckMessage;
 import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttPublishMessage;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.ra.wire.WireConnection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -65,6 +68,10 @@ final class ClientSocket {
     /** Returns the memory account for outgoing data. {@link #send} takes over the bytes reserved for its packet. */
     MemoryAccount memory() {
         return wire.outbound();
+    }
+
+    NetworkReceivers openReceivers(VpnSpi vpn, Executor session) {
+        return wire.openReceivers(vpn, session);
     }
 
     /** Returns whether the memory budget allows another message to be fetched. If not, the session is woken later. */

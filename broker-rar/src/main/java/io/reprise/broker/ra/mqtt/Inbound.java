@@ -44,7 +44,7 @@ final class Inbound {
         this.sources = sources;
         this.close = close;
         client = context.client();
-        publisher = new QueuedPublisher(client.vpn(), context.wire().blockingPool());
+        publisher = QueuedPublisher.eager(client::vpn, context.wire().blockingPool());
         origin = MessageMapping.origin(client.id());
     }
 

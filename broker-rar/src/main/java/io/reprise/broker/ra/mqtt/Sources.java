@@ -108,7 +108,7 @@ final class Sources {
         }
         Client client = context.client();
         if (connection == null) {
-            connection = client.vpn().openRemoteConnection(memory().whenRoom(context.executor()));
+            connection = client.socket().openReceivers(client.vpn(), context.executor());
         }
         ConsumerFlow flow = context.wire()
                 .broker()

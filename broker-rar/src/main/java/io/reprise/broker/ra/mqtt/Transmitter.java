@@ -3,6 +3,7 @@ package io.reprise.broker.ra.mqtt;
 import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import java.util.ArrayList;
@@ -257,17 +258,25 @@ final class Transmitter {
             return;
         }
         List<Runnable> waiting = afterCommit;
-        PendingOutcome pending = client.vpn().submit(context.store().fenced(unit));
+        PendingOutcome pending =
+                client.vpn().submit(context.store().fenced(waiting.isEmpty() ? unit.unawaited() : unit));
         unit = new WorkUnit();
         afterCommit = new ArrayList<>(0);
-        pending.whenSettled(context.executor(), outcome -> {
-            try {
-                outcome.orThrow();
-                waiting.forEach(Runnable::run);
-            } catch (BrokerException e) {
-                close.accept(MqttException.of(e));
+        pending.whenSettled(Runnable::run, outcome -> {
+            // Most outcomes need no action, and are not worth waking the session for.
+            if (!waiting.isEmpty() || !(outcome instanceof CommitOutcome.Stored)) {
+                context.executor().execute(() -> committed(outcome, waiting));
             }
         });
+    }
+
+    private void committed(CommitOutcome outcome, List<Runnable> waiting) {
+        try {
+            outcome.orThrow();
+            waiting.forEach(Runnable::run);
+        } catch (BrokerException e) {
+            close.accept(MqttException.of(e));
+        }
     }
 
     /** Adds the deliveries that have no record yet, so that the next connection marks them as duplicates. */

@@ -13,6 +13,7 @@ import io.netty.util.NetUtil;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MemoryHolder;
 import io.reprise.broker.model.spi.memory.MemoryUse;
@@ -20,6 +21,7 @@ import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.model.spi.wire.ConnectionView;
 import io.reprise.broker.model.spi.wire.ListenerView;
 import io.reprise.broker.model.spi.wire.Traffic;
+import io.reprise.broker.model.work.HandOff;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
@@ -27,6 +29,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -251,6 +254,11 @@ public final class WireConnection {
     /** Returns the memory account for outgoing data. Thread-safe. */
     public MemoryAccount outbound() {
         return outbound;
+    }
+
+    /** Opens the connection's consumers. They run on {@code threads}, which must only queue tasks, while the memory budget has room. */
+    public NetworkReceivers openReceivers(VpnSpi vpn, Executor threads) {
+        return vpn.openRemoteConnection((Executor & HandOff) outbound.whenRoom(threads)::execute);
     }
 
     double slowness() {

@@ -3,10 +3,13 @@ package io.reprise.broker.ra.amqp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.spi.wire.CloseReason;
+import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.jms.RepriseQueue;
 import io.reprise.broker.ra.jms.RepriseTopic;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -40,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Outcomes, flow control and refusals, frame by frame. */
 class LinkProtocolTest extends AmqpFixture {
@@ -64,6 +68,59 @@ class LinkProtocolTest extends AmqpFixture {
 
         assertThat(context().createConsumer(orders).receive(WAIT_MILLIS).getIntProperty("JMSXDeliveryCount"))
                 .isEqualTo(nextCount);
+    }
+
+    @Test
+    void acceptancesOfOneReadShareACommitAndAreConfirmedAfterIt() throws IOException {
+        RawPeer peer = consumerOfThree();
+        InMemoryVpnStore store = broker.store(Broker.DEFAULT_VPN);
+        broker.flush(Broker.DEFAULT_VPN);
+        long before = store.lastCommitNo();
+
+        peer.write(frames(accepted(0, true), accepted(1, false), accepted(2, true)));
+
+        assertThat(peer.expect(Disposition.class).getFirst()).isOne();
+        assertThat(statistics("orders").spooledMsgCount()).isZero();
+        assertThat(store.lastCommitNo()).isEqualTo(before + 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void acceptancesTakeEffectBeforeACloseOrALossInTheSameRead(boolean orderly) throws IOException {
+        try (RawPeer peer = consumerOfThree()) {
+            peer.write(
+                    orderly
+                            ? frames(accepted(0, true), accepted(1, true), new Close())
+                            : frames(accepted(0, true), accepted(1, true)));
+        }
+
+        assertThat(text(context().createConsumer(orders))).isEqualTo("c");
+        awaitDepth("orders", 0);
+    }
+
+    private RawPeer consumerOfThree() throws IOException {
+        put("a", "b", "c");
+        RawPeer peer = peer().consumer("orders", 3);
+        for (int i = 0; i < 3; i++) {
+            peer.expect(Transfer.class);
+        }
+        return peer;
+    }
+
+    private static Disposition accepted(int deliveryId, boolean settled) {
+        return new Disposition()
+                .setRole(Role.RECEIVER)
+                .setFirst(deliveryId)
+                .setSettled(settled)
+                .setState(Accepted.getInstance());
+    }
+
+    private static byte[] frames(Object... performatives) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        for (Object performative : performatives) {
+            bytes.writeBytes(RawPeer.frame(performative, new byte[0]));
+        }
+        return bytes.toByteArray();
     }
 
     @Test

@@ -66,6 +66,12 @@ record RoutedVpn(
                 whole -> vpn.sends().submit(new SendRequest(Step.COMMIT, caller, clientName, null, whole), local));
     }
 
+    /** The owner may change at any time, and a send to another node waits for credit. */
+    @Override
+    public @Nullable PendingOutcome trySubmit(WorkUnit unit) {
+        return null;
+    }
+
     /** Uploads large bodies first, so that a request carries only references to them. */
     private PendingOutcome withUploads(WorkUnit unit, Function<WorkUnit, PendingOutcome> send) {
         WorkUnit completed;

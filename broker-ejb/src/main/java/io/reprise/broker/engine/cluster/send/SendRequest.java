@@ -89,6 +89,7 @@ public record SendRequest(
         CHANGES.write(out, unit.sessionChanges()).writeVarInt(acknowledged.size());
         acknowledged.forEach(delivery -> out.writeVarLong(delivery.handle()));
         TICKET.writeNullable(out, unit.ticket());
+        out.writeByte(unit.isUnawaited() ? 1 : 0);
         return out.toByteArray();
     }
 
@@ -116,6 +117,9 @@ public record SendRequest(
         CommitTicket ticket = TICKET.readNullable(in);
         if (ticket != null) {
             unit.ticket(ticket);
+        }
+        if (in.readByte() == 1) {
+            unit.unawaited();
         }
         in.requireEnd();
         return unit;

@@ -8,6 +8,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.ThreadPools;
+import io.reprise.broker.model.work.HandOff;
 import io.reprise.broker.model.work.SerialWork;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -42,6 +43,7 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
     private final ConsumerHandler handler;
     private final WaitPolicy waitPolicy;
     private final SerialWork work;
+    private final Runnable wakeUp;
     private final AtomicInteger credit = new AtomicInteger();
     private final AtomicBoolean ended = new AtomicBoolean();
     private final AtomicBoolean retrying = new AtomicBoolean();
@@ -69,8 +71,13 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
         this.flow = flow;
         this.session = session;
         this.handler = handler;
+        this.wakeUp = executor instanceof HandOff ? (Runnable & HandOff) this::wake : this::wake;
+        Runnable stopping = () -> end(new FlowEnd(ErrorCode.VPN_DOWN, "the server is stopping"));
+        // The thread that hands work off may hold the lock of another connection.
         this.work = new SerialWork(
-                executor, this::run, () -> end(new FlowEnd(ErrorCode.VPN_DOWN, "the server is stopping")));
+                executor,
+                this::run,
+                executor instanceof HandOff ? () -> ThreadPools.retryAfter(0, stopping) : stopping);
     }
 
     /**
@@ -326,7 +333,7 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
             cancelWait();
         } else {
             waiting = true;
-            session.whenAvailable(this::wake);
+            session.whenAvailable(wakeUp);
         }
     }
 

@@ -4,6 +4,7 @@ import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
 import java.time.InstantSource;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -105,6 +106,14 @@ public final class NetworkReceiver extends CreditReceiver {
             return super.settle(token, outcome);
         }
         return PendingOutcome.done();
+    }
+
+    /** Adds the acknowledgement of a delivery to a work unit, unless it needs no settlement. */
+    public void acknowledge(long token, WorkUnit unit) {
+        Delivery delivery = find(token);
+        if (delivery != null) {
+            unit.acknowledge(delivery);
+        }
     }
 
     /**
