@@ -43,6 +43,18 @@ final class ArtemisSetup {
         addFanOut();
     }
 
+    /** Opens a port for remote AMQP and core clients. */
+    void listenOn(int port) {
+        ModelNode binding = Operations.createAddOperation(
+                Operations.createAddress("socket-binding-group", "standard-sockets", "socket-binding", "remote"));
+        binding.get("port").set(port);
+        management.call(binding);
+        ModelNode acceptor = Operations.createAddOperation(address("remote-acceptor", "remote"));
+        acceptor.get("socket-binding").set("remote");
+        acceptor.get("params", "protocols").set("AMQP,CORE");
+        management.call(acceptor);
+    }
+
     private void addFanOut() {
         String topicAddress = "jms.topic." + Sender.TOPIC;
         disablePaging(topicAddress);

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * The benchmark's options, read from system properties.
  *
  * @param rounds {@code bench.rounds}: how often each row is measured with each broker
- * @param firstRound rounds before 1 are discarded; {@code bench.warmUpRounds} is their number
+ * @param warmUpRounds {@code bench.warmUpRounds}: the most rounds that are discarded before those; see {@link Rounds}
  * @param window {@code bench.seconds}: the duration of one measurement
  * @param rows {@code bench.rows}: comma-separated row names or name prefixes; empty for all
  * @param exact {@code bench.exact}: whether {@code rows} holds whole names only
@@ -22,10 +22,12 @@ import java.util.stream.Stream;
  * @param replayed {@code bench.replayed}: the number of messages in the log that is replayed
  * @param streams {@code bench.streams}: the number of live subscribers that use server-sent events, at least one
  * @param binlog {@code bench.binlog}: whether the database writes a durable binary log
+ * @param binlogRows {@code bench.binlogRows}: the rows that are measured again after the binary log is switched on
+ * @param profiled {@code bench.profile}: the rows that get a {@link Profile}
  */
 record BenchOptions(
         int rounds,
-        int firstRound,
+        int warmUpRounds,
         Duration window,
         List<String> rows,
         boolean exact,
@@ -33,14 +35,16 @@ record BenchOptions(
         int ahead,
         int replayed,
         int streams,
-        boolean binlog) {
+        boolean binlog,
+        List<String> binlogRows,
+        List<String> profiled) {
     private static final String ENGINE_PROPERTY_PREFIX = "reprise.engine.";
 
     static BenchOptions fromSystem() {
         List<String> peers = list("bench.peers");
         return new BenchOptions(
-                Integer.getInteger("bench.rounds", 4),
-                1 - Integer.getInteger("bench.warmUpRounds", 2),
+                Integer.getInteger("bench.rounds", 5),
+                Integer.getInteger("bench.warmUpRounds", 10),
                 Duration.ofSeconds(Integer.getInteger("bench.seconds", 4)),
                 list("bench.rows"),
                 Boolean.getBoolean("bench.exact"),
@@ -50,7 +54,9 @@ record BenchOptions(
                 Integer.getInteger("bench.ahead", 2_000),
                 Integer.getInteger("bench.replayed", 200_000),
                 Math.max(1, Integer.getInteger("bench.streams", 5_000)),
-                Boolean.getBoolean("bench.binlog"));
+                Boolean.getBoolean("bench.binlog"),
+                list("bench.binlogRows"),
+                list("bench.profile"));
     }
 
     /** Touching the heap in advance keeps page faults out of the measurements. */
@@ -61,7 +67,11 @@ record BenchOptions(
     /** Returns the settings of a new database in this folder. */
     MariaDbSettings database(Path folder) {
         MariaDbSettings settings = MariaDbSettings.temporary(folder);
-        return binlog ? settings.with("--log-bin=binlog").with("--sync-binlog=1") : settings;
+        return binlog ? withBinlog(settings) : settings;
+    }
+
+    static MariaDbSettings withBinlog(MariaDbSettings settings) {
+        return settings.with("--log-bin=binlog").with("--sync-binlog=1");
     }
 
     /** Returns the engine's system properties that are set for this run. */
@@ -73,7 +83,7 @@ record BenchOptions(
 
     /** Returns the duration of the unmeasured warm-up before each measurement. */
     Duration warmUp() {
-        return window.dividedBy(4);
+        return window.dividedBy(8);
     }
 
     boolean selects(String row) {

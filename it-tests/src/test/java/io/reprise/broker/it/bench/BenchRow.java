@@ -1,5 +1,6 @@
 package io.reprise.broker.it.bench;
 
+import io.reprise.broker.model.spi.wire.Protocol;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,7 +31,8 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
     /** The selected rows. The name {@code compared} selects the main comparison. */
     static List<BenchRow> selected(BenchOptions options) {
         return Stream.concat(
-                        Stream.concat(beans(), sends())
+                        Stream.of(beans(), sends(), remoteClients())
+                                .flatMap(rows -> rows)
                                 .filter(row -> options.selects(row.name)
                                         || options.rows().contains("compared")),
                         Stream.concat(variants(), upperBounds()).filter(row -> options.selects(row.name)))
@@ -94,7 +96,30 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                 unpaired(
                         "http-16",
                         "HTTP publishing, 16 connections",
-                        workloads -> workloads.post(Traffic.to(UNPAGED_QUEUE, 16))));
+                        workloads -> workloads.post(Traffic.to(UNPAGED_QUEUE, 16))),
+                unpaired(
+                        "http-batch",
+                        "HTTP publishing, 100 messages per request, 1 connection",
+                        workloads -> workloads.post(Traffic.to(UNPAGED_QUEUE, 1).inTransactions())));
+    }
+
+    private static Stream<BenchRow> remoteClients() {
+        return Stream.of(
+                remote("amqp-1", "AMQP, 1 sender", new RemoteLoad(Protocol.AMQP, 1, 1, true)),
+                remote("amqp-16", "AMQP, 16 senders", new RemoteLoad(Protocol.AMQP, 16, 1, true)),
+                remote("amqp-batch", "AMQP, 100 sends per transaction", new RemoteLoad(Protocol.AMQP, 1, 100, true)),
+                remote("amqp-async", "AMQP, 1 sender that does not wait", new RemoteLoad(Protocol.AMQP, 1, 1, false)),
+                remote("core-1", "Artemis's client, 1 sender", new RemoteLoad(Protocol.CORE, 1, 1, true)),
+                remote("core-16", "Artemis's client, 16 senders", new RemoteLoad(Protocol.CORE, 16, 1, true)));
+    }
+
+    private static BenchRow remote(String name, String workload, RemoteLoad load) {
+        return rate(name, workload, workloads -> workloads.remote(load));
+    }
+
+    /** Returns this row as it is reported while the database writes a binary log, which does not concern Artemis. */
+    BenchRow withBinlog() {
+        return unpaired(name + "-binlog", workload + "; with the binary log", measurement);
     }
 
     private static Stream<BenchRow> variants() {
@@ -141,6 +166,10 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                                 "Upper bound: JDBC inserts",
                                 workloads -> workloads.database(size))),
                 Stream.of(
+                        unpaired(
+                                "servlet-16",
+                                "Upper bound: a servlet that does nothing, behind the same login",
+                                workloads -> workloads.postToIdleServlet(16)),
                         brokerless("15", BenchBean.STANDARD),
                         brokerless("45", BenchBean.WIDE),
                         brokerless("15-xa", BenchBean.XA)));

@@ -1,6 +1,7 @@
 package io.reprise.broker.it.bench;
 
 import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.server.ApplicationDatasource;
 import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.server.ServerConfiguration;
@@ -8,6 +9,8 @@ import io.reprise.broker.it.server.ServerSettings;
 import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.wire.Listeners;
+import io.reprise.broker.model.spi.wire.Protocol;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -46,12 +49,13 @@ final class BenchServer implements AutoCloseable {
     private static final Duration CALL_TIMEOUT = Duration.ofMinutes(5);
 
     private static final int MAX_RESIDUAL_UNDO_LOGS = 1_000;
-    private static final ApplicationUser USER = ApplicationUser.withGeneratedPassword(
-            "bench", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
+    static final ApplicationUser USER = ApplicationUser.withGeneratedPassword(
+            "bench", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client", "guest");
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final EmbeddedMariaDb database;
     private final WildFlyServer server;
+    private final int artemisPort = FreePort.any();
     private @Nullable RepriseClient client;
 
     private BenchServer(EmbeddedMariaDb database, WildFlyServer server) {
@@ -76,6 +80,11 @@ final class BenchServer implements AutoCloseable {
                 // The default delays each two-phase commit by milliseconds.
                 .withProperty("HornetqJournalEnvironmentBean.bufferFlushesPerSecond", "4000")
                 .withProperties(BenchOptions.engineProperties())
+                .withProperties(Listeners.onFreePort("amqp"))
+                .withProperties(Listeners.onFreePort("mqtt"))
+                .withProperties(Listeners.onFreePort("core"))
+                .withProperty("reprise.wire.maxConnections", "20000")
+                .withProperty("reprise.wire.idleTimeout", "600000")
                 .withMdbPool(64)
                 .withUser(USER));
         BenchServer started = new BenchServer(database, server);
@@ -100,6 +109,7 @@ final class BenchServer implements AutoCloseable {
                     "CREATE TABLE " + InsertingBean.TABLE + " (id BIGINT AUTO_INCREMENT PRIMARY KEY, sent BIGINT)");
         }
         artemis().run();
+        artemis().listenOn(artemisPort);
         tuneTransactions();
         server.stop();
         server.start();
@@ -111,6 +121,7 @@ final class BenchServer implements AutoCloseable {
             client().subscribe(queue, Sender.TOPIC);
         }
         options.peers().forEach(peer -> server.management().deploy(BenchArchive.of(peer, BenchBean.values())));
+        server.management().deploy(IdleServletArchive.create());
     }
 
     /** These settings apply to both brokers. */
@@ -154,8 +165,52 @@ final class BenchServer implements AutoCloseable {
         return new RawInsertStep(jdbcUrl(database), database.user(), database.password(), messagesPerRow);
     }
 
-    Load.Step httpSender(String queue) {
-        return new HttpSender(server.httpUri(), queue, USER);
+    URI httpUri() {
+        return server.httpUri();
+    }
+
+    /** Returns the address at which a broker serves remote clients. */
+    URI listener(Peer peer, Protocol protocol) {
+        return peer == Peer.ARTEMIS
+                ? URI.create("tcp://127.0.0.1:" + artemisPort)
+                : client().awaitListener(protocol.slug(), READY_TIMEOUT);
+    }
+
+    long pid() {
+        return server.pid();
+    }
+
+    /** Returns how long the server's JIT compiler has worked. */
+    Duration compilationTime() {
+        return Duration.ofMillis(server.management()
+                .call(Operations.createReadAttributeOperation(
+                        Operations.createAddress("core-service", "platform-mbean", "type", "compilation"),
+                        "total-compilation-time"))
+                .asLong());
+    }
+
+    /** Restarts the database with a durable binary log. The server keeps running, and so stays warm. */
+    void switchBinlogOn() {
+        database.restartWith(BenchOptions::withBinlog);
+        server.management()
+                .call(Operations.createOperation(
+                        "flush-all-connection-in-pool",
+                        Operations.createAddress(
+                                "subsystem", "datasources", "xa-data-source", InsertingBean.DATASOURCE)));
+        Awaitility.await("the broker to write again")
+                .atMost(READY_TIMEOUT)
+                .ignoreExceptions()
+                .untilAsserted(() ->
+                        HttpSender.single(httpUri(), BenchRow.UNPAGED_QUEUE).run());
+    }
+
+    long binlogBytes() throws SQLException {
+        return queryLong("SELECT variable_value FROM information_schema.global_status"
+                + " WHERE variable_name = 'BINLOG_BYTES_WRITTEN'");
+    }
+
+    long commits() throws SQLException {
+        return queryLong("SELECT MAX(commit_no) FROM log_entry WHERE vpn = 'default'");
     }
 
     private static String jdbcUrl(EmbeddedMariaDb database) {

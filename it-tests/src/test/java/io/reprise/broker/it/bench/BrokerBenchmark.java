@@ -1,5 +1,6 @@
 package io.reprise.broker.it.bench;
 
+import io.reprise.broker.model.spi.wire.Protocol;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -27,17 +28,20 @@ public final class BrokerBenchmark {
     private final Report report;
     private final BenchOptions options;
     private final BenchServer server;
+    private final Workloads reprise;
 
     private BrokerBenchmark(BenchOptions options, BenchServer server, Report report) {
         this.options = options;
         this.server = server;
         this.report = report;
+        this.reprise = new Workloads(server, options, Peer.REPRISE);
     }
 
     public static void main(String[] arguments) throws Exception {
         NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         BenchOptions options = BenchOptions.fromSystem();
-        MqttBenchmark.run(options, FOLDER);
+        requireSelected(options, options.profiled(), "bench.profile");
+        requireSelected(options, options.binlogRows(), "bench.binlogRows");
         Report report = new Report("Artemis");
         try {
             runAll(options, report);
@@ -49,11 +53,18 @@ public final class BrokerBenchmark {
         }
     }
 
+    private static void requireSelected(BenchOptions options, List<String> names, String option) {
+        List<String> selected =
+                BenchRow.selected(options).stream().map(BenchRow::name).toList();
+        if (!selected.containsAll(names)) {
+            throw new IllegalArgumentException(option + " may name only these selected rows: " + selected);
+        }
+    }
+
     private static void runAll(BenchOptions options, Report report) throws Exception {
         if (options.selects(StreamBenchmark.ROW)) {
             StreamBenchmark.run(options, FOLDER, report);
         }
-        AmqpBenchmark.run(options, FOLDER, report);
         if (LiveBenchmark.isSelected(options)) {
             LiveBenchmark.run(options);
         }
@@ -63,7 +74,9 @@ public final class BrokerBenchmark {
                 System.out.println(SustainedRun.run(server, options, FOLDER.resolve("sustained.md")));
             }
         }
-        if (!BenchRow.selected(options).isEmpty()) {
+        if (!BenchRow.selected(options).isEmpty()
+                || MqttBenchmark.isSelected(options)
+                || options.selects(IdleConnections.ROW)) {
             try (BenchServer server = BenchServer.start(FOLDER, options)) {
                 new BrokerBenchmark(options, server, report).run();
             }
@@ -73,18 +86,59 @@ public final class BrokerBenchmark {
 
     private void run() throws Exception {
         printEnvironment();
+        if (options.selects(IdleConnections.ROW)) {
+            for (Protocol protocol : List.of(Protocol.AMQP, Protocol.MQTT)) {
+                new IdleConnections(server.pid(), server.listener(Peer.REPRISE, protocol), BenchServer.USER)
+                        .measure(report);
+            }
+        }
+        compare(BenchRow.selected(options));
+        if (MqttBenchmark.isSelected(options)) {
+            MqttBenchmark.run(server, options, FOLDER);
+        }
+        for (BenchRow row : named(options.profiled())) {
+            out.println(new Profile(server, options, FOLDER).write(row, reprise));
+        }
+        repeatWithBinlog(named(options.binlogRows()));
+        if (!failedRows.isEmpty()) {
+            throw new IllegalStateException("These rows failed: " + failedRows);
+        }
+    }
+
+    /** The brokers take turns going first. */
+    private void compare(List<BenchRow> rows) throws Exception {
+        if (rows.isEmpty()) {
+            return;
+        }
         List<Workloads> brokers = new ArrayList<>();
         options.peers().forEach(peer -> brokers.add(new Workloads(server, options, peer)));
-        for (int round = options.firstRound(); round <= options.rounds(); round++) {
-            for (BenchRow row : BenchRow.selected(options)) {
+        new Rounds(server, options).run(round -> {
+            for (BenchRow row : rows) {
                 for (Workloads broker : brokers) {
                     measure(row, broker, round);
                 }
             }
             Collections.reverse(brokers);
+        });
+    }
+
+    private List<BenchRow> named(List<String> names) {
+        return BenchRow.selected(options).stream()
+                .filter(row -> names.contains(row.name()) && !failedRows.contains(row.name()))
+                .toList();
+    }
+
+    private void repeatWithBinlog(List<BenchRow> rows) throws Exception {
+        if (rows.isEmpty()) {
+            return;
         }
-        if (!failedRows.isEmpty()) {
-            throw new IllegalStateException("These rows failed: " + failedRows);
+        server.switchBinlogOn();
+        for (int round = Rounds.WARM_UP; round <= options.rounds(); round++) {
+            for (BenchRow row : rows) {
+                long before = server.binlogBytes();
+                measure(row.withBinlog(), reprise, round);
+                out.printf("The binary log grew by %,d B%n", server.binlogBytes() - before);
+            }
         }
     }
 
@@ -116,7 +170,7 @@ public final class BrokerBenchmark {
             return;
         }
         sample.print(round, row.name(), broker.peer().label());
-        if (round > 0) {
+        if (round != Rounds.WARM_UP) {
             record(row, isReprise, sample);
         }
     }

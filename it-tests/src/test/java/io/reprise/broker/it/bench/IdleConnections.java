@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 
 /** Measures the server's live heap and threads for 10,000 connections that have logged in and then do nothing. */
 record IdleConnections(long serverPid, URI listener, ApplicationUser user) {
+    static final String ROW = "idle-connections";
+
     private static final int CONNECTIONS = 10_000;
     private static final HexFormat HEX = HexFormat.of();
 
@@ -86,12 +88,7 @@ record IdleConnections(long serverPid, URI listener, ApplicationUser user) {
 
     /** The histogram follows a full collection and ends with the total bytes. */
     static long liveHeapBytes(long serverPid) throws IOException {
-        Process jcmd = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
-                        Long.toString(serverPid),
-                        "GC.class_histogram")
-                .start();
-        String histogram = new String(jcmd.getInputStream().readAllBytes(), UTF_8).strip();
+        String histogram = Profile.jcmd(serverPid, "GC.class_histogram");
         return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
     }
 

@@ -4,17 +4,11 @@ import static io.reprise.broker.model.testing.MqttPeer.CLEAN;
 import static io.reprise.broker.model.testing.MqttPeer.PERSISTENT;
 import static io.reprise.broker.model.testing.MqttPeer.PUBACK;
 
-import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.server.ApplicationUser;
-import io.reprise.broker.it.server.ServerSettings;
-import io.reprise.broker.it.server.WildFlyServer;
-import io.reprise.broker.it.suite.BrokerEar;
-import io.reprise.broker.it.suite.RepriseClient;
-import io.reprise.broker.it.wire.Listeners;
+import io.reprise.broker.model.spi.wire.Protocol;
 import io.reprise.broker.model.testing.MqttPeer;
 import io.reprise.broker.model.testing.MqttPeer.Packet;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,9 +19,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Measures QoS 1 from publishers to persistent sessions, on Reprise and, if it is installed, on RabbitMQ. */
 final class MqttBenchmark {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
-    private static final ApplicationUser USER =
-            ApplicationUser.withGeneratedPassword("bench", "reprise-client", "reprise-monitor");
+    private static final String REPRISE = "Reprise";
+    private static final ApplicationUser USER = BenchServer.USER;
     private static final String PAYLOAD = "x".repeat(1024);
     private static final List<Row> ROWS = List.of(
             new Row("mqtt-window", 4, 100),
@@ -42,57 +35,46 @@ final class MqttBenchmark {
 
     private MqttBenchmark() {}
 
-    static void run(BenchOptions options, Path folder) throws Exception {
-        if (ROWS.stream().noneMatch(row -> options.selects(row.name()))) {
-            return;
-        }
-        try (EmbeddedMariaDb database =
-                        EmbeddedMariaDb.start(options.database(Files.createTempDirectory("reprise-bench")));
-                WildFlyServer server = WildFlyServer.create(ServerSettings.in(folder.resolve("mqtt-server"))
-                        .withDatabase(database)
-                        .withJavaOptions(BenchOptions.serverJavaOptions())
-                        .withProperties(BenchOptions.engineProperties())
-                        .withProperties(Listeners.onFreePort("mqtt"))
-                        .withUser(USER));
-                RabbitServer classic = new RabbitServer();
+    static boolean isSelected(BenchOptions options) {
+        return ROWS.stream().anyMatch(row -> options.selects(row.name()));
+    }
+
+    static void run(BenchServer server, BenchOptions options, Path folder) throws Exception {
+        try (RabbitServer classic = new RabbitServer();
                 RabbitServer quorum = new RabbitServer()) {
-            server.start();
-            server.management().deploy(BrokerEar.file());
-            RepriseClient client = new RepriseClient(server.httpUri(), USER.name(), USER.password());
-            client.awaitReady(LIMIT);
-            List<Target> targets = new ArrayList<>(List.of(
-                    new Target("Reprise", client.awaitListener("mqtt", LIMIT).getPort())));
+            List<Target> targets = new ArrayList<>(List.of(new Target(
+                    REPRISE, server.listener(Peer.REPRISE, Protocol.MQTT).getPort())));
             if (RabbitServer.isInstalled()) {
                 targets.add(new Target("classic", classic.start(folder, "classic", USER)));
                 targets.add(new Target("quorum", quorum.start(folder, "quorum", USER)));
             } else {
                 System.out.println("rabbitmq-server is not on the PATH; measuring MQTT on Reprise alone");
             }
-            System.out.println(compare(targets, options, folder).markdown());
+            Report report = new Report("RabbitMQ");
+            new Rounds(server, options).run(round -> {
+                measureAll(targets, options, round, report);
+                report.write(folder, "mqtt");
+                Collections.reverse(targets);
+            });
+            System.out.println(report.markdown());
         }
     }
 
-    /** The brokers take turns going first. */
-    private static Report compare(List<Target> targets, BenchOptions options, Path folder) throws Exception {
-        Report report = new Report("RabbitMQ");
-        for (int round = options.firstRound(); round <= options.rounds(); round++) {
-            for (Row row :
-                    ROWS.stream().filter(each -> options.selects(each.name())).toList()) {
-                for (Target target : targets) {
-                    Sample sample = measure(target, row, options.warmUp(), options.window());
-                    sample.print(round, row.name(), target.name());
-                    if (round > 0) {
-                        boolean ours = target.name().equals("Reprise");
-                        for (String queueType : ours ? List.of("classic", "quorum") : List.of(target.name())) {
-                            report.addRate(row.name() + "-" + queueType, "QoS 1, publish to consume", ours, sample);
-                        }
+    private static void measureAll(List<Target> targets, BenchOptions options, int round, Report report)
+            throws Exception {
+        for (Row row :
+                ROWS.stream().filter(each -> options.selects(each.name())).toList()) {
+            for (Target target : targets) {
+                Sample sample = measure(target, row, options.warmUp(), options.window());
+                sample.print(round, row.name(), target.name());
+                if (round != Rounds.WARM_UP) {
+                    boolean ours = target.name().equals(REPRISE);
+                    for (String queueType : ours ? List.of("classic", "quorum") : List.of(target.name())) {
+                        report.addRate(row.name() + "-" + queueType, "QoS 1, publish to consume", ours, sample);
                     }
                 }
             }
-            report.write(folder, "mqtt");
-            Collections.reverse(targets);
         }
-        return report;
     }
 
     private static Sample measure(Target target, Row row, Duration warmUp, Duration window) throws Exception {

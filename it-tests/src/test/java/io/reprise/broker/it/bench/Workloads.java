@@ -59,7 +59,20 @@ final class Workloads {
 
     Sample post(Traffic traffic) throws Exception {
         usedQueues.add(traffic.destination());
-        return fromThisJvm(traffic.senders(), () -> server.httpSender(traffic.destination()));
+        return fromThisJvm(
+                traffic.senders(),
+                () -> traffic.messagesPerCommit() == 1
+                        ? HttpSender.single(server.httpUri(), traffic.destination())
+                        : HttpSender.batch(server.httpUri(), traffic.destination(), traffic.messagesPerCommit()));
+    }
+
+    Sample postToIdleServlet(int connections) throws Exception {
+        return fromThisJvm(
+                connections, () -> HttpSender.bytesTo(server.httpUri().resolve(IdleServletArchive.PATH)));
+    }
+
+    Sample remote(RemoteLoad load) throws Exception {
+        return load.measure(server, peer, options);
     }
 
     Sample deliver(Traffic traffic) throws Exception {

@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +34,7 @@ public final class EmbeddedMariaDb implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(1);
     private static final int MAX_PORT_ATTEMPTS = 5;
 
-    private final MariaDbSettings settings;
+    private MariaDbSettings settings;
     private final String password = UUID.randomUUID().toString();
     private int port;
     private @Nullable ChildProcess process;
@@ -76,6 +77,13 @@ public final class EmbeddedMariaDb implements AutoCloseable {
                 throw new DatabaseFailure(StartFailure.busyPort(port));
             }
         }
+    }
+
+    /** Restarts the server on the same data and port, with changed options. */
+    public void restartWith(UnaryOperator<MariaDbSettings> change) {
+        stop();
+        settings = change.apply(settings);
+        start();
     }
 
     /** Shuts the server down cleanly, and keeps its data. */
