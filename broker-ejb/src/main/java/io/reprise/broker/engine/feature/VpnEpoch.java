@@ -3,6 +3,7 @@ package io.reprise.broker.engine.feature;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.live.LiveEngine;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
+import java.time.InstantSource;
 import java.util.concurrent.Executor;
 
 /** One ownership epoch of a VPN: the time from a takeover until this server stops serving it. Thread-safe. */
@@ -12,6 +13,9 @@ public interface VpnEpoch {
     LiveEngine live();
 
     AccessRevoker accessRevoker();
+
+    /** Returns the clock for time-outs. Unlike the core's clock, a test cannot advance it. */
+    InstantSource realTime();
 
     /** Returns why the database cannot be used; empty if it can. */
     String databaseFault();

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.state.BranchState;
 import io.reprise.broker.engine.state.UnusedUploads;
 import io.reprise.broker.model.store.LogEntry;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,10 +17,12 @@ import java.util.List;
  */
 public final class UploadSweeper implements BackgroundTask {
     private final VpnCore core;
+    private final InstantSource realTime;
     private boolean swept;
 
-    public UploadSweeper(VpnCore core) {
+    public UploadSweeper(VpnCore core, InstantSource realTime) {
         this.core = core;
+        this.realTime = realTime;
     }
 
     @Override
@@ -34,7 +37,7 @@ public final class UploadSweeper implements BackgroundTask {
             uploads.settled(decided);
             uploads.open().settled(decidedBodies);
         }
-        uploads.open().discardIdle(core.clock().millis());
+        uploads.open().discardIdle(realTime.millis());
         List<UploadRef> unused = uploads.takeUnused();
         try {
             core.store().deleteUploads(unused);

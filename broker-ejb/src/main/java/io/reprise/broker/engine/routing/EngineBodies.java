@@ -14,6 +14,7 @@ import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.BodyStoreSpi;
 import io.reprise.broker.model.topic.TopicName;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,14 +22,14 @@ import java.util.List;
  * A caller's uploads of large bodies in one ownership epoch [LOG.md L32]. The message is admitted only when it is
  * published, so this merely stops an upload that cannot succeed. Thread-safe.
  */
-record EngineBodies(CallScope scope, VpnCore core) implements BodyStoreSpi {
+record EngineBodies(CallScope scope, VpnCore core, InstantSource realTime) implements BodyStoreSpi {
     @Override
     public LargeBody.Id begin(TopicName queue) {
         if (scope.caller().client() != null) {
             scope.access().requireSend(core.directory(), queue);
         }
         LargeBody.Id id = new LargeBody.Id(core.store().epoch(), core.store().newUpload());
-        open().begin(UploadRef.of(id), queue.queueName(), core.clock().millis());
+        open().begin(UploadRef.of(id), queue.queueName(), realTime.millis());
         return id;
     }
 
@@ -46,7 +47,7 @@ record EngineBodies(CallScope scope, VpnCore core) implements BodyStoreSpi {
             open().discard(upload);
             throw new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, "not stored: " + e.getMessage(), e);
         } finally {
-            open().appended(upload, chunk.length, core.clock().millis());
+            open().appended(upload, chunk.length, realTime.millis());
         }
     }
 

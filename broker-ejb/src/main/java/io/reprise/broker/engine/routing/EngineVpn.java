@@ -301,7 +301,8 @@ public final class EngineVpn implements VpnSpi {
 
     @Override
     public BodyStoreSpi bodies() {
-        return new EngineBodies(scope, scope.core());
+        VpnEpoch epoch = scope.epoch();
+        return new EngineBodies(scope, epoch.core(), epoch.realTime());
     }
 
     @Override

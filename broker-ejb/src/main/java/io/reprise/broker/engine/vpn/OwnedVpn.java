@@ -209,7 +209,7 @@ final class OwnedVpn implements VpnEpoch {
         scheduleEvery(settings.backgroundTaskInterval(), "snapshots", new SnapshotSweeper(core, core.clock()));
         scheduleEvery(settings.snapshotFlushInterval(), "direct snapshots", live::flush);
         scheduleEvery(settings.backgroundTaskInterval(), "history", live::evictExpired);
-        scheduleEvery(settings.backgroundTaskInterval(), "upload sweep", new UploadSweeper(core));
+        scheduleEvery(settings.backgroundTaskInterval(), "upload sweep", new UploadSweeper(core, wallClock));
         if (settings.maxPublisherIds() > 0) {
             scheduleEvery(
                     settings.backgroundTaskInterval(),
@@ -399,6 +399,11 @@ final class OwnedVpn implements VpnEpoch {
     @Override
     public Runnable schedule(String name, BackgroundTask task) {
         return schedulePeriodically(settings.backgroundTaskInterval(), name, faultTolerant(name, task));
+    }
+
+    @Override
+    public InstantSource realTime() {
+        return wallClock;
     }
 
     @Override

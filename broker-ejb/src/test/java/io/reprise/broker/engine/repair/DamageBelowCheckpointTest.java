@@ -78,7 +78,7 @@ class DamageBelowCheckpointTest {
         broker.administration.deleteReplayLog("log", -1);
         AtomicLong tailFrom = new AtomicLong();
 
-        new UploadSweeper(broker.core()).runOnce();
+        new UploadSweeper(broker.core(), broker.core().clock()).runOnce();
         new Checkpointer(broker.core(), tailFrom, new HistoryWriter(broker.core(), 1)).runOnce();
         new Reclaimer(broker.core(), tailFrom).runOnce();
 

@@ -13,8 +13,11 @@ import io.reprise.broker.model.spi.testing.TestControl;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
+import jakarta.jms.BytesMessage;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -107,6 +110,19 @@ class ControlledClockTest extends KitFixture {
 
         broker.assertThatMessage().wasConsumed().wasAttempted(1);
         assertThat(api.health()).allMatch(HealthCheck::up);
+    }
+
+    @Test
+    void uncommittedStreamedBodyDoesNotTimeOut() throws JMSException {
+        JMSContext transacted = factory.createContext(JMSContext.SESSION_TRANSACTED);
+        BytesMessage large = transacted.createBytesMessage();
+        large.setObjectProperty("JMS_AMQ_InputStream", new ByteArrayInputStream(new byte[3_000_000]));
+        transacted.createProducer().send(orders, large);
+
+        broker.advance(Duration.ofDays(1));
+        transacted.commit();
+
+        broker.assertThatMessage().on("orders").isQueued();
     }
 
     @Test
