@@ -372,20 +372,23 @@ public final class EngineBroker implements BrokerSpi {
             otherVpns = connect();
         } catch (RuntimeException e) {
             String cause = String.valueOf(e.getMessage());
-            if (!cause.equals(databaseDetail)) {
+            if (!cause.equals(databaseDetail) && !closed.get()) {
                 databaseDetail = cause;
                 LOG.log(System.Logger.Level.ERROR, "the database is unavailable, retrying: " + cause, e);
             }
             scheduleConnect(RETRY_MILLIS);
             return;
         }
-        if (routes != null) {
+        if (routes != null && !closed.get()) {
             vpns.warmUp(); // before the node joins, and can be chosen as an owner
         }
         joinAndOpen(otherVpns);
     }
 
     private void joinAndOpen(List<VpnSupervisor> otherVpns) {
+        if (closed.get()) {
+            return;
+        }
         ClusterRoutes cluster = routes;
         if (cluster != null && !cluster.tryJoin(requireCatalog()::identity)) {
             schedule(() -> joinAndOpen(otherVpns), RETRY_MILLIS);
@@ -591,6 +594,7 @@ public final class EngineBroker implements BrokerSpi {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
+        context.failures().brokerStopping();
         cancel(vpnDiscoveryTask);
         cancel(historyCheckTask);
         cancel(bootDefinitionsTask);

@@ -15,6 +15,7 @@ public final class ThreadFailures {
 
     private final AtomicLong restarts = new AtomicLong();
     private volatile @Nullable String lostWork;
+    private volatile boolean stopping;
 
     public static ThreadFailures of(BrokerSpi broker) {
         return broker.shared(ThreadFailures.class, ThreadFailures::new);
@@ -36,8 +37,17 @@ public final class ThreadFailures {
         }
     }
 
+    /** Records that the broker is stopping. Work that fails from now on need not resume, so it is no longer {@link #lost}. */
+    public void brokerStopping() {
+        stopping = true;
+    }
+
     /** Reports work that has stopped, and can resume only after a server restart. */
     public void lost(String work, @Nullable Throwable cause) {
+        if (stopping) {
+            log(System.Logger.Level.INFO, work, " did not finish, because the broker is stopping", cause);
+            return;
+        }
         lostWork = work;
         log(work, " failed and cannot be restarted; restart the server", cause);
     }
@@ -54,8 +64,12 @@ public final class ThreadFailures {
 
     /** Returns whether the line could be written. */
     static boolean log(String work, String outcome, @Nullable Throwable cause) {
+        return log(System.Logger.Level.ERROR, work, outcome, cause);
+    }
+
+    private static boolean log(System.Logger.Level level, String work, String outcome, @Nullable Throwable cause) {
         try {
-            LOG.log(System.Logger.Level.ERROR, work + outcome, cause);
+            LOG.log(level, work + outcome, cause);
             return true;
         } catch (RuntimeException | Error noMemory) {
             return false;

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.push;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.CodingErrorAction;
@@ -41,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * It does not follow redirects, retry, keep cookies, use a proxy or resolve host names. Thread-safe.
  */
 final class HttpPoster implements AutoCloseable {
+    private static final System.Logger LOG = SafeLogger.of(HttpPoster.class);
     private static final String EXCHANGE = "reprise.exchange";
 
     /** Effectively unlimited, because each target limits its own connections. */
@@ -54,6 +56,7 @@ final class HttpPoster implements AutoCloseable {
 
     private final CloseableHttpAsyncClient client;
     private volatile @Nullable Error failure;
+    private volatile boolean closed;
 
     /** {@code threads} is the server's factory. One I/O thread serves all connections. */
     HttpPoster(ThreadFactory threads) {
@@ -70,6 +73,7 @@ final class HttpPoster implements AutoCloseable {
                                 .setVersionPolicy(HttpVersionPolicy.FORCE_HTTP_1)
                                 .build())
                         .build())
+                .setIoReactorExceptionCallback(this::logIoFailure)
                 .setHttp1Config(LIMITS)
                 .setCharCodingConfig(CharCodingConfig.custom()
                         .setCharset(StandardCharsets.UTF_8)
@@ -88,6 +92,14 @@ final class HttpPoster implements AutoCloseable {
                 .disableConnectionState()
                 .build();
         client.start();
+    }
+
+    /** Closing takes the selector away from the I/O thread, which then reports a {@code ClosedSelectorException}. */
+    private void logIoFailure(Exception cause) {
+        LOG.log(
+                closed ? System.Logger.Level.DEBUG : System.Logger.Level.ERROR,
+                "An I/O operation of the webhooks failed",
+                cause);
     }
 
     private void runRecordingError(Runnable work) {
@@ -144,6 +156,7 @@ final class HttpPoster implements AutoCloseable {
     /** Closes the client, and aborts the requests in flight. */
     @Override
     public void close() {
+        closed = true;
         client.close(CloseMode.IMMEDIATE);
     }
 
