@@ -7,12 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "consume",
-        description = "Print a queue's messages and acknowledge them. Binary bodies are printed in Base64.")
+        description =
+                "Print a queue's messages and acknowledge them. Binary bodies are printed in Base64, unless --raw.")
 final class ConsumeCommand implements Runnable {
     private static final Duration LONGEST_POLL = Duration.ofSeconds(20);
 
@@ -35,6 +37,9 @@ final class ConsumeCommand implements Runnable {
     @Option(names = "--selector", paramLabel = "SELECTOR", description = "Receive only the messages that match.")
     private @Nullable String selector;
 
+    @Mixin
+    private PayloadOutput output = new PayloadOutput();
+
     private final Session session;
     private volatile boolean closing;
 
@@ -44,6 +49,7 @@ final class ConsumeCommand implements Runnable {
 
     @Override
     public void run() {
+        output.validate(session);
         String consumers =
                 "/rest/v1/" + BrokerHttp.encode(session.vpn()) + "/QUEUE/" + BrokerHttp.encode(queue) + "/consumers";
         JsonObject created =
@@ -95,10 +101,7 @@ final class ConsumeCommand implements Runnable {
 
     private void printAndAccept(String consumer, JsonObject message) {
         try {
-            session.print(
-                    message,
-                    () -> session.terminal()
-                            .payload(Fields.text(message, message.containsKey("cloudEvent") ? "cloudEvent" : "body")));
+            session.print(message, () -> output.print(message, "body", session.terminal()));
         } catch (CommandFailure unwritten) {
             settle(consumer, "release", message);
             throw unwritten;

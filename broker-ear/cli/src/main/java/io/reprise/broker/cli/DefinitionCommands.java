@@ -68,6 +68,7 @@ record DefinitionCommands(Session session) {
             long messages = Fields.rows(plan, "changes").stream()
                     .mapToLong(change -> Fields.number(change, "deletedMsgCount"))
                     .sum();
+            session.preview(terminal -> preview(plan, terminal));
             session.confirm(summary(plan) + " Messages to delete: " + messages + ".");
         }
         // The ETag fails the import if the configuration changed after the plan. A proxy may weaken it.
@@ -104,20 +105,32 @@ record DefinitionCommands(Session session) {
     private void print(JsonObject plan) {
         session.print(plan, () -> {
             session.terminal().line(summary(plan));
-            new Table()
-                    .column("ACTION", "action")
-                    .column("VPN", "msgVpnName")
-                    .column("COLLECTION", "collection")
-                    .column("PARENT", "owner")
-                    .column("NAME", "name")
-                    .column("DETAIL", DefinitionCommands::detail)
-                    .append(
-                            Fields.rows(plan, "changes").stream()
-                                    .filter(change ->
-                                            !Fields.text(change, "action").equals("unchanged"))
-                                    .toList(),
-                            session.terminal());
+            table().append(changes(plan), session.terminal());
         });
+    }
+
+    private static void preview(JsonObject plan, Terminal terminal) {
+        table().print(changes(plan), terminal);
+        if (Fields.number(plan, "changeCount") > 0) {
+            terminal.line(
+                    "An attribute that the file omits returns to its default. 'reprise queue update' changes single attributes.");
+        }
+    }
+
+    private static Table table() {
+        return new Table()
+                .column("ACTION", "action")
+                .column("VPN", "msgVpnName")
+                .column("COLLECTION", "collection")
+                .column("PARENT", "owner")
+                .column("NAME", "name")
+                .column("DETAIL", DefinitionCommands::detail);
+    }
+
+    private static List<JsonObject> changes(JsonObject plan) {
+        return Fields.rows(plan, "changes").stream()
+                .filter(change -> !Fields.text(change, "action").equals("unchanged"))
+                .toList();
     }
 
     private static String summary(JsonObject plan) {

@@ -206,9 +206,9 @@ final class InstallCommand implements Runnable {
     }
 
     private void roundTrip(String address, Administrator administrator) throws InterruptedException {
-        String authorization = Session.basic(administrator.name(), administrator.password());
+        String authorization = Connection.basic(administrator.name(), administrator.password());
         try (var http = new BrokerHttp(BrokerHttp.baseUrl(address), authorization)) {
-            new RoundTrip(http, session.vpn()).run();
+            new RoundTrip(http, session.vpnWithoutContext()).run();
         }
         target.report("Check", "a message was stored, received and acknowledged");
     }

@@ -5,13 +5,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "queue", description = "List, inspect, create and delete queues.")
+@Command(name = "queue", description = "List, inspect, create, change and delete queues.")
 record QueueCommands(Session session) {
 
     @Command(description = "List the queues, largest backlog first.")
@@ -93,13 +94,41 @@ record QueueCommands(Session session) {
                     @Nullable
                     Map<String, String> settings) {
         Map<String, Object> attributes = new HashMap<>(Map.of("ingressEnabled", true, "egressEnabled", true));
-        if (settings != null) {
-            settings.forEach((attribute, value) -> attributes.put(attribute, typed(attribute, value)));
-        }
-        if (attributes.put("queueName", name) != null) {
+        attributes.putAll(attributes(name, settings == null ? Map.of() : settings));
+        session.print(session.semp().create("/queues", attributes), "Created queue " + name + ".");
+    }
+
+    @Command(description = "Change some of a queue's settings. The others stay as they are.")
+    void update(
+            @Parameters(paramLabel = "QUEUE") String name,
+            @Option(
+                            names = "--set",
+                            required = true,
+                            paramLabel = "NAME=VALUE",
+                            description = "A queue attribute, such as maxRedelivery=5 or egressEnabled=false.")
+                    Map<String, String> settings) {
+        Map<String, Object> attributes = attributes(name, settings);
+        JsonObject before = session.semp().monitor(Semp.queue(name));
+        JsonObject after = session.semp().change(Semp.queue(name), attributes);
+        String changes = settings.keySet().stream()
+                .filter(key ->
+                        after.containsKey(key) && !Fields.text(before, key).equals(Fields.text(after, key)))
+                .map(key -> key + ": " + Fields.text(before, key) + " -> " + Fields.text(after, key))
+                .collect(Collectors.joining(", "));
+        session.print(
+                after,
+                changes.isEmpty()
+                        ? "Queue " + name + " already has these settings."
+                        : "Changed queue " + name + ". " + changes);
+    }
+
+    private static Map<String, Object> attributes(String queue, Map<String, String> settings) {
+        Map<String, Object> attributes = new HashMap<>();
+        settings.forEach((attribute, value) -> attributes.put(attribute, typed(attribute, value)));
+        if (attributes.put("queueName", queue) != null) {
             throw ExitCode.USAGE.failure("The queue's name is the argument QUEUE and cannot be given with --set.");
         }
-        session.print(session.semp().create("/queues", attributes), "Created queue " + name + ".");
+        return attributes;
     }
 
     private static Object typed(String attribute, String value) {

@@ -1,5 +1,6 @@
 package io.reprise.broker.cli;
 
+import io.reprise.broker.model.build.BuildInfo;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.InputStream;
@@ -10,10 +11,17 @@ import java.util.stream.Stream;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Entry point: builds the command tree, and turns failures into one line and an exit code. */
 @Command(name = "reprise", description = "Manage a Reprise broker, and send and receive messages.")
 public final class Reprise {
+    @Option(
+            names = {"-V", "--version"},
+            versionHelp = true,
+            description = "Print this command's version and commit.")
+    boolean version;
+
     private Reprise() {}
 
     public static void main(String[] arguments) {
@@ -43,9 +51,10 @@ public final class Reprise {
                     .registerConverter(LogPosition.class, LogPosition::parse)
                     .setOut(terminal.helpWriter())
                     .setParameterExceptionHandler((invalid, unused) -> {
-                        terminal.note("reprise: %s. See '%s --help'."
+                        terminal.note("reprise: %s.%s See '%s --help'."
                                 .formatted(
                                         invalid.getMessage(),
+                                        Suggestions.of(invalid),
                                         invalid.getCommandLine()
                                                 .getCommandSpec()
                                                 .qualifiedName()));
@@ -81,6 +90,9 @@ public final class Reprise {
                 .addSubcommand(new ReplayCommands(session))
                 .addSubcommand(new CommandLine(new LogCommands(session)).addSubcommand(new LogExportCommand(session)))
                 .addSubcommand(new DeadLetterCommands(session))
+                .addSubcommand(new BeanCommands(session))
+                .addSubcommand(new ClientCommands(session))
+                .addSubcommand(new ContextCommands(session))
                 .addSubcommand(new DefinitionCommands(session))
                 .addSubcommand(new MigrateCommands(session))
                 .addSubcommand(new CommandLine(new Server())
@@ -89,6 +101,8 @@ public final class Reprise {
                 .addSubcommand(new ConfigureCommand(session))
                 .addSubcommand(new Completion(root));
         root.getCommandSpec()
+                .versionProvider(
+                        () -> new String[] {"reprise " + BuildInfo.current().describe()})
                 .usageMessage()
                 .exitCodeListHeading("Exit codes:%n")
                 .exitCodeList(ExitCode.descriptions());

@@ -32,6 +32,10 @@ record Semp(BrokerHttp http, String vpn) {
         return Fields.child(http.send("POST", path("config", collection), attributes), "data");
     }
 
+    JsonObject change(String path, Map<String, ?> attributes) {
+        return Fields.child(http.send("PATCH", path("config", path), attributes), "data");
+    }
+
     /** Returns the whole envelope. */
     JsonObject put(String path) {
         return http.send("PUT", path("config", path), Map.of());

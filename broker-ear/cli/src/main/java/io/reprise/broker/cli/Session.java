@@ -1,28 +1,25 @@
 package io.reprise.broker.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
-import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /** The options that all commands share, and the connection and output format that they select. */
 final class Session implements AutoCloseable {
-    private static final String DEFAULT_URL = "http://localhost:8080/reprise";
-
     @Option(
             names = "--url",
             scope = ScopeType.INHERIT,
             paramLabel = "URL",
-            description = "The broker's address. Default: REPRISE_URL, or " + DEFAULT_URL)
+            description = "The broker's address. Default: REPRISE_URL, the context's, or " + Connection.DEFAULT_URL)
     private @Nullable String url;
 
     @Option(
@@ -38,6 +35,13 @@ final class Session implements AutoCloseable {
             paramLabel = "NAME",
             description = "Default: REPRISE_VPN, or 'default'.")
     private @Nullable String vpn;
+
+    @Option(
+            names = "--context",
+            scope = ScopeType.INHERIT,
+            paramLabel = "NAME",
+            description = "A saved context. Default: REPRISE_CONTEXT, or the one chosen with 'context use'.")
+    private @Nullable String context;
 
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON, one document per line.")
     private boolean json;
@@ -57,6 +61,7 @@ final class Session implements AutoCloseable {
 
     private final Map<String, String> environment;
     private final Terminal terminal;
+    private @Nullable Connection connection;
     private @Nullable BrokerHttp http;
 
     Session(Map<String, String> environment, Terminal terminal) {
@@ -72,8 +77,13 @@ final class Session implements AutoCloseable {
         return namedVpn().orElse("default");
     }
 
+    /** Returns the VPN for a command that works on a local server, to which a saved context does not apply. */
+    String vpnWithoutContext() {
+        return setting(vpn, "REPRISE_VPN").orElse("default");
+    }
+
     Optional<String> namedVpn() {
-        return setting(vpn, "REPRISE_VPN");
+        return connection().vpn();
     }
 
     Semp semp() {
@@ -83,27 +93,47 @@ final class Session implements AutoCloseable {
     /** Returns the connection. The first call prompts for missing credentials. */
     BrokerHttp http() {
         if (http == null) {
-            String address = setting(url, "REPRISE_URL")
-                    .or(() -> terminal.ask("URL [" + DEFAULT_URL + "]:"))
-                    .orElse(DEFAULT_URL);
-            http = new BrokerHttp(BrokerHttp.baseUrl(address), authorization());
+            http = new BrokerHttp(connection().url(), connection().authorization());
         }
         return http;
     }
 
-    private String authorization() {
-        Optional<String> token = setting(null, "REPRISE_TOKEN");
-        if (user == null && token.isPresent()) {
-            return "Bearer " + token.get().strip();
+    Connection connection() {
+        if (connection == null) {
+            connection = resolveConnection();
         }
-        String name = namedUser()
-                .or(() -> terminal.ask("User:"))
-                .orElseThrow(() -> ExitCode.USAGE.failure("No user is given. Set REPRISE_USER and REPRISE_PASSWORD."));
-        return basic(name, password("REPRISE_PASSWORD", "Password"));
+        return connection;
     }
 
-    static String basic(String name, String password) {
-        return "Basic " + Base64.getEncoder().encodeToString((name + ":" + password).getBytes(UTF_8));
+    /** A context applies only together with its own URL, so that its secret is never sent to another server. */
+    private Connection resolveConnection() {
+        if (url != null && context != null) {
+            throw ExitCode.USAGE.failure("Give --url or --context, not both.");
+        }
+        Optional<String> named = setting(context, "REPRISE_CONTEXT").filter(name -> url == null);
+        SavedContext saved = named.map(name -> contextFile().forConnecting(name))
+                .or(() -> setting(url, "REPRISE_URL").isPresent() ? Optional.empty() : defaultContext())
+                .orElse(SavedContext.NONE);
+        Map<String, String> options = new HashMap<>();
+        Optional.ofNullable(url).ifPresent(value -> options.put(SavedContext.URL, value));
+        Optional.ofNullable(user).ifPresent(value -> options.put(SavedContext.USER, value));
+        Optional.ofNullable(vpn).ifPresent(value -> options.put(SavedContext.VPN, value));
+        return new Connection(options, environment, saved, named.isPresent(), terminal);
+    }
+
+    private Optional<SavedContext> defaultContext() {
+        return findContextFile()
+                .filter(file -> !file.current().isEmpty())
+                .map(file -> file.forConnecting(file.current()));
+    }
+
+    ContextFile contextFile() {
+        return findContextFile()
+                .orElseThrow(() -> ExitCode.USAGE.failure("Contexts need a file. Set HOME or REPRISE_CONTEXTS_FILE."));
+    }
+
+    private Optional<ContextFile> findContextFile() {
+        return ContextFile.locate(variable -> setting(null, variable)).map(path -> ContextFile.read(path, terminal));
     }
 
     Optional<String> namedUser() {
@@ -121,6 +151,17 @@ final class Session implements AutoCloseable {
     Optional<String> setting(@Nullable String option, String variable) {
         return Optional.ofNullable(option)
                 .or(() -> Optional.ofNullable(environment.get(variable)).filter(value -> !value.isEmpty()));
+    }
+
+    /** Shows what {@link #confirm} is about to ask about. With {@code --json} it goes to standard error. */
+    void preview(Consumer<Terminal> details) {
+        if (!yes) {
+            details.accept(json ? terminal.aside() : terminal);
+        }
+    }
+
+    boolean printsJson() {
+        return json;
     }
 
     /** Returns only if {@code --yes} is set or the user agrees to the consequence. */

@@ -1,12 +1,6 @@
 package io.reprise.broker.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
@@ -40,23 +34,9 @@ final class SetupProperties {
     /** Returns the values by key. A key must be known, unless a value refers to it. */
     static Map<String, String> parse(String fileName, byte[] content, Set<String> knownKeys) {
         SetupProperties reader = new SetupProperties(fileName, knownKeys);
-        String text = reader.decode(content);
+        String text = TextFile.decode(fileName, content);
         text.lines().forEach(line -> reader.read(line, text));
         return reader.values;
-    }
-
-    private String decode(byte[] content) {
-        boolean utf16 = content.length > 1
-                && List.of((short) 0xFEFF, (short) 0xFFFE)
-                        .contains(ByteBuffer.wrap(content).getShort());
-        try {
-            return (utf16 ? UTF_16 : UTF_8)
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(content))
-                    .toString();
-        } catch (CharacterCodingException invalid) {
-            throw ExitCode.USAGE.failure(fileName + " is not valid text. Save it as UTF-8.");
-        }
     }
 
     private void read(String rawLine, String text) {

@@ -4,6 +4,7 @@ import jakarta.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -19,6 +20,9 @@ final class SnapshotCommand implements Runnable {
             description = "Print the last N messages instead.")
     private @Nullable Integer history;
 
+    @Mixin
+    private PayloadOutput output = new PayloadOutput();
+
     private final Session session;
 
     SnapshotCommand(Session session) {
@@ -27,10 +31,11 @@ final class SnapshotCommand implements Runnable {
 
     @Override
     public void run() {
+        output.validate(session);
         if (topic != null) {
             print(topic);
-        } else if (history != null) {
-            throw ExitCode.USAGE.failure("--history needs a TOPIC.");
+        } else if (history != null || output.isRaw()) {
+            throw ExitCode.USAGE.failure((history != null ? "--history" : "--raw") + " needs a TOPIC.");
         } else {
             session.print(
                     session.semp().list("/snapshots"),
@@ -49,7 +54,6 @@ final class SnapshotCommand implements Runnable {
         if (messages.isEmpty()) {
             throw ExitCode.NOT_FOUND.failure("Topic " + subject + " has no snapshot.");
         }
-        session.print(
-                result, () -> messages.forEach(message -> session.terminal().payload(Fields.text(message, "content"))));
+        session.print(result, () -> messages.forEach(message -> output.print(message, "content", session.terminal())));
     }
 }

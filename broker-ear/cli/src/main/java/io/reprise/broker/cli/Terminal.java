@@ -80,10 +80,19 @@ final class Terminal {
         write((isInteractive() ? text.lines().map(Terminal::escape).collect(Collectors.joining("\n")) : text) + "\n");
     }
 
+    /** Returns a terminal that prints its results to standard error. */
+    Terminal aside() {
+        return new Terminal(in, err, err, console);
+    }
+
     private void write(String text) {
+        write(text.getBytes(UTF_8));
+    }
+
+    void write(byte[] bytes) {
         clearProgress();
         try {
-            out.write(text.getBytes(UTF_8));
+            out.write(bytes);
             out.flush();
         } catch (IOException failure) {
             throw ExitCode.FAILED.failure("Cannot write the output: " + failure.getMessage());

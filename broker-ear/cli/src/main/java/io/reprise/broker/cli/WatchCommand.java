@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,6 +31,9 @@ final class WatchCommand implements Runnable {
             description = "Start with the last N messages of each topic.")
     private @Nullable Integer history;
 
+    @Mixin
+    private PayloadOutput output = new PayloadOutput();
+
     private final Session session;
     private long printed;
 
@@ -39,6 +43,7 @@ final class WatchCommand implements Runnable {
 
     @Override
     public void run() {
+        output.validate(session);
         String subjects = filters.stream()
                 .map(filter -> "&subject=" + BrokerHttp.encode(filter))
                 .collect(Collectors.joining());
@@ -62,6 +67,11 @@ final class WatchCommand implements Runnable {
                     .note("The broker dropped " + Fields.messages(message, "discarded_before")
                             + " because this client was too slow.");
         }
+        printed++;
+        if (output.isRaw()) {
+            output.print(message, "content", session.terminal());
+            return;
+        }
         session.print(
                 message,
                 "%-10s  %s  %s"
@@ -69,6 +79,5 @@ final class WatchCommand implements Runnable {
                                 Fields.text(message, "message_type"),
                                 Fields.text(message, "subject"),
                                 Fields.text(message, "content")));
-        printed++;
     }
 }

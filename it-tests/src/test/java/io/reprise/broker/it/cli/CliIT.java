@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.suite.SharedBroker;
+import io.reprise.broker.it.suite.SuiteUsers;
+import io.reprise.broker.it.wire.Listeners;
+import jakarta.jms.JMSContext;
 import jakarta.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,6 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
+import org.apache.qpid.jms.JmsConnectionFactory;
 import org.awaitility.core.ThrowingRunnable;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -262,12 +266,93 @@ class CliIT {
 
         assertThat(cli.pipe(edited, "definitions plan -").ok()).contains("maxRedelivery: 77 -> 78");
         assertThat(cli.pipe(edited, "definitions apply -").failed(2)).contains("1 to change");
+        String partial = """
+                {"definitionsVersion":1,"msgVpns":[{"msgVpnName":"cli-definitions","queues":[{"queueName":"kept","maxRedelivery":3}]}]}""";
+        assertThat(cli.pipe(partial, "definitions apply -").out())
+                .contains("maxRedelivery: 77 -> 3", "egressEnabled: true -> false", "queue update");
+        Cli.Result asJson = cli.pipe(partial, "definitions apply - --json");
+        assertThat(asJson.out()).isEmpty();
+        assertThat(asJson.err()).contains("egressEnabled: true -> false", "--yes");
         assertThat(cli.pipe(edited, "definitions apply - --prune --yes").failed(1))
                 .contains("extra");
         assertThat(cli.pipe(edited, "definitions apply - --prune --prune-messages --yes")
                         .ok())
                 .contains("1 changed, 1 deleted", "deletes 1 message");
         assertThat(cli.run("definitions export").ok()).isEqualTo(edited);
+    }
+
+    @Test
+    void updateChangesOnlyTheNamedSettings() {
+        cli.run("queue create updated --set maxRedelivery=5").ok();
+
+        assertThat(cli.run("queue update updated --set maxRedelivery=3").ok())
+                .isEqualTo("Changed queue updated. maxRedelivery: 5 -> 3\n");
+        assertThat(cli.run("queue update updated --set maxRedelivery=3").ok()).contains("already");
+        assertThat(cli.object("queue show updated").getBoolean("egressEnabled")).isTrue();
+        assertThat(cli.run("queue update updated --set maxRedelivery=many").failed(1))
+                .contains("maxRedelivery");
+        cli.run("queue update missing --set maxRedelivery=3").failed(5);
+    }
+
+    @Test
+    void operatorPausesAndResumesABeanByItsClass() {
+        Cli operator = new Cli("operator");
+        eventually(() -> assertThat(operator.object("queue show payments").getInt("bindCount"))
+                .isOne());
+
+        assertThat(operator.run("bean pause PaymentBean").ok()).contains("PAUSED");
+        assertThat(operator.run("bean list").ok()).containsPattern("PaymentBean#\\d+ +payments +PAUSED");
+        operator.run("bean resume " + PaymentBean.class.getName()).ok();
+
+        eventually(() -> assertThat(operator.run("bean list").ok())
+                .contains("PaymentBean")
+                .doesNotContain("PAUSED"));
+        assertThat(operator.run("bean pause PaymentsBean").failed(5)).contains("Did you mean 'PaymentBean'?");
+        new Cli("monitor").run("bean pause PaymentBean").failed(3);
+    }
+
+    @Test
+    void clientsShowTheirRejectionsAndCanBeDisconnected() {
+        cli.run("publish -q no-such-queue x").failed(5);
+        assertThat(cli.run("client list --where clientUsername==admin").ok()).contains("admin@127.0.0.1");
+        assertThat(cli.run("client show admin@127.0.0.1").ok()).containsPattern("REJECTION +MESSAGES\\n\\S+ +\\d");
+
+        try (JMSContext amqp = new JmsConnectionFactory("client", SuiteUsers.password("client"), Listeners.uri("amqp"))
+                .createContext()) {
+            amqp.setClientID("cli-remote");
+            amqp.start();
+            assertThat(cli.run("client connections").ok()).containsPattern("amqp +\\S*cli-remote\\S* +client");
+            Object id = cli.rows("client connections").stream()
+                    .filter(row -> row.getString("clientName").contains("cli-remote"))
+                    .findFirst()
+                    .orElseThrow()
+                    .getInt("connectionId");
+
+            assertThat(cli.run("client disconnect " + id).failed(2)).contains("cli-remote", "--yes");
+            cli.run("client disconnect --yes " + id).ok();
+
+            eventually(() -> assertThat(cli.run("client connections").ok()).doesNotContain("cli-remote"));
+        }
+    }
+
+    @Test
+    void rawOutputHasTheExactBytes() {
+        byte[] binary = {0, -1, 10, 13};
+        cli.run("queue create raw").ok();
+        cli.run(binary, new ByteArrayOutputStream(), "publish -q raw --file -").ok();
+        cli.run(binary, new ByteArrayOutputStream(), "publish --retain /raw/a --file -")
+                .ok();
+        cli.run("publish -q raw grüß").ok();
+        cli.run("publish -q raw --content-type application/cloudevents+json", """
+                {"specversion":"1.0","id":"1","source":"/s","type":"t","data":"x"}""")
+                .ok();
+
+        for (String command : List.of("consume raw -n 1", "snapshot /raw/a", "watch /raw/a -n 1")) {
+            var out = new ByteArrayOutputStream();
+            cli.run(new byte[0], out, command, "--raw").ok();
+            assertThat(out.toByteArray()).as(command).isEqualTo(binary);
+        }
+        assertThat(cli.run("consume raw -n 2 --raw").ok()).isEqualTo("grüß\"x\"");
     }
 
     @Test
