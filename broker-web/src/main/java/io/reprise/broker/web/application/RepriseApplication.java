@@ -15,6 +15,7 @@ import io.reprise.broker.web.live.ConsumeResource;
 import io.reprise.broker.web.live.ProduceResource;
 import io.reprise.broker.web.live.SnapshotResource;
 import io.reprise.broker.web.management.AboutResource;
+import io.reprise.broker.web.management.ToolPaths;
 import io.reprise.broker.web.management.UnsupportedCollections;
 import io.reprise.broker.web.management.client.ActivationResource;
 import io.reprise.broker.web.management.client.ClientProfiles;
@@ -127,6 +128,7 @@ public final class RepriseApplication extends Application {
                 new MediaTypeWeights(),
                 new RequestTarget(),
                 new DestinationPath(),
+                new ToolPaths(source),
                 new DuplicateHeaderFilter(),
                 new ConditionalHeaders(),
                 new BrokerExceptionMapper(),

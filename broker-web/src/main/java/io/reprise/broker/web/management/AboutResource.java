@@ -43,6 +43,14 @@ public final class AboutResource extends EngineResource {
     static final Columns VPN_COLUMNS =
             Columns.none().and(VpnCall.VPN_NAME, String.class).and("accessLevel", String.class);
 
+    /** SEMP's broker object. It has no attributes here, because the server's settings are system properties. */
+    @GET
+    @Path("config")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response server(@BeanParam VpnCall call) {
+        return respond(call, Columns.none(), Map.of(), call.semp().links(List.of("about", "msgVpns"), "config"));
+    }
+
     @GET
     @Path(ABOUT)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})

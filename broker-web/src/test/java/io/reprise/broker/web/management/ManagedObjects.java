@@ -59,6 +59,7 @@ public final class ManagedObjects {
         objects.put("MsgVpn", new ManagedObject(ConfigVpns.COLUMNS, VpnAttributes.ALL.all()));
         objects.put("MonitorMsgVpn", new ManagedObject(MonitorVpns.COLUMNS, VpnAttributes.ALL.all()));
         objects.put("About", readOnly(AboutResource.BUILD_COLUMNS));
+        objects.put("Broker", readOnly(Columns.none()));
         objects.put("AboutApi", readOnly(AboutResource.API_COLUMNS));
         objects.put("AboutUser", readOnly(AboutResource.USER_COLUMNS));
         objects.put("AboutUserMsgVpn", readOnly(AboutResource.VPN_COLUMNS));

@@ -16,6 +16,9 @@ final class OperationId {
     static String of(String verb, String path) {
         String[] segments = path.substring(ROOT.length()).split("/");
         StringBuilder id = new StringBuilder(prefix(segments[0], verb));
+        if (segments.length == 1) {
+            id.append("Broker");
+        }
         for (int i = 1; i < segments.length; i++) {
             if (!segments[i].startsWith("{")) {
                 boolean last = i == segments.length - 1;

@@ -11,6 +11,8 @@ final class SempToolOperations {
 
     static List<Description> all() {
         return List.of(
+                Description.of("AboutResource.server", "Links to the VPNs. The broker has no attributes of its own.")
+                        .object("Broker"),
                 Description.of("AboutResource.index", "The broker's version and commit.")
                         .object("About"),
                 Description.of("AboutResource.api", "The SEMP version that the API follows.")

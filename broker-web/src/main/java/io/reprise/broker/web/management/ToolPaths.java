@@ -1,0 +1,142 @@
+package io.reprise.broker.web.management;
+
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.management.ReplayLogView;
+import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.request.RequestTarget;
+import jakarta.annotation.Priority;
+import jakarta.ws.rs.Priorities;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.container.PreMatching;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Accepts two habits of SEMP tools at the server's root: Ansible's private API prefixes, and the {@code +} that Ansible and KEDA send for
+ * a space. A {@code +} means a space only if the name does not exist as written and does exist with spaces. Stateless.
+ */
+@PreMatching
+@Priority(Priorities.USER + 1)
+public final class ToolPaths implements ContainerRequestFilter {
+    private static final Pattern PRIVATE_API = Pattern.compile("^/SEMP/v2/__private_(config|monitor|action)__/");
+    private static final Pattern IN_VPN = Pattern.compile("(/SEMP/v2/(config|monitor|action)/msgVpns/)(.*\\+.*)");
+
+    private final BrokerSource source;
+
+    public ToolPaths(BrokerSource source) {
+        this.source = source;
+    }
+
+    @Override
+    public void filter(ContainerRequestContext request) {
+        if (request.getProperty(RequestTarget.AT_ROOT) == null) {
+            return;
+        }
+        URI uri = request.getUriInfo().getRequestUri();
+        String path =
+                withSpaces(PRIVATE_API.matcher(uri.getRawPath()).replaceFirst("/SEMP/v2/$1/"), request.getMethod());
+        if (!path.equals(uri.getRawPath())) {
+            request.setRequestUri(URI.create(uri.getScheme() + "://" + uri.getRawAuthority() + path
+                    + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery())));
+        }
+    }
+
+    /** A client encodes all names in the same way, so the first name with a {@code +} decides for the whole path. */
+    private String withSpaces(String path, String method) {
+        Matcher parts = IN_VPN.matcher(path);
+        if (!parts.matches() || path.contains("%20")) {
+            return path;
+        }
+        String names = parts.group(3);
+        int end = names.indexOf('/', names.indexOf('+'));
+        if (end < 0 && method.equals("PUT") && parts.group(2).equals("config")) {
+            return path; // This creates the object under the name as written.
+        }
+        String first = end < 0 ? names : names.substring(0, end);
+        return !exists(first) && exists(first.replace("+", "%20")) ? parts.group(1) + names.replace("+", "%20") : path;
+    }
+
+    private boolean exists(String path) {
+        List<String> segments =
+                Arrays.stream(path.split("/")).map(ToolPaths::decode).toList();
+        return segments.size() == 1
+                ? source.broker().vpnNames().contains(segments.get(0))
+                : exists(segments.get(0), segments.subList(1, segments.size()));
+    }
+
+    /** The segments are a collection and a name, optionally followed by those of a child. */
+    private boolean exists(String vpn, List<String> segments) {
+        if (segments.size() != 2 && segments.size() != 4) {
+            return false;
+        }
+        try {
+            BrokerSpi broker = source.broker();
+            return switch (segments.get(0)) {
+                case "queues" -> has(filters(broker, vpn, EndpointKind.QUEUE, segments.get(1)), segments);
+                case "topicEndpoints" ->
+                    has(filters(broker, vpn, EndpointKind.TOPIC_ENDPOINT, segments.get(1)), segments);
+                case "replayLogs" -> has(logFilters(broker, vpn, segments.get(1)), segments);
+                default ->
+                    objectName(segments)
+                            .flatMap(broker.administration(vpn).objects()::find)
+                            .isPresent();
+            };
+        } catch (BrokerException failure) {
+            // Any other failure must end the request, or it could report a missing object that exists.
+            if (failure.code() != ErrorCode.NOT_FOUND) {
+                throw failure;
+            }
+            return false;
+        }
+    }
+
+    private static boolean has(Optional<List<TopicFilter>> filters, List<String> segments) {
+        return filters.filter(all -> segments.size() == 2
+                        || all.stream().anyMatch(filter -> filter.text().equals(segments.get(3))))
+                .isPresent();
+    }
+
+    private static Optional<List<TopicFilter>> filters(BrokerSpi broker, String vpn, EndpointKind kind, String name) {
+        return broker.routing()
+                .endpoints(Caller.management(vpn))
+                .endpoint(kind, name)
+                .map(EndpointView::subscriptions);
+    }
+
+    private static Optional<List<TopicFilter>> logFilters(BrokerSpi broker, String vpn, String name) {
+        return broker.replay()
+                .logs(Caller.management(vpn))
+                .replayLogView()
+                .filter(log -> log.name().equals(name))
+                .map(ReplayLogView::filters);
+    }
+
+    private static Optional<ObjectName> objectName(List<String> segments) {
+        String parent = segments.size() == 2 ? "" : segments.get(1);
+        String name = segments.get(segments.size() - 1);
+        return Arrays.stream(ObjectKind.values())
+                .filter(kind -> kind.collection().equals(segments.get(segments.size() - 2)))
+                .findFirst()
+                .map(kind -> new ObjectName(
+                        kind, parent, kind.syntaxAttribute().isEmpty() ? name : name.substring(name.indexOf(',') + 1)));
+    }
+
+    private static String decode(String segment) {
+        return URLDecoder.decode(segment.replace("+", "%2B"), StandardCharsets.UTF_8);
+    }
+}
