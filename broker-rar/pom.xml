@@ -93,6 +93,13 @@
       <artifactId>jboss-transaction-spi</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- WildFly's OpenTelemetry subsystem supplies this; the version is that of the oldest supported WildFly. -->
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-api</artifactId>
+      <version>${version.opentelemetry}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.jboss.logging</groupId>
       <artifactId>jboss-logging</artifactId>

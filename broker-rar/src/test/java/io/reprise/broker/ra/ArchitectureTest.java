@@ -48,6 +48,8 @@ class ArchitectureTest {
                     "io.netty..",
                     "javax.net.ssl..",
                     "org.jboss.tm..",
+                    "io.opentelemetry..",
+                    "jakarta.enterprise.inject..",
                     "jakarta.jms..",
                     "jakarta.resource..",
                     "jakarta.transaction..",
@@ -89,6 +91,14 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.jboss..");
+
+    @ArchTest
+    static final ArchRule openTelemetryAndCdiAreUsedOnlyInTrace = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.reprise.broker.ra.trace..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.opentelemetry..", "jakarta.enterprise..");
 
     @ArchTest
     static final ArchRule jndiIsUsedOnlyByServerNaming = noClasses()

@@ -84,7 +84,8 @@ record Connection(
         return (context.get(SavedContext.USER).orElse(user).equals(user)
                         ? value(SavedContext.PASSWORD)
                         : variable(SavedContext.PASSWORD))
-                .or(() -> terminal.askPassword("Password")).filter(password -> !password.isEmpty())
+                .or(() -> terminal.askPassword("Password"))
+                .filter(password -> !password.isEmpty())
                 .orElseThrow(() -> ExitCode.USAGE.failure("No password is given. Set REPRISE_PASSWORD."));
     }
 

@@ -238,7 +238,12 @@ public record Message(
     }
 
     public Message withDeliveryTimeMillis(long millis) {
-        return copyWith(deliveryMode, millis, publisher, body, largeBody);
+        return copyWith(deliveryMode, millis, properties, publisher, body, largeBody);
+    }
+
+    /** Returns a copy with other user properties. The map is not copied. */
+    public Message withProperties(Map<String, Object> values) {
+        return copyWith(deliveryMode, deliveryTimeMillis, values, publisher, body, largeBody);
     }
 
     public Message withDeliveryMode(DeliveryMode mode) {
@@ -258,12 +263,13 @@ public record Message(
 
     private Message copyWith(
             DeliveryMode mode, @Nullable PublisherStamp stamp, byte[] bytes, @Nullable LargeBody chunks) {
-        return copyWith(mode, deliveryTimeMillis, stamp, bytes, chunks);
+        return copyWith(mode, deliveryTimeMillis, properties, stamp, bytes, chunks);
     }
 
     private Message copyWith(
             DeliveryMode mode,
             long dueMillis,
+            Map<String, Object> values,
             @Nullable PublisherStamp stamp,
             byte[] bytes,
             @Nullable LargeBody chunks) {
@@ -283,7 +289,7 @@ public record Message(
                 contentType,
                 closure,
                 stamp,
-                properties,
+                values,
                 bodyKind,
                 bytes,
                 qos,

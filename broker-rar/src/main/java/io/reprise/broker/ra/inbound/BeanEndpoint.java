@@ -1,8 +1,11 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.environment.ServerTransactions;
+import io.reprise.broker.ra.trace.Tracing;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.resource.spi.UnavailableException;
@@ -36,6 +39,9 @@ final class BeanEndpoint {
         /** Called right before the listener, when everything else is ready. Returns null if the message must not be delivered. */
         @Nullable
         Message first();
+
+        /** Returns the delivery of the message that was returned last. */
+        Delivery current();
 
         /** Whether the transaction has room for another message. */
         boolean hasRoom();
@@ -156,7 +162,15 @@ final class BeanEndpoint {
         }
         try {
             while (message != null) {
-                listener.onMessage(message);
+                if (Tracing.SERVER == null) {
+                    listener.onMessage(message);
+                } else {
+                    ClassLoader application = factory.getEndpointClass().getClassLoader();
+                    presentInSpan(
+                            listener,
+                            message,
+                            Tracing.SERVER.process(messages.current().message(), application));
+                }
                 message = messages.hasRoom()
                                 && transactions.isActive()
                                 && !Thread.currentThread().isInterrupted()
@@ -168,6 +182,21 @@ final class BeanEndpoint {
             return ContainerRefusals.isRefusal(e, factory.getEndpointClass())
                     ? DeliveryAttempt.refused(e)
                     : DeliveryAttempt.threw(e);
+        }
+    }
+
+    private void presentInSpan(MessageListener listener, Message message, Tracing.Operation span) {
+        try {
+            listener.onMessage(message);
+            if (resource != null && !transactions.isActive()) {
+                span.fail("rollback", "The transaction timed out or was marked for rollback");
+            }
+        } catch (RuntimeException | Error e) {
+            DeliveryFailure failure = BeanFailures.describe(e);
+            span.fail(failure.exceptionClass(), failure.message());
+            throw e;
+        } finally {
+            span.end();
         }
     }
 

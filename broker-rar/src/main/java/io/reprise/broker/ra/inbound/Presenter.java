@@ -85,6 +85,11 @@ record Presenter(
         }
 
         @Override
+        public Delivery current() {
+            return deliveries.get(deliveries.size() - 1);
+        }
+
+        @Override
         public boolean hasRoom() {
             return !limit.isReached(deliveries.size(), bodyBytes, startMillis);
         }
@@ -93,7 +98,7 @@ record Presenter(
         public @Nullable Message next() {
             Delivery next;
             try {
-                next = receiver.extendBatch(deliveries.get(deliveries.size() - 1));
+                next = receiver.extendBatch(current());
             } catch (BrokerException e) {
                 LOG.log(Level.DEBUG, "A batch ends early because the next message cannot be read", e);
                 return null;

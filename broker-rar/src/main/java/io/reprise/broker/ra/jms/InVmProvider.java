@@ -20,6 +20,7 @@ import io.reprise.broker.ra.jms.session.ConsumerLink;
 import io.reprise.broker.ra.jms.session.ListenerDelivery;
 import io.reprise.broker.ra.jms.session.SessionWork;
 import io.reprise.broker.ra.jms.session.XaEnlistment;
+import io.reprise.broker.ra.trace.Tracing;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.Map;
@@ -179,6 +180,14 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
 
     @Override
     public void send(JmsOutboundMessageDispatch envelope, AsyncResult request) {
+        if (Tracing.SERVER != null && isEncoded(envelope)) {
+            TracedSend.run(Tracing.SERVER, envelope, request, this::dispatch);
+        } else {
+            dispatch(envelope, request);
+        }
+    }
+
+    private void dispatch(JmsOutboundMessageDispatch envelope, AsyncResult request) {
         SessionWork work = session(envelope.getProducerId().getParentId()).work();
         uploadInput(envelope);
         if (!envelope.isCompletionRequired()) {

@@ -6,6 +6,7 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.message.TraceContext;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
@@ -46,7 +47,8 @@ sealed interface ClientFrame {
             byte[] content,
             @Nullable String closure,
             boolean retained,
-            boolean guaranteed)
+            boolean guaranteed,
+            @Nullable TraceContext trace)
             implements ClientFrame {
 
         String closureAt(long nowMillis) {
@@ -61,7 +63,7 @@ sealed interface ClientFrame {
                     .messageId("ID:" + UUID.randomUUID())
                     .senderTimestampMillis(nowMillis)
                     .body(kind, content);
-            return builder.build();
+            return trace == null ? builder.build() : trace.applyTo(builder.build());
         }
     }
 }

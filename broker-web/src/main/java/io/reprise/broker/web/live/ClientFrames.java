@@ -5,6 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.message.TraceContext;
 import io.reprise.broker.web.request.JsonFields;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -19,8 +20,17 @@ final class ClientFrames {
     private static final Set<String> SUBSCRIBE =
             Set.of("type", "id", "subject", "history", "conflate", "epoch", "seq", "position");
     private static final Set<String> UNSUBSCRIBE = Set.of("type", "id", "subject");
-    private static final Set<String> PUBLISH =
-            Set.of("type", "id", "subject", "content", "encoding", "closure", "retained", "qos");
+    private static final Set<String> PUBLISH = Set.of(
+            "type",
+            "id",
+            "subject",
+            "content",
+            "encoding",
+            "closure",
+            "retained",
+            "qos",
+            TraceContext.PARENT,
+            TraceContext.STATE);
     private static final String TYPES = "subscribe, unsubscribe, publish";
 
     private ClientFrames() {}
@@ -94,6 +104,9 @@ final class ClientFrames {
         boolean retained = fields.flag("retained").orElse(false);
         boolean guaranteed = isFirstChoice(fields, "qos", "guaranteed", "standard");
         Optional<String> closure = text(fields, "closure");
+        Optional<TraceContext> trace = TraceContext.parse(
+                text(fields, TraceContext.PARENT).orElse(null),
+                text(fields, TraceContext.STATE).orElse(null));
         fields.problems().throwIfAny();
         return new ClientFrame.Publish(
                 subject,
@@ -102,7 +115,8 @@ final class ClientFrames {
                 bytes(content, binary),
                 closure.orElse(null),
                 retained,
-                guaranteed);
+                guaranteed,
+                trace.orElse(null));
     }
 
     private static byte[] bytes(String content, boolean binary) {

@@ -4,6 +4,7 @@ import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.TraceContext;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -30,6 +31,7 @@ final class MessageFrame {
         json.put("seq", message.position().seq());
         json.put("qos", message.guaranteed() ? "GUARANTEED" : "STANDARD");
         putHead(json, message);
+        TraceContext.of(published).ifPresent(context -> json.putAll(context.fields()));
         return json;
     }
 

@@ -11,7 +11,9 @@ import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
+import io.reprise.broker.web.push.ForwardedHeaders;
 import io.reprise.broker.web.request.PayloadType;
+import io.reprise.broker.web.request.TraceHeaders;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.undertow.ChargedBody;
 import jakarta.annotation.security.PermitAll;
@@ -69,7 +71,11 @@ public final class ProduceResource extends EngineResource {
                 .senderTimestampMillis(clock.millis());
         try (ChargedBody charged = new ChargedBody(body, MemoryBudget.of(broker()))) {
             type.readInto(message, charged, headers.getHeaderString(HttpHeaders.CONTENT_LENGTH));
-            publish(Callers.vpn(routing, query.vpn(), request), requireContent(message.build()));
+            VpnSpi vpn = Callers.vpn(routing, query.vpn(), request);
+            Message traced = TraceHeaders.addTo(requireContent(message.build()), headers.getRequestHeaders());
+            publish(
+                    vpn,
+                    ForwardedHeaders.addTo(traced, headers.getRequestHeaders(), broker(), vpn.name(), clock.instant()));
             return ProduceResult.ok(query.subjectText(), closure);
         } catch (BrokerException refusal) {
             return ProduceResult.refused(query.subjectText(), closure, refusal);

@@ -16,6 +16,7 @@ import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.PayloadType;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
+import io.reprise.broker.web.request.TraceHeaders;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.undertow.ChargedBody;
@@ -73,7 +74,8 @@ public final class BatchResource extends EngineResource {
         VpnSpi vpn = Callers.vpn(broker, name, request);
         try (ChargedBody charged = new ChargedBody(body, MemoryBudget.of(broker), COPIES)) {
             WorkUnit unit = read(
-                    documents(PayloadType.readBytes(charged, headers.getHeaderString(HttpHeaders.CONTENT_LENGTH))));
+                    documents(PayloadType.readBytes(charged, headers.getHeaderString(HttpHeaders.CONTENT_LENGTH))),
+                    headers.getRequestHeaders());
             unit.publishes().forEach(message -> UploadResource.requireRightToEnvelope(message, request));
             return response(vpn.commit(unit).orThrow(), unit.publishes().size());
         }
@@ -107,12 +109,12 @@ public final class BatchResource extends EngineResource {
         return documents;
     }
 
-    private WorkUnit read(JsonArray documents) {
+    private WorkUnit read(JsonArray documents, MultivaluedMap<String, String> headers) {
         WorkUnit unit = new WorkUnit();
         long nowMillis = clock.millis();
         for (int i = 0; i < documents.size(); i++) {
             try {
-                unit.publish(message(documents.get(i), nowMillis));
+                unit.publish(TraceHeaders.addTo(message(documents.get(i), nowMillis), headers));
             } catch (BrokerException e) {
                 throw new BrokerException(e.code(), MESSAGES + "[" + i + "]: " + e.getMessage(), e);
             }

@@ -9,8 +9,10 @@ import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
+import io.reprise.broker.web.push.ForwardedHeaders;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
+import io.reprise.broker.web.request.TraceHeaders;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.undertow.ChargedBody;
@@ -77,7 +79,11 @@ public final class PublishResource extends EngineResource {
         Problems problems = new Problems();
         QueryParameters.read(uri.getQueryParameters(), Set.of(), problems);
         try (ChargedBody charged = new ChargedBody(body, MemoryBudget.of(broker()))) {
-            return publish(vpn, message(destination, headers.getRequestHeaders(), charged, problems, clock));
+            Message message = message(destination, headers.getRequestHeaders(), charged, problems, clock);
+            return publish(
+                    vpn,
+                    ForwardedHeaders.addTo(
+                            message, headers.getRequestHeaders(), broker(), vpn.name(), clock.instant()));
         }
     }
 
@@ -119,6 +125,6 @@ public final class PublishResource extends EngineResource {
         MessageBuilder builder = Message.to(topic.orElseThrow());
         messageHeaders.applyTo(builder, clock.millis());
         content.applyTo(builder);
-        return builder.build();
+        return TraceHeaders.addTo(builder.build(), headers);
     }
 }

@@ -1,6 +1,7 @@
 package io.reprise.broker.web.messaging;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
@@ -10,6 +11,7 @@ import io.reprise.broker.web.broker.CachingBrokerSource;
 import io.reprise.broker.web.broker.JndiBrokerSource;
 import io.reprise.broker.web.error.AnyExceptionMapper;
 import io.reprise.broker.web.error.ServletErrors;
+import io.reprise.broker.web.push.ForwardedHeaders;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.undertow.ChargedBody;
@@ -111,8 +113,10 @@ public final class PublishShortcut extends HttpFilter {
                 ? TopicName.queueTopic(path.group(3).replace("%2F", "/"))
                 : TopicName.of(path.group(2));
         try (ChargedBody body = new ChargedBody(request.getInputStream(), MemoryBudget.of(broker))) {
+            MultivaluedMap<String, String> headers = headers(request);
+            Message message = PublishResource.message(destination, headers, body, new Problems(), clock);
             return PublishResource.publishForResult(
-                    vpn, PublishResource.message(destination, headers(request), body, new Problems(), clock));
+                    vpn, ForwardedHeaders.addTo(message, headers, broker, vpn.name(), clock.instant()));
         }
     }
 

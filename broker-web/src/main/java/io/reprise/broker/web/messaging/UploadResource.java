@@ -11,6 +11,7 @@ import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.request.QueryParameters;
+import io.reprise.broker.web.request.TraceHeaders;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.undertow.ChargedBody;
@@ -22,6 +23,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.BufferedInputStream;
@@ -48,7 +50,11 @@ public final class UploadResource extends EngineResource {
     /** The body is not a parameter, because its size limit can be raised only before it is opened. */
     @POST
     @RolesAllowed({Roles.ADMIN, Roles.CLIENT})
-    public Response upload(@PathParam("vpn") String name, @Context UriInfo uri, @Context HttpServletRequest request)
+    public Response upload(
+            @PathParam("vpn") String name,
+            @Context UriInfo uri,
+            @Context HttpHeaders requestHeaders,
+            @Context HttpServletRequest request)
             throws IOException {
         QueryParameters.requireNone(uri);
         VpnSpi vpn = Callers.vpn(routing, name, request);
@@ -59,7 +65,8 @@ public final class UploadResource extends EngineResource {
             int length = MessageDocument.declaredLength(document)
                     .orElseThrow(() -> new BrokerException(
                             ErrorCode.MISSING_PARAMETER, "the first line of the request has no bodyLength"));
-            Message headers = MessageDocument.readHeaders(document, clock.millis());
+            Message headers = TraceHeaders.addTo(
+                    MessageDocument.readHeaders(document, clock.millis()), requestHeaders.getRequestHeaders());
             requireRightToEnvelope(headers, request);
             try (BodyUpload upload = new BodyUpload(vpn, headers)) {
                 copy(in, length, upload, charged);

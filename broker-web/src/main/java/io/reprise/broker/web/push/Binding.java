@@ -20,6 +20,7 @@ import io.reprise.broker.model.spi.consumer.WebhookFlow;
 import io.reprise.broker.model.spi.management.PushCounters;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ final class Binding implements ConsumerHandler {
     private static final System.Logger LOG = SafeLogger.of(Binding.class);
 
     private final ObjectView view;
+    private final Set<String> forwardedHeaders;
     private final String clientName;
     private final PushServices services;
     private final PushCounters counters;
@@ -44,6 +46,7 @@ final class Binding implements ConsumerHandler {
 
     Binding(String vpn, ObjectView view, String clientName, PushServices services) {
         this.view = view;
+        this.forwardedHeaders = QueueBindingAttributes.forwardedHeaders(view.values());
         this.clientName = clientName;
         this.services = services;
         this.counters = services.counterRegistry().countersFor(vpn, view.name());
@@ -63,6 +66,10 @@ final class Binding implements ConsumerHandler {
 
     String path() {
         return view.values().get(QueueBindingAttributes.POST_REQUEST_TARGET);
+    }
+
+    Set<String> forwardedHeaders() {
+        return forwardedHeaders;
     }
 
     void requestStarted() {

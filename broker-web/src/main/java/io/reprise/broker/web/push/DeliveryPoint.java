@@ -225,7 +225,7 @@ final class DeliveryPoint {
         try {
             post.setAbortAction(services.poster()
                     .post(
-                            target.request(address, binding.path(), delivery),
+                            target.request(address, binding, delivery),
                             outcome -> submit(() -> onResponse(post, outcome))));
         } catch (RuntimeException | Error fault) {
             LOG.log(System.Logger.Level.ERROR, "message " + delivery.msgId() + " can't be posted", fault);

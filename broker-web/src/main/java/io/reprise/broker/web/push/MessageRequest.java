@@ -5,6 +5,7 @@ import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.PublisherStamp;
+import io.reprise.broker.model.message.TraceContext;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.cloudevents.BinaryEvent;
 import io.reprise.broker.web.cloudevents.CloudEvent;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -37,11 +39,15 @@ final class MessageRequest {
     }
 
     /** Returns the headers for a delivery, including {@code Content-Type}. */
-    static List<Map.Entry<String, String>> headers(Delivery delivery) {
+    static List<Map.Entry<String, String>> headers(Delivery delivery, Set<String> forwardedHeaders) {
         MessageRequest request = new MessageRequest(delivery.message());
         request.putContentType();
         request.putDelivery(delivery);
         request.putMessage();
+        TraceContext.of(delivery.message())
+                .ifPresent(context -> context.fields().forEach(request::put));
+        forwardedHeaders.forEach(
+                name -> request.put(name, KeyProperties.text(delivery.message(), ForwardedHeaders.property(name))));
         Optional<CloudEvent> event = CloudEvent.of(delivery.message());
         event.ifPresent(found -> found.attributes()
                 .forEach((name, value) ->
@@ -111,7 +117,8 @@ final class MessageRequest {
                 put("Reprise-Duplicate-Id", value.toString());
             } else if (name.equals(KeyProperties.SCHEDULE_KEY)) {
                 put("Reprise-Schedule-Key", value.toString());
-            } else if (!isEvent || !name.startsWith(CloudEvent.PROPERTY_PREFIX)) {
+            } else if (!name.startsWith(ForwardedHeaders.PROPERTY_PREFIX)
+                    && !(isEvent && name.startsWith(CloudEvent.PROPERTY_PREFIX))) {
                 put("Solace-User-Property-" + name, formatWithType(value));
             }
         });

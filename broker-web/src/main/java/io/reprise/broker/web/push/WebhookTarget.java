@@ -187,9 +187,15 @@ final class WebhookTarget {
                         services.clock().instant());
     }
 
-    PostRequest request(InetAddress address, String path, Delivery delivery) {
-        List<Map.Entry<String, String>> headers = new ArrayList<>(MessageRequest.headers(delivery));
-        credentials.header().ifPresent(headers::add);
+    PostRequest request(InetAddress address, Binding binding, Delivery delivery) {
+        String path = binding.path();
+        List<Map.Entry<String, String>> headers =
+                new ArrayList<>(MessageRequest.headers(delivery, binding.forwardedHeaders()));
+        credentials.header().ifPresent(credential -> {
+            // A publisher's header must not replace or precede the target's credentials.
+            headers.removeIf(header -> header.getKey().equalsIgnoreCase(credential.getKey()));
+            headers.add(credential);
+        });
         return new PostRequest(
                 settings.get(RestConsumerAttributes.TLS_ENABLED),
                 settings.get(RestConsumerAttributes.REMOTE_HOST),

@@ -279,6 +279,8 @@ final class MessagingOperations {
                 .text("content_type", "The content type, if any.")
                 .text("body_kind", "Present for a map, stream or object message.")
                 .text("closure", "The publisher's correlation text, or the time of receipt in milliseconds.")
+                .text("traceparent", "The publisher's W3C trace context, if any.")
+                .text("tracestate", "The vendor entries of that context, if any.")
                 .flag("retained", "As published.")
                 .flag("compressed", "Always false.")
                 .number("epoch", "The epoch of the subject's sequence.")

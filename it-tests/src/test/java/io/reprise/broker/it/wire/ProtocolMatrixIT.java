@@ -111,7 +111,8 @@ class ProtocolMatrixIT {
                 assertThat(recipient.next().call())
                         .as("%s, %s", recipient.queue(), how)
                         .isEqualTo(MatrixMessages.describe(
-                                "matrix/" + sender, body, "order-17", "replies/1", sender, amount));
+                                        "matrix/" + sender, body, "order-17", "replies/1", sender, amount)
+                                + MatrixMessages.trace(MatrixMessages.TRACE_PARENT, MatrixMessages.TRACE_STATE));
             }
         }
         SharedBroker.client().awaitDrained(recipient.queue(), WAIT);
@@ -143,6 +144,10 @@ class ProtocolMatrixIT {
                         "order-17",
                         "Solace-Reply-To-Destination",
                         "/TOPIC/replies/1",
+                        "traceparent",
+                        MatrixMessages.TRACE_PARENT,
+                        "tracestate",
+                        MatrixMessages.TRACE_STATE,
                         "Solace-User-Property-sender",
                         "http",
                         "Solace-User-Property-amount",
@@ -159,16 +164,17 @@ class ProtocolMatrixIT {
         Api.as("client").json("POST", consumer + "/settlements", "{'accept':['" + message.getString("token") + "']}");
         JsonObject properties = message.getJsonObject("properties");
         return MatrixMessages.describe(
-                message.getString("destination").replace("/TOPIC/", ""),
-                message.containsKey("encoding")
-                        ? Base64.getDecoder().decode(message.getString("body"))
-                        : message.getString("body"),
-                message.getString("correlationId"),
-                message.getString("replyTo").replace("/TOPIC/", ""),
-                properties.getString("sender"),
-                properties.get("amount") instanceof JsonNumber number
-                        ? number.intValueExact()
-                        : properties.getString("amount"));
+                        message.getString("destination").replace("/TOPIC/", ""),
+                        message.containsKey("encoding")
+                                ? Base64.getDecoder().decode(message.getString("body"))
+                                : message.getString("body"),
+                        message.getString("correlationId"),
+                        message.getString("replyTo").replace("/TOPIC/", ""),
+                        properties.getString("sender"),
+                        properties.get("amount") instanceof JsonNumber number
+                                ? number.intValueExact()
+                                : properties.getString("amount"))
+                + MatrixMessages.trace(properties.getString("traceparent"), properties.getString("tracestate"));
     }
 
     private static void publishByMqtt(HiveClient client, Object body) {
@@ -183,6 +189,8 @@ class ProtocolMatrixIT {
                 .userProperties()
                 .add("sender", "mqtt")
                 .add("amount", "42")
+                .add("traceparent", MatrixMessages.TRACE_PARENT)
+                .add("tracestate", MatrixMessages.TRACE_STATE)
                 .applyUserProperties()
                 .send();
     }
@@ -192,15 +200,17 @@ class ProtocolMatrixIT {
                 .collect(Collectors.toMap(
                         each -> each.getName().toString(),
                         each -> each.getValue().toString()));
-        assertThat(properties).containsOnlyKeys("sender", "amount");
+        assertThat(properties).containsOnlyKeys("sender", "amount", "traceparent", "tracestate");
         return MatrixMessages.describe(
-                message.getTopic().toString(),
-                message.getPayloadFormatIndicator().isPresent()
-                        ? new String(message.getPayloadAsBytes(), UTF_8)
-                        : message.getPayloadAsBytes(),
-                UTF_8.decode(message.getCorrelationData().orElseThrow()).toString(),
-                message.getResponseTopic().orElseThrow().toString(),
-                requireNonNull(properties.get("sender")),
-                requireNonNull(properties.get("amount")));
+                        message.getTopic().toString(),
+                        message.getPayloadFormatIndicator().isPresent()
+                                ? new String(message.getPayloadAsBytes(), UTF_8)
+                                : message.getPayloadAsBytes(),
+                        UTF_8.decode(message.getCorrelationData().orElseThrow()).toString(),
+                        message.getResponseTopic().orElseThrow().toString(),
+                        requireNonNull(properties.get("sender")),
+                        requireNonNull(properties.get("amount")))
+                + MatrixMessages.trace(
+                        requireNonNull(properties.get("traceparent")), requireNonNull(properties.get("tracestate")));
     }
 }
