@@ -8,6 +8,7 @@ import io.reprise.broker.it.suite.SharedBroker;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.awaitility.core.ThrowingRunnable;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -36,7 +37,7 @@ class FindMessageIT {
 
     @AfterEach
     void switchHistoryOff() {
-        keepHistory("default", 0);
+        SharedBroker.client().changeVpn(Map.of("maxMsgHistoryUsage", 0));
     }
 
     @Test
