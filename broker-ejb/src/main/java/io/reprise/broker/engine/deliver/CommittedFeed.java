@@ -192,6 +192,9 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
         BacklogGenerations before = monitor.backlogs();
         monitor.changeAndWakeAll(() -> {
             monitor.backlogs(state);
+            if (state.replay().scope().keepsBacklog()) {
+                monitor.messages().free().dropIndex();
+            }
             long nowMillis = monitor.context().clock().millis();
             for (int generation : monitor.backlogs().ranges().values()) {
                 if (!before.isLive(generation)) {

@@ -58,6 +58,11 @@ final class FreeMessages {
         return index;
     }
 
+    /** Must be called before messages are added out of id order, which the index does not expect. */
+    void dropIndex() {
+        index = null;
+    }
+
     private static Roaring64Bitmap[] empty() {
         Roaring64Bitmap[] free = new Roaring64Bitmap[Lanes.PRIORITIES];
         for (int priority = 0; priority < free.length; priority++) {

@@ -149,7 +149,10 @@ final class IdIndex {
         return allIndexedTo[priority];
     }
 
-    /** No unindexed message can appear below this id later: messages arrive in id order, and a replay starts a new index. */
+    /**
+     * No unindexed message can appear below this id later: messages arrive in id order, and a new index begins when a replay starts or
+     * its kept backlog returns.
+     */
     void markAllIndexedTo(int priority, long msgId) {
         allIndexedTo[priority] = Math.max(allIndexedTo[priority], msgId);
     }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
  * Reads the log for one endpoint's replay, and submits as many copies of logged messages as the endpoint has room for
@@ -41,6 +42,11 @@ final class ReplayFeeder {
     private FeederState last = FeederState.NONE;
     private ReplayRateLimiter rateLimiter = new ReplayRateLimiter(EndpointReplay.NONE);
     private long progressMillis;
+
+    /** The originals of the kept messages that have a new id, read once for the replay with {@link #keptRootsGeneration}. */
+    private Roaring64Bitmap keptRoots = new Roaring64Bitmap();
+
+    private int keptRootsGeneration;
 
     /** The size of the next message if the quota had no room for it, and otherwise 0. */
     private int refusedBytes;
@@ -195,6 +201,7 @@ final class ReplayFeeder {
                 core.directory().byId(endpointId),
                 replay.filters().stream().map(TopicFilter::of).toList(),
                 replay.scope());
+        readKeptRoots(replay);
         List<MessageSlot> messages = new ArrayList<>();
         List<LoggedEntry> lost = new ArrayList<>();
         long scannedThroughMsgId = replay.cursorMsgId();
@@ -206,7 +213,7 @@ final class ReplayFeeder {
             // A set-aside backlog never grows, so a copy cannot share its id with a kept message.
             Set<Long> kept = replay.scope().keepsBacklog() ? selection.inBacklog(page.slots()) : Set.of();
             for (MessageSlot slot : page.slots()) {
-                if (!kept.contains(slot.msgId()) && selection.selects(slot)) {
+                if (!kept.contains(slot.msgId()) && !keptRoots.contains(slot.msgId()) && selection.selects(slot)) {
                     messages.add(selection.withPartitionKey(slot));
                     bytes += slot.sizeBytes();
                     if (messages.size() == maxMessages || bytes > freeBytes) {
@@ -216,5 +223,16 @@ final class ReplayFeeder {
             }
         }
         return new ScanResult(messages, scannedThroughMsgId, lost);
+    }
+
+    private void readKeptRoots(EndpointReplay replay) {
+        if (keptRootsGeneration != replay.generation()) {
+            keptRoots = replay.scope().keepsBacklog()
+                    ? core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpointId))
+                            .map(EndpointState::setAsideRoots)
+                            .orElseGet(Roaring64Bitmap::new))
+                    : new Roaring64Bitmap();
+            keptRootsGeneration = replay.generation();
+        }
     }
 }

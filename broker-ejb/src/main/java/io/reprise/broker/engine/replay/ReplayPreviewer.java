@@ -37,7 +37,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 // A retried message has a new id, but a replay can deliver its logged original.
                 int retried = backlog.aliasesByRoot().getOrDefault(slot.msgId(), 0);
                 boolean inRange = slot.msgId() > plan.fromMsgId() && slot.msgId() <= throughMsgId;
-                boolean selected = (inRange || retried > 0) && !(keeps && own > 0) && selection.selects(slot);
+                boolean selected = (inRange || retried > 0) && !(keeps && own + retried > 0) && selection.selects(slot);
                 logged += own + (selected ? retried : 0);
                 if (inRange && selected) {
                     matching++;

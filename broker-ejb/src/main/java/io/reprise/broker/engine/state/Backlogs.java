@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
  * The backlogs of one endpoint, by number, with their {@link BacklogRoles}. A backlog without a role has been dropped,
@@ -204,6 +205,19 @@ final class Backlogs {
             }
         }));
         return aliases;
+    }
+
+    Roaring64Bitmap setAsideRoots() {
+        Roaring64Bitmap roots = new Roaring64Bitmap();
+        for (int number : roles.withRole(Role.SET_ASIDE)) {
+            Backlog backlog = getOrCreate(number);
+            backlog.notes().forEach((msgId, note) -> {
+                if (note.rootMsgId() != 0 && backlog.contains(msgId)) {
+                    roots.addLong(note.rootMsgId());
+                }
+            });
+        }
+        return roots;
     }
 
     void forEachPresented(PresentedVisitor visitor) {

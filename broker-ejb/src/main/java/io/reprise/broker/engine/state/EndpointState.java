@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
  * The durable state of an endpoint: its backlogs, quota usage, attempt counts and replay. Unless stated otherwise,
@@ -172,6 +173,11 @@ public final class EndpointState {
     /** Counts the messages that were moved or copied here, by the id of the original. */
     public Map<Long, Integer> aliasesByRoot() {
         return backlogs.aliasesByRoot();
+    }
+
+    /** Returns the ids of the originals of the set-aside messages that were retried, moved or copied here. */
+    public Roaring64Bitmap setAsideRoots() {
+        return backlogs.setAsideRoots();
     }
 
     /** Returns the id up to which messages of this priority may be delivered without a prior database write [LOG.md L24]. */

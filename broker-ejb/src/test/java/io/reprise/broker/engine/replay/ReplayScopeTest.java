@@ -11,6 +11,7 @@ import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +60,7 @@ class ReplayScopeTest {
                     .commit(WorkUnit.publishing(Message.to(TopicName.of("t/x"))
                             .property("customer", text.substring(0, 1))
                             .property("JMSXGroupID", text.substring(0, 1))
+                            .correlationId(text)
                             .text(text)
                             .build()))
                     .orThrow();
@@ -168,6 +171,42 @@ class ReplayScopeTest {
         broker.administration.replays().cancel(EndpointKind.QUEUE, "q");
         assertThat(take(broker.consume("q"), 2)).containsExactly("b2", "b4");
         assertThat(broker.spooled("q")).isZero();
+    }
+
+    @Test
+    void aBrowserFindsAKeptMessageByIdAlthoughItHasPassedLaterCopies() {
+        publish("a1", "b2", "b3");
+        EndpointMessages messages = broker.administration.messages(EndpointKind.QUEUE, "q");
+        messages.delete("customer = 'b'");
+        start("q", new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 2, "", true));
+        Awaitility.await().atMost(TestVpn.SOON).until(() -> messages.count() > 0);
+        assertThat(browse("JMSCorrelationID = 'b2'")).isNotNull();
+
+        Awaitility.await().atMost(TestVpn.SOON).until(() -> {
+            broker.clock.advance(Duration.ofSeconds(1));
+            broker.backgroundTasks.runAll();
+            return messages.count() == 3;
+        });
+
+        assertThat(browse("JMSCorrelationID = 'a1'")).isNotNull();
+    }
+
+    private @Nullable StoredMessage browse(String selector) {
+        return broker.vpn.browse(EndpointKind.QUEUE, "q", selector).next();
+    }
+
+    @Test
+    void aKeptMessageThatWasRetriedIsNotReplayedASecondTime() {
+        publish("a1", "b2");
+        broker.administration.messages(EndpointKind.QUEUE, "q").deadLetter("");
+        broker.administration.messages(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE").retry("customer = 'a'");
+        long previewed = preview(request("", true)).matchingMsgs();
+
+        start("q", request("", true));
+        await(ReplayState.PENDING_COMPLETE);
+
+        assertThat(broker.drain(broker.consume("q"))).containsExactly("b2", "a1");
+        assertThat(previewed).isEqualTo(1);
     }
 
     @Test

@@ -38,7 +38,7 @@ final class ReplayLedger {
         for (ConfirmedMessage sent : range) {
             if (endpoint.matches(sent.send()) && !endpoint.ledger.withdrawn.contains(sent)) {
                 endpoint.copies.stream()
-                        .filter(kept -> kept.msgId == sent.msgId())
+                        .filter(kept -> kept.sent.equals(sent))
                         .findFirst()
                         .ifPresentOrElse(
                                 replay.skipped::add, () -> endpoint.copies.add(ExpectedCopy.replayed(endpoint, sent)));
@@ -49,7 +49,10 @@ final class ReplayLedger {
     /** Expects a copy of each kept message that has left, and that the broker lists nevertheless. */
     void expectCopiesOfRemoved(List<MessageView> listing) {
         for (ExpectedCopy kept : List.copyOf(skipped)) {
-            if (!kept.present && listing.stream().anyMatch(view -> view.msgId() == kept.msgId)) {
+            long loggedMsgId = kept.sent.msgId();
+            if (!kept.present
+                    && kept.endpoint.copies.stream().noneMatch(copy -> copy.msgId == loggedMsgId)
+                    && listing.stream().anyMatch(view -> view.msgId() == loggedMsgId)) {
                 skipped.remove(kept);
                 kept.endpoint.copies.add(ExpectedCopy.replayed(kept.endpoint, kept.sent));
             }
