@@ -382,6 +382,15 @@ final class MessageStateTable {
         return reserved;
     }
 
+    /** Reserves a message whose attempt has ended. Its partition key waits, because the message returns if its removal is refused. */
+    boolean reserveReturned(long msgId) {
+        boolean reserved = claims.state(msgId) == null && reserveEvenIfCorrupt(msgId);
+        if (reserved) {
+            blockedKeys.block(msgId);
+        }
+        return reserved;
+    }
+
     void restore(long msgId, long nowMillis) {
         Long dueMillis = undeliverable.restore(msgId);
         if (dueMillis != null) {

@@ -40,9 +40,7 @@ final class RemovalRequests {
         }
         List<RemovalRequest> reserved = new ArrayList<>(0);
         byMsgId.entrySet()
-                .removeIf(request -> messages.claims().state(request.getKey()) == null
-                        && messages.reserveEvenIfCorrupt(request.getKey())
-                        && reserved.add(request.getValue()));
+                .removeIf(request -> messages.reserveReturned(request.getKey()) && reserved.add(request.getValue()));
         return reserved;
     }
 

@@ -72,16 +72,23 @@ public final class ConditionCheck {
     private Optional<EndpointHealth> blocked() {
         return suspect()
                 .filter(suspect -> waitingBehind(suspect) > 0 && holdsUpOthers(suspect))
-                .map(suspect -> health(
-                        EndpointCondition.BLOCKED,
-                        describe(suspect) + "; " + waitingBehind(suspect) + " waiting behind it.",
-                        suspect.msgId()));
+                .map(suspect -> health(EndpointCondition.BLOCKED, describeBlocking(suspect), suspect.msgId()));
+    }
+
+    /** The waiting messages are not counted by key. */
+    private String describeBlocking(Suspect suspect) {
+        return ordersByKey()
+                ? describe(suspect) + " and holds up its key; " + waitingBehind(suspect) + " waiting for all keys."
+                : describe(suspect) + "; " + waitingBehind(suspect) + " waiting behind it.";
+    }
+
+    private boolean ordersByKey() {
+        return settings.partitionCount() > 0 || endpoint.config().ordersGroups();
     }
 
     /** A message holds up its key, or the whole endpoint if nothing else is being delivered. A delay lets others overtake it. */
     private boolean holdsUpOthers(Suspect suspect) {
-        return settings.partitionCount() > 0
-                || endpoint.config().ordersGroups()
+        return ordersByKey()
                 || (suspect.failsAlone() && suspect.state() != MessageState.DELAYED && metrics.inFlight() <= 1);
     }
 

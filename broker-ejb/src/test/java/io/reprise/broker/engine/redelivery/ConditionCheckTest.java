@@ -93,6 +93,22 @@ class ConditionCheckTest {
     }
 
     @Test
+    void aQueueWithKeysDoesNotClaimThatItsWholeBacklogIsBlocked() {
+        change(Map.of("accessType", "non-exclusive", "partitionCount", 2));
+        for (String key : List.of("a", "a", "b", "c")) {
+            broker.publish(Message.to(TopicName.of("t"))
+                            .property("JMSXGroupID", key)
+                            .build())
+                    .orThrow();
+        }
+
+        fail(broker.consume("q"), 3);
+
+        assertThat(describe("q"))
+                .isEqualTo("blocked Message 1 has failed 3 times and holds up its key; 3 waiting for all keys.");
+    }
+
+    @Test
     void aFailingMessageThatOthersOvertakeDoesNotBlock() {
         change(Map.of("prefetch", "none"));
         publish(5);
@@ -191,7 +207,7 @@ class ConditionCheckTest {
     void deadLettersAreGroupedByRootCauseWithoutItsValuesAndRetriedByGroup() {
         change(Map.of("maxRedelivery", 1));
         DeliverySession session = broker.consume("q");
-        for (String cause : List.of("Deadlock", "Duplicate entry 'a' in row 7", "Duplicate entry 'b' in row ab-81")) {
+        for (String cause : List.of("Deadlock", "Can't insert 'a' in row 7", "Can't insert 'b' in row ab-81")) {
             Delivery delivery = broker.publishAndReceive(session, "t", cause);
             delivery.recordFailure(new DeliveryFailure(
                     "Wrapper", "Could not book", "", List.of(new DeliveryFailure.Cause("Sql", cause, "")), 0, ""));
@@ -206,7 +222,7 @@ class ConditionCheckTest {
                 .map(DeadLetterGroup::messages, group -> group.id().length())
                 .containsExactly(tuple(2L, 12), tuple(1L, 12), tuple(1L, 0));
         assertThat(messages(DMQ).retryGroup(groups.get(0).id()).retried()).isEqualTo(2);
-        assertThat(broker.drain(broker.consume("q"))).hasSize(2).allMatch(text -> text.startsWith("Duplicate"));
+        assertThat(broker.drain(broker.consume("q"))).hasSize(2).allMatch(text -> text.startsWith("Can't"));
         assertThat(messages(DMQ).deadLetterGroups()).isEqualTo(groups.subList(1, 3));
     }
 }

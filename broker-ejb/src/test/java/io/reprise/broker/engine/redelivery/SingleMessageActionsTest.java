@@ -19,10 +19,12 @@ import io.reprise.broker.model.management.ActionOutcome;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -207,6 +209,36 @@ class SingleMessageActionsTest {
         session.release(running);
 
         assertThat(TestVpn.next(session).deliveryCount()).isEqualTo(2);
+    }
+
+    @Test
+    void aKeyWaitsForAMessageWhoseMoveMayStillBeRefused() {
+        broker.administration()
+                .createEndpoint(
+                        EndpointKind.QUEUE,
+                        "keyed",
+                        TestVpn.queue().with(Map.of("accessType", "non-exclusive", "partitionCount", 1)),
+                        TestVpn.filters("keyed"));
+        change("parked", Map.of("ingressEnabled", false));
+        for (int i = 0; i < 2; i++) {
+            Message message = Message.to(TopicName.of("keyed"))
+                    .property("JMSXGroupID", "a")
+                    .build();
+            broker.vpn().commit(WorkUnit.publishing(message)).orThrow();
+        }
+        session = broker.vpn()
+                .bind(new BindRequest(EndpointKind.QUEUE, "keyed", "test"))
+                .openSession();
+        Delivery running = TestVpn.next(session);
+        long first = running.msgId();
+
+        // The refusal races with the next delivery, so a single round could miss a fault.
+        for (int round = 0; round < 20; round++) {
+            assertThat(messages("keyed").act(first, MOVE, Duration.ZERO)).isEqualTo(ActionOutcome.PENDING);
+            session.release(running);
+            running = TestVpn.next(session);
+            assertThat(running.msgId()).isEqualTo(first);
+        }
     }
 
     @Test

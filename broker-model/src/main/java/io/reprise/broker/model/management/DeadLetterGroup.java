@@ -17,8 +17,9 @@ import java.util.regex.Pattern;
  */
 public record DeadLetterGroup(
         String id, long messages, long firstTimeMillis, long lastTimeMillis, Optional<MessageView> sample) {
-    /** Quoted values, and words with a digit, which usually differ from message to message. */
-    private static final Pattern VALUE = Pattern.compile("'[^']*+'|\"[^\"]*+\"|(?<![\\w-])(?=[\\w-]*\\d)[\\w-]++");
+    /** Quoted values, and words with a digit, which usually differ from message to message. An apostrophe opens no quote. */
+    private static final Pattern VALUE =
+            Pattern.compile("(?<!\\p{L})'[^']*+'|\"[^\"]*+\"|(?<![\\w-])(?=[\\w-]*\\d)[\\w-]++");
 
     /**
      * Returns the id of a dead letter's group. It depends on the source endpoint, the reason, a webhook's status, the exception's class,
