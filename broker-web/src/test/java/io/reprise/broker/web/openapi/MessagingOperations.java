@@ -211,11 +211,14 @@ final class MessagingOperations {
                 "BatchMessage",
                 Fields.of("A message. It may have all fields of a message file.")
                         .text("destination", "/TOPIC/… or /QUEUE/…, not encoded.")
-                        .add("body", new Schema<>(), "Text, Base64, or the values of a map or stream message.")
+                        .text("body", "Text, or any body in Base64.")
                         .oneOf("encoding", "Present if the body is Base64.", "base64")
-                        .required("destination")
-                        .schema()
-                        .additionalProperties(true));
+                        .text("contentType", "The body's media type.")
+.text("correlationId", "JMSCorrelationID.")
+.text("publisherId", "With publisherSequence, for duplicate detection.")
+.number("publisherSequence", "With publisherId, for duplicate detection.")
+.add("properties", new ObjectSchema(), "The user properties.")
+.required("destination").schema());
         schemas.put(
                 "MessageBatch",
                 Fields.of("The messages of one commit.")
