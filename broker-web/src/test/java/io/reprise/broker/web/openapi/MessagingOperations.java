@@ -214,11 +214,12 @@ final class MessagingOperations {
                         .text("body", "Text, or any body in Base64.")
                         .oneOf("encoding", "Present if the body is Base64.", "base64")
                         .text("contentType", "The body's media type.")
-.text("correlationId", "JMSCorrelationID.")
-.text("publisherId", "With publisherSequence, for duplicate detection.")
-.number("publisherSequence", "With publisherId, for duplicate detection.")
-.add("properties", new ObjectSchema(), "The user properties.")
-.required("destination").schema());
+                        .text("correlationId", "JMSCorrelationID.")
+                        .text("publisherId", "With publisherSequence, for duplicate detection.")
+                        .number("publisherSequence", "With publisherId, for duplicate detection.")
+                        .add("properties", new ObjectSchema(), "The user properties.")
+                        .required("destination")
+                        .schema());
         schemas.put(
                 "MessageBatch",
                 Fields.of("The messages of one commit.")

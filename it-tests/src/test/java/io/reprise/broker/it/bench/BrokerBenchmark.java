@@ -86,6 +86,10 @@ public final class BrokerBenchmark {
 
     private void run() throws Exception {
         printEnvironment();
+        Profile profile = new Profile(server, options, FOLDER);
+        if (!options.profiled().isEmpty()) {
+            profile.prepare();
+        }
         if (options.selects(IdleConnections.ROW)) {
             for (Protocol protocol : List.of(Protocol.AMQP, Protocol.MQTT)) {
                 new IdleConnections(server.pid(), server.listener(Peer.REPRISE, protocol), BenchServer.USER)
@@ -97,7 +101,7 @@ public final class BrokerBenchmark {
             MqttBenchmark.run(server, options, FOLDER);
         }
         for (BenchRow row : named(options.profiled())) {
-            out.println(new Profile(server, options, FOLDER).write(row, reprise));
+            out.println(profile.write(row, reprise));
         }
         repeatWithBinlog(named(options.binlogRows()));
         if (!failedRows.isEmpty()) {

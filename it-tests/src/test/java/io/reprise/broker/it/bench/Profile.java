@@ -26,10 +26,13 @@ record Profile(BenchServer server, BenchOptions options, Path folder) {
     /** What the server did in the middle of a measurement. */
     private record Activity(ThreadTimes threads, long commits) {}
 
-    /** Returns the summary. */
-    String write(BenchRow row, Workloads reprise) throws Exception {
-        Path recording = folder.resolve("profile-" + row.name() + ".jfr").toAbsolutePath();
-        Files.deleteIfExists(recording);
+    /** A JVM's first recording discards all compiled code, so one is made before the warm-up. */
+    void prepare() throws IOException {
+        startRecording();
+        jcmd(server.pid(), "JFR.stop", "name=bench");
+    }
+
+    private void startRecording() throws IOException {
         jcmd(
                 server.pid(),
                 "JFR.start",
@@ -37,6 +40,13 @@ record Profile(BenchServer server, BenchOptions options, Path folder) {
                 "settings=none",
                 "+jdk.ExecutionSample#enabled=true",
                 "+jdk.ExecutionSample#period=2ms");
+    }
+
+    /** Returns the summary. */
+    String write(BenchRow row, Workloads reprise) throws Exception {
+        Path recording = folder.resolve("profile-" + row.name() + ".jfr").toAbsolutePath();
+        Files.deleteIfExists(recording);
+        startRecording();
         FutureTask<Activity> activity = new FutureTask<>(this::observe);
         new Thread(activity).start();
         Sample sample = reprise.measure(row);
