@@ -51,6 +51,7 @@ class ArchitectureTest {
         "io.reprise.broker.engine.state..",
         "io.reprise.broker.engine.collection..",
         "io.reprise.broker.engine.routing..",
+        "io.reprise.broker.engine.slot..",
         "io.reprise.broker.engine.redelivery..",
         "io.reprise.broker.engine.match..",
         "io.reprise.broker.engine.feature..",

@@ -40,6 +40,7 @@ class ArchitectureTest {
                     "javax.management..",
                     "javax.naming..",
                     "javax.security.auth..",
+                    "javax.sql..",
                     "javax.transaction.xa..",
                     "org.jspecify..",
                     "org.apache.qpid.jms..",

@@ -16,7 +16,6 @@ import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
-import io.reprise.broker.engine.state.BranchState;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.state.VpnState;
@@ -100,11 +99,11 @@ public final class VpnDispatch {
         }
     }
 
-    /** Returns the acknowledgements of prepared XA branches on an endpoint. */
+    /** Returns the acknowledgements of prepared XA branches and locked slots on an endpoint. */
     private static Set<AckRef> inDoubtAcks(long endpointId, VpnState vpn) {
         Set<AckRef> acks = new HashSet<>();
-        for (BranchState branch : vpn.branches()) {
-            for (AckRef ack : branch.work().acknowledgements()) {
+        for (Effect.PreparedWork work : vpn.undecidedWork()) {
+            for (AckRef ack : work.acknowledgements()) {
                 if (ack.endpointId() == endpointId) {
                     acks.add(ack);
                 }

@@ -13,7 +13,18 @@ public final class PublisherName {
     /** Cannot collide with a user-scoped name, whose second character is a digit. */
     private static final String CHANNEL_PREFIX = USER_PREFIX + "x";
 
+    private static final String SLOT_PREFIX = USER_PREFIX + "s";
+
     private PublisherName() {}
+
+    /** Returns the pseudo-publisher name under which the log remembers the latest sequence of a slot that it has resolved [LOG.md L34]. */
+    public static String ofSlot(long slotId) {
+        return SLOT_PREFIX + Long.toHexString(slotId);
+    }
+
+    public static boolean isSlot(String name) {
+        return name.startsWith(SLOT_PREFIX);
+    }
 
     /**
      * Returns the pseudo-publisher name under which the log remembers the latest one-phase commit of a {@code CommitTicket} series (its

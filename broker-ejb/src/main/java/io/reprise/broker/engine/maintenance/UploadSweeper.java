@@ -1,10 +1,11 @@
 package io.reprise.broker.engine.maintenance;
 
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.UploadRef;
-import io.reprise.broker.engine.state.BranchState;
 import io.reprise.broker.engine.state.UnusedUploads;
+import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.store.LogEntry;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -54,10 +55,10 @@ public final class UploadSweeper implements BackgroundTask {
     private void sweepFormerOwners() {
         List<UploadRef> referenced = new ArrayList<>();
         // After a log repair, only the checkpoint may know an XA branch's uploads.
-        // Branches come first, because a commit passes their large bodies on to a new entry.
-        for (BranchState branch : core.callOnCommitter(state -> List.copyOf(state.branches()))) {
-            Reclaimer.collect(branch.work().messages(), referenced);
-            Reclaimer.collectLargeBodies(branch.work().messages(), referenced);
+        // Branches and slots come first, because a commit passes their large bodies on to a new entry.
+        for (PreparedWork work : core.callOnCommitter(VpnState::undecidedWork)) {
+            Reclaimer.collect(work.messages(), referenced);
+            Reclaimer.collectLargeBodies(work.messages(), referenced);
         }
         for (long commitNo : core.callOnCommitter(state -> state.entries().withUploads())) {
             for (LogEntry entry : core.store().readHeads(commitNo, commitNo)) {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the redelivery delay of a message whose prepared acknowledgement is rolled back. A consumer's overrides are kept
@@ -36,13 +37,14 @@ public final class RollbackDelays {
     }
 
     /** Returns the time before which the message must not be delivered again, or 0 if it need not wait. */
-    public long dueMillis(BranchId branch, AckRef ack, int attempts, long nowMillis) {
+    public long dueMillis(@Nullable BranchId branch, AckRef ack, int attempts, long nowMillis) {
         EndpointConfig endpoint = directory.byId(ack.endpointId());
         if (endpoint == null) {
             return 0;
         }
-        RedeliveryOverride override =
-                overrides.getOrDefault(branch, Map.of()).getOrDefault(ack, RedeliveryOverride.NONE);
+        RedeliveryOverride override = branch == null
+                ? RedeliveryOverride.NONE
+                : overrides.getOrDefault(branch, Map.of()).getOrDefault(ack, RedeliveryOverride.NONE);
         long delayMillis = new ConsumerPolicy(endpoint, override, CommitListener.NONE).backoffMillis(attempts);
         return delayMillis == 0 ? 0 : nowMillis + delayMillis;
     }

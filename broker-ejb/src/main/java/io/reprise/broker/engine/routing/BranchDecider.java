@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Prepares, commits and rolls back XA branches [LOG.md L26]. Used only by the committer thread. */
 record BranchDecider(
@@ -113,8 +114,8 @@ record BranchDecider(
         branch.work().messages().forEach(draft::unreserve);
         BranchNotes noted = Objects.requireNonNullElse(notes.remove(completion.branch()), BranchNotes.UNKNOWN);
         CommitOutcome outcome = completion.isCommit()
-                ? commitBranch(branch, completion, noted, draft)
-                : rollBackBranch(completion.branch(), branch, noted, draft);
+                ? commitWork(branch.work(), completion.bodies(), noted, draft)
+                : rollBackWork(completion.branch(), branch.work(), noted, draft);
         delays.decided(completion.branch());
         TransactionView heuristic = completion.heuristic();
         if (heuristic != null) {
@@ -150,21 +151,19 @@ record BranchDecider(
         return true;
     }
 
-    private CommitOutcome commitBranch(
-            BranchState branch, BranchCompletion completion, BranchNotes noted, Draft draft) {
+    /** Applies work whose reservations have been released. */
+    CommitOutcome commitWork(PreparedWork work, List<BranchBody> bodies, BranchNotes noted, Draft draft) {
         long firstMsgId = 0;
-        List<MessageSlot> messages = branch.work().messages();
+        List<MessageSlot> messages = work.messages();
         for (int i = 0; i < messages.size(); i++) {
-            MessageSlot slot = acceptor.place(
-                    committedSlot(messages.get(i), completion.bodies().get(i), draft), draft);
+            MessageSlot slot = acceptor.place(committedSlot(messages.get(i), bodies.get(i), draft), draft);
             firstMsgId = firstMsgId == 0 ? slot.msgId() : firstMsgId;
             if (draft.history().isOn()) {
-                draft.history()
-                        .add(noted.sent(i, slot.msgId(), completion.bodies().get(i)));
+                draft.history().add(noted.sent(i, slot.msgId(), bodies.get(i)));
             }
         }
-        branch.work().publishers().forEach(draft::acceptSequence);
-        for (AckRef ack : branch.work().acknowledgements()) {
+        work.publishers().forEach(draft::acceptSequence);
+        for (AckRef ack : work.acknowledgements()) {
             if (draft.isOnEndpoint(ack) || draft.isSetAside(ack)) {
                 draft.remove(ack, Removal.ACKNOWLEDGED);
                 draft.history().add(noted.attempt(ack, Outcome.ACKNOWLEDGED));
@@ -207,11 +206,12 @@ record BranchDecider(
                 prepared.keys());
     }
 
-    private CommitOutcome rollBackBranch(BranchId id, BranchState branch, BranchNotes noted, Draft draft) {
-        for (AckRef ack : branch.work().acknowledgements()) {
+    /** @param id null for the work of a slot */
+    CommitOutcome rollBackWork(@Nullable BranchId id, PreparedWork work, BranchNotes noted, Draft draft) {
+        for (AckRef ack : work.acknowledgements()) {
             EndpointState endpointState = state.endpoint(ack.endpointId());
             if (endpointState != null && (draft.isOnEndpoint(ack) || draft.isSetAside(ack))) {
-                boolean batch = branch.work().batch();
+                boolean batch = work.batch();
                 draft.history().add(noted.attempt(ack, batch ? Outcome.BATCH_FAILED : Outcome.ROLLED_BACK));
                 if (batch) {
                     draft.addEffect(new Doubted(

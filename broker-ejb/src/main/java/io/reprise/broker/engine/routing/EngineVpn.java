@@ -11,6 +11,7 @@ import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.selector.Selector;
+import io.reprise.broker.engine.store.FencedException;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -28,11 +29,15 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.BodyStoreSpi;
 import io.reprise.broker.model.spi.BodyUpload;
+import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.memory.MessageMemory;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -127,7 +132,49 @@ public final class EngineVpn implements VpnSpi {
                 .await();
     }
 
-    /** Submits an encoded work unit, either to commit or to prepare it. */
+    @Override
+    public SlotLease leaseSlot(WorkUnit unit) {
+        if (!unit.sessionChanges().isEmpty()) {
+            throw new BrokerException(
+                    ErrorCode.NOT_SUPPORTED, "A unit that changes a client session cannot use a slot");
+        }
+        AtomicReference<@Nullable SlotAdmission> started = new AtomicReference<>();
+        PendingOutcome outcome =
+                encodeAndSubmit(unit, (publishing, encoded) -> admitToSlot(publishing, encoded, started::set));
+        SlotAdmission admission = started.get();
+        if (admission == null) {
+            outcome.await().orThrow();
+        }
+        return Objects.requireNonNull(admission).awaitLease();
+    }
+
+    /** Returns the unit's final outcome. If there is no slot, that is a rejection and the listener is not called. */
+    private static PendingOutcome admitToSlot(
+            Publishing publishing, EncodedUnit work, Consumer<SlotAdmission> listener) {
+        Rejected refusal;
+        try {
+            SlotAdmission admission = publishing.admitToSlot(work);
+            listener.accept(admission);
+            return admission.finalOutcome();
+        } catch (BrokerException e) {
+            refusal = new Rejected(e.code(), String.valueOf(e.getMessage()));
+        } catch (StoreUnavailableException | FencedException e) {
+            refusal = new Rejected(ErrorCode.DATABASE_UNAVAILABLE, "not stored: " + e.getMessage());
+        }
+        work.settled(refusal);
+        return PendingOutcome.of(refusal);
+    }
+
+    @Override
+    public PendingOutcome completeSlot(SlotLease.Id lease, boolean awaited) {
+        try {
+            return scope.epoch().state(Publishing.class).slots().complete(lease, awaited);
+        } catch (BrokerException e) {
+            return PendingOutcome.refused(e);
+        }
+    }
+
+    /** Submits an encoded work unit: to commit it, to prepare it or to lease a slot for it. */
     private interface Submitter {
         PendingOutcome submit(Publishing publishing, EncodedUnit unit);
     }

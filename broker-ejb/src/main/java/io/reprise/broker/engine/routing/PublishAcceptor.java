@@ -201,6 +201,16 @@ final class PublishAcceptor {
 
     /** Builds an accepted message's metadata, without an id, and appends its body to the commit being built. */
     MessageSlot buildSlot(RoutingDecision.Accepted accepted, Draft draft) {
+        return buildSlot(accepted, draft, draft::appendContent);
+    }
+
+    /** Stores a message's content, given with its checksum, and returns its location. */
+    interface ContentSink {
+        BodyLocation append(byte[] content, int crc32c);
+    }
+
+    /** Like the other {@code buildSlot}, but appends the body to {@code sink}. */
+    MessageSlot buildSlot(RoutingDecision.Accepted accepted, Draft draft, ContentSink sink) {
         EncodedMessage encoded = accepted.message();
         Message message = encoded.message();
         List<Placement> placements = DraftSubjects.placements(accepted);
@@ -215,7 +225,7 @@ final class PublishAcceptor {
                 accepted.senderExpirationMillis(),
                 SubjectPosition.NONE,
                 placements,
-                needsBody(accepted, placements) ? storeBody(encoded, draft) : BodyLocation.NOT_STORED,
+                needsBody(accepted, placements) ? storeBody(encoded, sink) : BodyLocation.NOT_STORED,
                 message.dmqEligible(),
                 message.deliveryTimeMillis(),
                 message.deliveryMode() == DeliveryMode.DIRECT,
@@ -231,9 +241,13 @@ final class PublishAcceptor {
     }
 
     static BodyLocation storeBody(EncodedMessage encoded, Draft draft) {
+        return storeBody(encoded, draft::appendContent);
+    }
+
+    private static BodyLocation storeBody(EncodedMessage encoded, ContentSink sink) {
         UploadRef upload = encoded.upload();
         BodyLocation location = upload == null
-                ? draft.appendContent(encoded.content(), encoded.crc32c())
+                ? sink.append(encoded.content(), encoded.crc32c())
                 : new BodyLocation(upload, encoded.uploadOffset(), encoded.content().length, encoded.crc32c());
         LargeBody largeBody = encoded.message().largeBody();
         return largeBody == null

@@ -5,6 +5,8 @@ import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.live.LiveStore;
 import io.reprise.broker.engine.redelivery.RollbackDelays;
+import io.reprise.broker.engine.slot.SlotLeases;
+import io.reprise.broker.engine.slot.SlotRecovery;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitTicket;
@@ -19,12 +21,14 @@ public final class Publishing {
     private final VpnCore core;
     private final PublishAcceptor acceptor;
     private final BranchDecider branches;
+    private final SlotDecider slotDecider;
+    private final SlotLeases slots;
     private final UndecidedSubjects undecided = new UndecidedSubjects();
 
     /**
      * @param state the VPN's state, which is read only by decisions on the committer thread
      */
-    public Publishing(VpnCore core, VpnState state) {
+    public Publishing(VpnCore core, VpnState state, SlotRecovery recoveredSlots, Executor background) {
         this.core = core;
         this.acceptor = new PublishAcceptor(core, state);
         this.branches = new BranchDecider(
@@ -34,6 +38,12 @@ public final class Publishing {
                 new RecentBranches(core),
                 new RollbackDelays(core),
                 new ConcurrentHashMap<>());
+        this.slotDecider = new SlotDecider(core, branches, BranchNotes.UNKNOWN);
+        this.slots = new SlotLeases(core, recoveredSlots, slotDecider, background);
+    }
+
+    public SlotLeases slots() {
+        return slots;
     }
 
     /** Returns the operations that store direct and retained messages. */
@@ -64,6 +74,11 @@ public final class Publishing {
 
     PendingOutcome prepare(BranchId branch, EncodedUnit work) {
         return core.offer(new PrepareOperation(branch, work, branches, core.timeoutMillis()));
+    }
+
+    /** May block on the database, or until a slot is free. */
+    SlotAdmission admitToSlot(EncodedUnit work) {
+        return SlotAdmission.start(work, acceptor, slots, slotDecider);
     }
 
     /** Returns the bodies needed to commit an XA branch; none if it is not prepared. May block on the database. */

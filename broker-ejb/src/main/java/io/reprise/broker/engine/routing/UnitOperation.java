@@ -107,7 +107,10 @@ final class UnitOperation extends Operation {
 
     @Override
     protected long uploadedBytes() {
-        List<EncodedMessage> messages = work.messages();
+        return uploadedBytes(work.messages());
+    }
+
+    static long uploadedBytes(List<EncodedMessage> messages) {
         return messages.isEmpty() || messages.get(0).upload() == null
                 ? 0
                 : messages.stream()

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
 import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.MessageSlot;
@@ -65,16 +66,16 @@ final class PreparedBranchTable {
         return countsByCommitNo.isEmpty() ? 0 : countsByCommitNo.firstKey();
     }
 
-    void hold(BranchState branch) {
-        publishers.addAll(branch.work().publishers());
-        inDoubt.addAll(branch.work().acknowledgements());
-        reserve(branch, 1);
+    void hold(PreparedWork work) {
+        publishers.addAll(work.publishers());
+        inDoubt.addAll(work.acknowledgements());
+        reserve(work, 1);
     }
 
-    void release(BranchState branch) {
-        branch.work().publishers().forEach(publishers::remove);
-        branch.work().acknowledgements().forEach(inDoubt::remove);
-        reserve(branch, -1);
+    void release(PreparedWork work) {
+        work.publishers().forEach(publishers::remove);
+        work.acknowledgements().forEach(inDoubt::remove);
+        reserve(work, -1);
     }
 
     boolean holds(PublisherAccepted sequence) {
@@ -94,8 +95,8 @@ final class PreparedBranchTable {
         return reservedLogBytes;
     }
 
-    private void reserve(BranchState branch, int sign) {
-        for (MessageSlot slot : branch.work().messages()) {
+    private void reserve(PreparedWork work, int sign) {
+        for (MessageSlot slot : work.messages()) {
             KeyDigest duplicateId = slot.keys().duplicateId();
             if (duplicateId != null && sign > 0) {
                 duplicateIds.add(duplicateId);

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.state;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
 import io.reprise.broker.engine.log.PublisherName;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,13 @@ final class Publishers {
     /** The latest one-phase commit of each {@code CommitTicket} series (channel). These have their own limit. */
     private final Map<String, PublisherWindow> channels = new LinkedHashMap<>();
 
+    /** The latest resolved sequence of each slot. These are never evicted; the number of slots is bounded. */
+    private final Map<String, PublisherWindow> slots = new HashMap<>();
+
     private Map<String, PublisherWindow> tableOf(String publisherId) {
+        if (PublisherName.isSlot(publisherId)) {
+            return slots;
+        }
         return PublisherName.isTicketSeries(publisherId) ? channels : windows;
     }
 

@@ -10,6 +10,7 @@ import io.reprise.broker.engine.log.Effect.BranchResolved;
 import io.reprise.broker.engine.log.Effect.BytesCorrected;
 import io.reprise.broker.engine.log.Effect.EndpointCreated;
 import io.reprise.broker.engine.log.Effect.EndpointDeleted;
+import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.Effect.Trimmed;
@@ -30,8 +31,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +59,7 @@ public final class VpnState {
     private final SessionTable sessions = new SessionTable();
     private final PreparedBranchTable branches = new PreparedBranchTable(endpoints);
     private final Map<BranchId, TransactionView> heuristics = new HashMap<>();
+    private final Set<PreparedWork> leased = Collections.newSetFromMap(new IdentityHashMap<>());
     private final SpoolTotals totals = new SpoolTotals();
     private final LogTotals log = new LogTotals();
     private final EntryReferences references = new EntryReferences();
@@ -221,7 +225,7 @@ public final class VpnState {
         }
         branches.remove(decided);
         if (countsReferences) {
-            branches.release(decided);
+            branches.release(decided.work());
             references.releaseEntry(decided.prepareCommitNo());
             references.releaseLargeBodies(decided, head);
         }
@@ -231,7 +235,7 @@ public final class VpnState {
     void addBranch(BranchState branch) {
         branches.put(branch);
         if (countsReferences) {
-            branches.hold(branch);
+            branches.hold(branch.work());
         }
     }
 
@@ -277,7 +281,7 @@ public final class VpnState {
         }
         for (BranchState branch : branches.all()) {
             references.retainEntry(branch.prepareCommitNo());
-            branches.hold(branch);
+            branches.hold(branch.work());
         }
         keys.dropUnknown();
         references.endRecount();
@@ -351,6 +355,32 @@ public final class VpnState {
 
     public Collection<BranchState> branches() {
         return branches.all();
+    }
+
+    /**
+     * Reserves what the work of a leased slot needs, as for a prepared branch. The reservation is not in the log: recovery renews it
+     * from the slot [LOG.md L34].
+     */
+    public void holdLeased(PreparedWork work) {
+        if (leased.add(work)) {
+            branches.hold(work);
+        }
+    }
+
+    /** Ends a reservation of {@link #holdLeased}, and returns whether there was one. */
+    public boolean releaseLeased(PreparedWork work) {
+        boolean held = leased.remove(work);
+        if (held) {
+            branches.release(work);
+        }
+        return held;
+    }
+
+    /** Returns the work of the prepared branches and the leased slots. */
+    public List<PreparedWork> undecidedWork() {
+        List<PreparedWork> all = new ArrayList<>(leased);
+        branches.all().forEach(branch -> all.add(branch.work()));
+        return all;
     }
 
     /** Returns the heuristic outcomes that have not been forgotten. */

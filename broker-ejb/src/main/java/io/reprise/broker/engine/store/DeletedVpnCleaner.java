@@ -36,6 +36,8 @@ record DeletedVpnCleaner(SessionRunner sessions, String vpn) {
             "prepared_branch",
             "entry_block",
             "message_history",
+            "commit_slot",
+            "commit_slot_key",
             "body_chunk");
 
     /**

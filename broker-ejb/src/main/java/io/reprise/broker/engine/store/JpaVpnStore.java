@@ -24,6 +24,7 @@ class JpaVpnStore implements VpnStore {
     private final EntryCleaner cleaner;
     private final CheckpointStore checkpoints;
     private final MessageHistoryTable messageHistory;
+    private final SlotStore slots;
 
     JpaVpnStore(
             OwnerWrites writes,
@@ -43,6 +44,7 @@ class JpaVpnStore implements VpnStore {
         cleaner = new EntryCleaner(writes, openingCommitNos);
         checkpoints = new CheckpointStore(sessions, writes);
         messageHistory = new JpaMessageHistoryTable(sessions, writes);
+        slots = new JpaSlotStore(sessions, writes);
     }
 
     @Override
@@ -193,6 +195,11 @@ class JpaVpnStore implements VpnStore {
     @Override
     public int sweepUploads(Set<UploadRef> referenced) {
         return uploads.sweep(referenced);
+    }
+
+    @Override
+    public SlotStore slots() {
+        return slots;
     }
 
     @Override

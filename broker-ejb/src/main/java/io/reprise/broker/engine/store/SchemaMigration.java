@@ -37,7 +37,8 @@ final class SchemaMigration {
             "V14__message_keys.sql",
             "V15__large_bodies.sql",
             "V16__branches_of_remote_clients.sql",
-            "V17__message_history.sql");
+            "V17__message_history.sql",
+            "V18__commit_slots.sql");
 
     private SchemaMigration() {}
 

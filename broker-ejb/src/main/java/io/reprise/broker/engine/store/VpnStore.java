@@ -181,6 +181,9 @@ public interface VpnStore extends AutoCloseable {
     /** Deletes the uploads of former owners that are not in {@code referenced}, and returns their number. A background thread. */
     int sweepUploads(java.util.Set<UploadRef> referenced);
 
+    /** Any thread; never blocks. */
+    SlotStore slots();
+
     @Override
     void close();
 }

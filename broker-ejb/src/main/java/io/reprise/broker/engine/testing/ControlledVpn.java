@@ -12,6 +12,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.BodyStoreSpi;
+import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import java.util.List;
@@ -141,6 +142,20 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
     @Override
     public List<Xid> preparedBranches() {
         return vpn.preparedBranches();
+    }
+
+    /** A requested loss of an acknowledgement does not apply, because it commits with the application's rows. */
+    @Override
+    public SlotLease leaseSlot(WorkUnit unit) {
+        if (fails(unit)) {
+            FAILURE.orThrow();
+        }
+        return vpn.leaseSlot(adjust(unit, null));
+    }
+
+    @Override
+    public PendingOutcome completeSlot(SlotLease.Id lease, boolean awaited) {
+        return vpn.completeSlot(lease, awaited);
     }
 
     @Override

@@ -30,6 +30,8 @@ import io.reprise.broker.engine.redelivery.Settlements;
 import io.reprise.broker.engine.routing.Publishing;
 import io.reprise.broker.engine.routing.SubscriptionChanges;
 import io.reprise.broker.engine.routing.TemporaryEndpoints;
+import io.reprise.broker.engine.slot.SlotLeases;
+import io.reprise.broker.engine.slot.SlotRecovery;
 import io.reprise.broker.engine.state.Recovery;
 import io.reprise.broker.engine.state.StorageUsage;
 import io.reprise.broker.engine.store.VpnStore;
@@ -66,6 +68,7 @@ final class OwnedVpn implements VpnEpoch {
     private final VpnCore core;
     private final LiveEngine live;
     private final HistoryWriter messageHistory;
+    private final SlotLeases slots;
     private final long originBits;
     private final EngineThreads threads;
     private final EngineSettings settings;
@@ -109,6 +112,8 @@ final class OwnedVpn implements VpnEpoch {
         RoutingTable routing = new RoutingTable();
         EndpointEntities.load(store.loadConfiguration(), directory, routing);
         List<EndpointConfig> leftOver = TemporaryEndpoints.removeLeftOver(directory, routing);
+        // Before the endpoints are loaded, which then withhold the messages that slots acknowledge.
+        SlotRecovery recoveredSlots = SlotRecovery.run(store, recovered.state(), clock);
         this.core = new VpnCore(
                 store,
                 recovered.state(),
@@ -125,7 +130,8 @@ final class OwnedVpn implements VpnEpoch {
                 context.memory());
         // Queue this first, so that interrupted deliveries are counted before they are delivered again.
         Settlements.countUnsettled(core);
-        Publishing publishing = new Publishing(core, recovered.state());
+        Publishing publishing = new Publishing(core, recovered.state(), recoveredSlots, background());
+        this.slots = publishing.slots();
         this.live = new LiveEngine(new LiveContext(
                 store.vpn(),
                 core.reader(),
@@ -217,6 +223,7 @@ final class OwnedVpn implements VpnEpoch {
                     new PublisherEvictor(core, settings.maxPublisherIds()));
         }
         scheduleEvery(settings.backgroundTaskInterval(), "access", accessRevoker);
+        scheduleEvery(settings.backgroundTaskInterval(), "slots", slots);
         ownershipChecks =
                 threads.ownership().start(checkInterval(store, settings).toMillis(), ownershipWatch);
         features.epochStarted(this);
@@ -246,6 +253,7 @@ final class OwnedVpn implements VpnEpoch {
     private void end(Consumer<CommitterStopReason> onEnd, CommitterStopReason stopReason) {
         stopped = true;
         failures.require(label, ownershipChecks::close);
+        failures.require(label, slots::close);
         failures.require(label, () -> features.epochEnded(this));
         failures.require(label, () -> live.end("VPN '" + store.vpn() + "' is not served here now"));
         failures.require(label, () -> scheduledTasks.forEach(task -> task.cancel(false)));
@@ -368,6 +376,10 @@ final class OwnedVpn implements VpnEpoch {
     /** Returns whether a jump of this machine's clock is being ignored [LOG.md L20]. */
     boolean isIgnoringClockJump() {
         return wallClock.isIgnoringJump();
+    }
+
+    SlotLeases slots() {
+        return slots;
     }
 
     VpnStore store() {

@@ -85,6 +85,8 @@ final class VpnAlarmMonitor implements BackgroundTask {
         String excess = storage.check(ownedVpn == null ? null : ownedVpn.storage(), clock.instant());
         setAlarm(AlarmCode.STORAGE_NOT_RECLAIMED, !excess.isEmpty(), excess);
         checkPreparedBranches(ownedVpn == null ? null : ownedVpn.core().summary());
+        String lockedSlots = ownedVpn == null ? "" : ownedVpn.slots().describeLocked();
+        setAlarm(AlarmCode.SLOT_LOCKED, !lockedSlots.isEmpty(), lockedSlots);
         if (ownedVpn != null) {
             spools.check(ownedVpn.core());
         }

@@ -233,6 +233,7 @@ final class VpnSupervisor implements LocalVpn {
             }
         }
         try {
+            opened.slots().awaitRecovered();
             createBuiltInObjects(opened);
         } finally {
             initialized = true;

@@ -3,10 +3,10 @@ package io.reprise.broker.engine.redelivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.TestBroker;
-import io.reprise.broker.engine.store.FaultyProxy;
-import io.reprise.broker.engine.store.FaultyProxy.Fault;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.it.process.FaultyProxy;
+import io.reprise.broker.it.process.FaultyProxy.Fault;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;

@@ -26,6 +26,7 @@ final class StepCatalog {
             new Kind("faults", 1, InterruptedCommit::draw),
             new Kind("xa", 4, SendSteps.Prepare::draw),
             new Kind("xa", 4, SendSteps.Decide::draw),
+            new Kind("slots", 5, SlotCommit::draw),
             new Kind(ALWAYS, 6, SendSteps.Commit::draw),
             new Kind(ALWAYS, 7, ConsumerSteps.Bind::draw),
             new Kind("sessions", 2, ConsumerSteps.AddSession::draw),

@@ -11,20 +11,29 @@ import io.reprise.broker.it.database.GaleraCluster;
 import io.reprise.broker.it.database.GaleraMember;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.ThreadPools;
 import io.reprise.broker.model.vpn.Broker;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -166,6 +175,58 @@ class GaleraStoreTest {
             } finally {
                 broker.close(Duration.ZERO);
             }
+        }
+    }
+
+    @Test
+    void aFenceAgreesWithATransactionOnAnotherMember() throws SQLException {
+        try (Database database = connect(member(0));
+                VpnStore store = takeOver(database);
+                Connection application = DriverManager.getConnection(
+                        member(1).jdbcUrl(schema) + "?sessionVariables=wsrep_sync_wait=3",
+                        GALERA.user(),
+                        GALERA.password())) {
+            SlotStore slots = store.slots();
+            slots.create(List.of(1L));
+            application.setAutoCommit(false);
+            long epoch = SlotStore.FIRST_EPOCH;
+            Set<Boolean> outcomes = new HashSet<>();
+            for (long race = 1; race <= 500; race++) {
+                byte[] unit = ByteBuffer.allocate(Long.BYTES).putLong(race).array();
+                assertThat(L34SlotTest.write(
+                                application,
+                                new SlotLease(new SlotLease.Id(1, race), epoch, race, unit, slots.updateStatement())))
+                        .isTrue();
+                CompletableFuture<List<SlotStore.Row>> fence =
+                        CompletableFuture.supplyAsync(() -> fenceUnlocked(slots), threads);
+                LockSupport.parkNanos(race % 25 * 400_000);
+                boolean committed = tryCommit(application);
+
+                SlotStore.Row fenced = fence.join().get(0);
+                assertThat(fenced.stamp() == race).as("race %d", race).isEqualTo(committed);
+                outcomes.add(committed);
+                epoch = fenced.epoch();
+            }
+            assertThat(outcomes).hasSize(2);
+        }
+    }
+
+    /** The member locks the row while it applies the other's commit. */
+    private static List<SlotStore.Row> fenceUnlocked(SlotStore slots) {
+        return Stream.generate(() -> slots.fence(List.of(1L)))
+                .filter(rows -> !rows.isEmpty())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static boolean tryCommit(Connection application) throws SQLException {
+        try {
+            application.commit();
+            return true;
+        } catch (SQLException conflict) {
+            assertThat(SqlFailure.isDeadlock(conflict)).as(conflict.toString()).isTrue();
+            application.rollback();
+            return false;
         }
     }
 

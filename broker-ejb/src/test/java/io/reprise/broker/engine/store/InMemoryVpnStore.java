@@ -60,7 +60,9 @@ public final class InMemoryVpnStore implements VpnStore {
         REWRITE_ENTRY,
         WRITE_CHECKPOINT,
         READ_HISTORY,
-        WRITE_HISTORY
+        WRITE_HISTORY,
+        READ_SLOTS,
+        WRITE_SLOTS
     }
 
     /** How a call fails. An append is abandoned, and the other calls throw {@link StoreUnavailableException}. */
@@ -550,6 +552,28 @@ public final class InMemoryVpnStore implements VpnStore {
                                     && upload.getKey().epoch() < epoch));
             return before - rows.uploads.size();
         }
+    }
+
+    /** Returns the slots as applications see them. */
+    public InMemorySlots slotTable() {
+        return rows.slots;
+    }
+
+    @Override
+    public SlotStore slots() {
+        return rows.slots.storeOf(new InMemorySlots.Owner() {
+            @Override
+            public <T> T read(Supplier<T> reading) {
+                return runWithFaults(Call.READ_SLOTS, reading);
+            }
+
+            @Override
+            public <T> T write(Supplier<T> writing) {
+                List<T> result = new ArrayList<>(1);
+                writeIfOwner(Call.WRITE_SLOTS, () -> result.add(writing.get()));
+                return result.get(0);
+            }
+        });
     }
 
     @Override

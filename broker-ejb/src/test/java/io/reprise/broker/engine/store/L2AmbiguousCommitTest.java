@@ -3,7 +3,8 @@ package io.reprise.broker.engine.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.store.AppendResult.Kind;
-import io.reprise.broker.engine.store.FaultyProxy.Fault;
+import io.reprise.broker.it.process.FaultyProxy;
+import io.reprise.broker.it.process.FaultyProxy.Fault;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.testing.Seeds;
 import java.io.IOException;

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.store.AppendResult.Kind;
-import io.reprise.broker.engine.store.FaultyProxy.Fault;
+import io.reprise.broker.it.process.FaultyProxy;
+import io.reprise.broker.it.process.FaultyProxy.Fault;
 import io.reprise.broker.model.store.LogEntry;
 import java.io.IOException;
 import java.util.List;

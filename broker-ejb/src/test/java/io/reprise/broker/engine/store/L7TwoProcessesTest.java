@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.ChildJvm;
 import io.reprise.broker.engine.store.AppendResult.Kind;
-import io.reprise.broker.engine.store.FaultyProxy.Fault;
+import io.reprise.broker.it.process.FaultyProxy;
+import io.reprise.broker.it.process.FaultyProxy.Fault;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

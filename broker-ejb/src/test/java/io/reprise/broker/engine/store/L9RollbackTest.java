@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.state.Recovery;
+import io.reprise.broker.it.process.FaultyProxy;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

@@ -41,6 +41,7 @@ final class StoreRows {
     final Map<UploadRef, Upload> uploads = new HashMap<>();
     final TreeMap<Long, MessageHistoryBlock> messageHistory = new TreeMap<>();
     final Map<Object, Object> configuration = new LinkedHashMap<>();
+    final InMemorySlots slots = new InMemorySlots();
     private final Map<Object, Object> checkpointRows = new LinkedHashMap<>();
     /** Shuffles the checkpoint rows on each read, because the store guarantees no order. */
     private final Random shuffleRandom = new Random(1);

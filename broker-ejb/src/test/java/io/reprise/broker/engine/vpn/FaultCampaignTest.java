@@ -3,9 +3,9 @@ package io.reprise.broker.engine.vpn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.BrokerNode;
-import io.reprise.broker.engine.store.FaultyProxy;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.FaultLedger.Event;
+import io.reprise.broker.it.process.FaultyProxy;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.vpn.Broker;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.BrokerNode;
 import io.reprise.broker.engine.store.DatabaseOptions;
-import io.reprise.broker.engine.store.FaultyProxy;
 import io.reprise.broker.engine.store.MariaDbServer;
+import io.reprise.broker.it.process.FaultyProxy;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.management.VpnSettings;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.BrokerNode;
-import io.reprise.broker.engine.store.FaultyProxy;
 import io.reprise.broker.engine.store.MariaDbServer;
+import io.reprise.broker.it.process.FaultyProxy;
 import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;

@@ -3,8 +3,8 @@ package io.reprise.broker.engine.vpn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.ChildJvm;
-import io.reprise.broker.engine.store.FaultyProxy;
 import io.reprise.broker.engine.store.MariaDbServer;
+import io.reprise.broker.it.process.FaultyProxy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

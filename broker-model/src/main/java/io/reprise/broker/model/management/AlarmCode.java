@@ -89,6 +89,14 @@ public enum AlarmCode {
             "VPN",
             "For a minute, the VPN has stored more than twice the bytes that it needs, plus 1 MiB.",
             "Search the server log for `checkpoint of VPN`, `reclaiming of VPN` and `compaction of VPN`, and check the database's load."),
+    SLOT_LOCKED(
+            "VPN",
+            "An application's database transaction has written a slot and not ended, so the messages that it sends or acknowledges are held.",
+            "Resume or stop the frozen server, or end its transaction with `KILL`; `information_schema.innodb_trx` lists it. If `XA RECOVER` lists it, let its transaction manager recover."),
+    SHARED_DATASOURCE_UNUSABLE(
+            "activation or senders",
+            "The shared datasource failed its test, so transactions do not commit in one database transaction.",
+            "Fix the cause given in the detail. The test is repeated every two seconds."),
     BRANCH_UNDECIDED(
             "VPN",
             "An XA transaction has been in doubt for more than ten minutes.",

@@ -38,6 +38,23 @@ public interface VpnSpi extends DeliverySettler {
 
     List<Xid> preparedBranches();
 
+    /**
+     * Admits a work unit, reserves what it needs, and leases a slot through which the caller commits it [LOG.md L34]. The engine is then
+     * responsible for the unit's deliveries. The caller must write the slot at most once, and then call {@link #completeSlot}.
+     *
+     * @throws BrokerException if the unit is rejected; it cannot take effect then
+     */
+    SlotLease leaseSlot(WorkUnit unit);
+
+    /**
+     * Reports that the transaction of a lease has ended, however it seemed to end. The slot decides the outcome: {@code Stored} once the
+     * unit is in the log, or {@code XA_UNKNOWN_BRANCH} if it was rolled back or the lease was resolved earlier. After any other outcome,
+     * ask again. Never blocks.
+     *
+     * @param awaited false lets the engine wait a few milliseconds for other leases to end
+     */
+    PendingOutcome completeSlot(SlotLease.Id lease, boolean awaited);
+
     /** Throws at once if the VPN is unavailable, where other calls would wait for {@code publishTimeout}. A failover does not throw. */
     void requireAvailable();
 

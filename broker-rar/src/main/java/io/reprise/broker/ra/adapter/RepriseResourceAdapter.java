@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.EngineLocator;
+import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.artemis.ArtemisAdapter;
 import io.reprise.broker.ra.artemis.ArtemisServer;
 import io.reprise.broker.ra.artemis.DeclarationWatch;
@@ -16,7 +17,9 @@ import io.reprise.broker.ra.environment.WorkManagerExecutor;
 import io.reprise.broker.ra.inbound.ActivationWatch;
 import io.reprise.broker.ra.inbound.InboundDelivery;
 import io.reprise.broker.ra.inbound.RepriseActivationSpec;
+import io.reprise.broker.ra.shared.SharedDataSource;
 import io.reprise.broker.ra.wire.WireSettings;
+import io.reprise.broker.ra.xa.SlotWriter;
 import jakarta.resource.NotSupportedException;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
@@ -30,6 +33,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
+import java.util.Optional;
 import javax.naming.NamingException;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +53,8 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             WorkManagerExecutor executor,
             AdapterEnvironment environment,
             InboundDelivery inbound,
-            ActivationWatch watch) {}
+            ActivationWatch watch,
+            @Nullable SharedDataSource sharedDataSource) {}
 
     @Override
     public synchronized void start(BootstrapContext context) throws ResourceAdapterInternalException {
@@ -68,8 +73,17 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
                     new AdapterEnvironment(engine, executor, transactions, InstantSource.system());
             InboundDelivery inbound = new InboundDelivery(
                     environment, ServerNaming::lookup, ArtemisAdapter.isRedirected() ? ArtemisAdapter::activate : null);
+            SharedDataSource forSenders = SharedDataSource.name(Optional.empty())
+                    .map(name -> new SharedDataSource(
+                            name, () -> ServerNaming.lookup(name), Broker.DEFAULT_VPN, "senders", environment))
+                    .orElse(null);
             running = new Running(
-                    executor, environment, inbound, new ActivationWatch(inbound, environment, ArtemisServer::snapshot));
+                    executor,
+                    environment,
+                    inbound,
+                    new ActivationWatch(inbound, environment, ArtemisServer::snapshot),
+                    forSenders);
+            Optional.ofNullable(forSenders).ifPresent(SharedDataSource::start);
             if (wire.isEnabled()) {
                 engine.whenAvailable(shared -> executor.execute(() ->
                         shared.startListeners(() -> WireProtocols.start(engine.broker(), wire, WildFlyHost.find()))));
@@ -95,6 +109,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             return;
         }
         stopping.inbound().stopAll();
+        Optional.ofNullable(stopping.sharedDataSource()).ifPresent(SharedDataSource::stop);
         stopping.environment().engine().close(Duration.parse(drainTimeout));
         stopping.executor().stop();
         LOG.log(Level.INFO, "the adapter has stopped");
@@ -133,6 +148,12 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             throw new BrokerException(ErrorCode.VPN_STARTING, "the adapter has not started");
         }
         return current.environment();
+    }
+
+    @Override
+    public @Nullable SlotWriter sharedDataSource() {
+        Running current = runningOrNull();
+        return current == null ? null : current.sharedDataSource();
     }
 
     /** Returns how long a stop waits for running deliveries, as an ISO 8601 duration. */

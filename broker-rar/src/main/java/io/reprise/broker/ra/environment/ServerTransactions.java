@@ -88,15 +88,27 @@ public record ServerTransactions(
 
     /** Runs the action when this thread's transaction has ended, or at once if it has none that can commit. */
     public void afterCompletion(Runnable action) {
+        if (!register(new AfterCompletion(action))) {
+            action.run();
+        }
+    }
+
+    /** Registers an interposed synchronization. Returns false if this thread has no transaction that can commit. */
+    public boolean register(Synchronization synchronization) {
         try {
             if (registry != null && registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
-                registry.registerInterposedSynchronization(new AfterCompletion(action));
-                return;
+                registry.registerInterposedSynchronization(synchronization);
+                return true;
             }
         } catch (IllegalStateException e) {
             LOG.log(Level.DEBUG, "the transaction has already ended", e);
         }
-        action.run();
+        return false;
+    }
+
+    /** Returns whether the server can be asked to prepare a pooled connection's branch first. */
+    public static boolean supportsOrdering() {
+        return SUPPORTS_RESOURCE_NAMES;
     }
 
     private record AfterCompletion(Runnable action) implements Synchronization {

@@ -270,7 +270,8 @@ final class ActivationParser {
                 rawProperties.duration(STOP_TIMEOUT, Duration.ofMillis(1)).orElse(DEFAULT_STOP_TIMEOUT),
                 rawProperties
                         .parse(DESERIALIZATION_ALLOW_LIST, DeserializationAllowList::parse)
-                        .orElse(DeserializationAllowList.EVERYTHING));
+                        .orElse(DeserializationAllowList.EVERYTHING),
+                rawProperties.text(SHARED_DATA_SOURCE));
     }
 
     private ActivationSettings.Pause pause() {

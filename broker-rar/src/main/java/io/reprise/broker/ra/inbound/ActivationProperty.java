@@ -126,6 +126,12 @@ public enum ActivationProperty {
             "1–1000",
             "1",
             "How many waiting messages may [share a transaction](../jakarta-messaging.md#several-messages-per-transaction). More than 1 requires a container-managed transaction."),
+    SHARED_DATA_SOURCE(
+            "sharedDataSource",
+            "the JNDI name of a JTA datasource; `none`",
+            "the system property `reprise.sharedDataSource`",
+            "Commits the bean's acknowledgement and sends [in its database transaction](../shared-transactions.md). Requires a container-managed transaction.",
+            "sharedDatasource"),
     STOP_TIMEOUT(
             "stopTimeout", "milliseconds, or ISO 8601", "30000", "How long undeploying waits for running deliveries."),
     DESERIALIZATION_ALLOW_LIST(

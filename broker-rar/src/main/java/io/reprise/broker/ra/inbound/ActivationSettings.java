@@ -153,6 +153,7 @@ public record ActivationSettings(
      * @param maxSession the number of parallel sessions, at least 1
      * @param transactionTimeout zero for the server's default
      * @param stopTimeout how long a stop waits for running deliveries
+     * @param sharedDataSource the activation property's value, which may be {@code none}
      */
     public record Delivery(
             boolean dupsOk,
@@ -160,7 +161,8 @@ public record ActivationSettings(
             int maxMessagesPerTransaction,
             Duration transactionTimeout,
             Duration stopTimeout,
-            DeserializationAllowList allowList) {}
+            DeserializationAllowList allowList,
+            Optional<String> sharedDataSource) {}
 
     /**
      * Pauses the bean after {@code failures} consecutive failures (0: never) for {@code interval} (zero: until an

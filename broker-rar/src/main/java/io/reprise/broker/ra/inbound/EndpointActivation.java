@@ -19,6 +19,7 @@ import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterExecutor;
 import io.reprise.broker.ra.environment.AdapterHealth;
 import io.reprise.broker.ra.environment.SharedAdapterState;
+import io.reprise.broker.ra.shared.SharedDataSource;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -79,6 +80,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
 
     @Override
     public void start() {
+        presenters.sharedDataSource().ifPresent(SharedDataSource::start);
         environment.engine().whenAvailable(shared -> {
             synchronized (this) {
                 if (status.is(ActivationState.STOPPED)) {
@@ -112,6 +114,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         if (stopping != null) {
             stop(stopping);
         }
+        presenters.sharedDataSource().ifPresent(SharedDataSource::stop);
         endpoint.release();
         if (shared != null) {
             shared.pendingSubscriptions().remove(this);

@@ -4,6 +4,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
+import io.reprise.broker.ra.shared.SharedDataSource;
 import io.reprise.broker.ra.xa.VpnXaResource;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
@@ -72,7 +73,8 @@ public final class InboundDelivery {
      * @throws ResourceException if the configuration is invalid; nothing has changed in that case
      */
     public void activate(MessageEndpointFactory factory, RepriseActivationSpec spec) throws ResourceException {
-        DestinationResolver resolver = new DestinationResolver(new ApplicationNaming(naming));
+        ApplicationNaming applicationNaming = new ApplicationNaming(naming);
+        DestinationResolver resolver = new DestinationResolver(applicationNaming);
         if (artemis != null && ArtemisSettings.namesAnArtemisServer(spec.rawValues(), resolver)) {
             startInDefaultVpn(
                     factory,
@@ -87,7 +89,7 @@ public final class InboundDelivery {
         String name = name(factory);
         EndpointBinding endpoint =
                 new EndpointBinding(name, settings, destination, resolver, environment.clock(), spec.livePosition());
-        Activation activation = activation(name, factory, settings, endpoint);
+        Activation activation = activation(name, factory, settings, endpoint, applicationNaming);
         if (add(new Key(factory, spec), new Entry(activation, destination.vpnName()))) {
             logEffective(name, settings, destination);
             activation.start();
@@ -163,10 +165,23 @@ public final class InboundDelivery {
     }
 
     private EndpointActivation activation(
-            String name, MessageEndpointFactory factory, ActivationSettings settings, EndpointBinding endpoint)
+            String name,
+            MessageEndpointFactory factory,
+            ActivationSettings settings,
+            EndpointBinding endpoint,
+            ApplicationNaming applicationNaming)
             throws ResourceException {
         try {
-            PresenterFactory presenters = new PresenterFactory(factory, settings, environment);
+            PresenterFactory presenters = new PresenterFactory(
+                    factory,
+                    settings,
+                    environment,
+                    jndiName -> new SharedDataSource(
+                            jndiName,
+                            () -> applicationNaming.lookup(jndiName),
+                            endpoint.destination().vpnName(),
+                            name,
+                            environment));
             return new EndpointActivation(name, presenters, endpoint, settings, environment);
         } catch (NoSuchMethodException e) {
             throw new ResourceAdapterInternalException("the bean does not implement jakarta.jms.MessageListener", e);

@@ -2,20 +2,32 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
+import io.reprise.broker.ra.shared.SharedDataSource;
 import io.reprise.broker.ra.xa.VpnAccess;
 import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** Creates the {@link Presenter} for each session of one bean. Immutable. */
+/** Creates the {@link Presenter} for each session of one bean. Thread-safe. */
 final class PresenterFactory {
     private final MessageEndpointFactory factory;
     private final boolean transacted;
     private final boolean live;
     private final ActivationSettings.Delivery settings;
     private final AdapterEnvironment environment;
+    private final @Nullable SharedDataSource sharedDataSource;
 
-    /** Throws {@link NoSuchMethodException} if the bean is not a {@code MessageListener}. */
-    PresenterFactory(MessageEndpointFactory factory, ActivationSettings settings, AdapterEnvironment environment)
+    /**
+     * @param dataSources creates the shared datasource with a JNDI name
+     * @throws NoSuchMethodException if the bean is not a {@code MessageListener}
+     */
+    PresenterFactory(
+            MessageEndpointFactory factory,
+            ActivationSettings settings,
+            AdapterEnvironment environment,
+            Function<String, SharedDataSource> dataSources)
             throws NoSuchMethodException, InvalidPropertyException {
         this.factory = factory;
         this.transacted = BeanEndpoint.isTransacted(factory);
@@ -30,6 +42,23 @@ final class PresenterFactory {
                             : "the bean has no container-managed transaction")
                     + "; allowed: 1");
         }
+        Optional<String> dataSource = SharedDataSource.name(this.settings.sharedDataSource());
+        boolean canShare = transacted && !live;
+        if (!canShare
+                && dataSource.isPresent()
+                && this.settings.sharedDataSource().isPresent()) {
+            throw new InvalidPropertyException("sharedDataSource = '" + dataSource.get() + "': "
+                    + (live
+                            ? "a live subscriber acknowledges nothing"
+                            : "the bean has no container-managed transaction")
+                    + "; allowed: none");
+        }
+        this.sharedDataSource =
+                dataSource.filter(name -> canShare).map(dataSources).orElse(null);
+    }
+
+    Optional<SharedDataSource> sharedDataSource() {
+        return Optional.ofNullable(sharedDataSource);
     }
 
     Presenter create(CreditReceiver receiver, String vpnName, Presenter.OutcomeListener outcomes) {
@@ -50,7 +79,7 @@ final class PresenterFactory {
             return new LiveSettlement(receiver);
         }
         if (transacted) {
-            return new TransactedSettlement(receiver, vpn, environment.executor());
+            return new TransactedSettlement(receiver, vpn, environment.executor(), sharedDataSource);
         }
         return settings.dupsOk()
                 ? new DupsOkSettlement(receiver, vpn, System::nanoTime)

@@ -123,6 +123,14 @@ public class RepriseActivationSpec extends RemoteActivationProperties implements
         putProperty("transactionTimeout", value);
     }
 
+    public void setSharedDataSource(String value) {
+        putProperty("sharedDataSource", value);
+    }
+
+    public void setSharedDatasource(String value) {
+        putProperty("sharedDatasource", value);
+    }
+
     public void setStopTimeout(String value) {
         putProperty("stopTimeout", value);
     }

@@ -7,6 +7,7 @@ import io.reprise.broker.ra.environment.AdapterExecutor;
 import io.reprise.broker.ra.xa.Branch;
 import io.reprise.broker.ra.xa.BranchParticipant;
 import io.reprise.broker.ra.xa.BranchState;
+import io.reprise.broker.ra.xa.SlotWriter;
 import io.reprise.broker.ra.xa.VpnAccess;
 import io.reprise.broker.ra.xa.VpnXaResource;
 import java.util.ArrayList;
@@ -28,10 +29,14 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     private @Nullable Branch branch;
     private boolean mustRollBack;
 
-    TransactedSettlement(CreditReceiver receiver, VpnAccess access, AdapterExecutor executor) {
+    TransactedSettlement(
+            CreditReceiver receiver,
+            VpnAccess access,
+            AdapterExecutor executor,
+            @Nullable SlotWriter sharedDataSource) {
         this.containerWait = new ContainerWait(executor);
         this.receiver = receiver;
-        this.resource = VpnXaResource.of(access, this);
+        this.resource = VpnXaResource.of(access, this, sharedDataSource);
     }
 
     @Override

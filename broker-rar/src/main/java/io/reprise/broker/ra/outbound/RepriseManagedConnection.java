@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * XA recovery, which takes no handle, holds no resources. Each handle has its own session, which closes with it. Used
  * by one application at a time, and also by container and transaction manager threads.
  */
-final class RepriseManagedConnection implements ManagedConnection {
+class RepriseManagedConnection implements ManagedConnection {
     private final AdapterEnvironmentProvider adapter;
     private final String vpnName;
     private final Login login;
@@ -58,7 +58,7 @@ final class RepriseManagedConnection implements ManagedConnection {
         this.vpnName = vpnName;
         this.login = login;
         this.settings = settings;
-        this.resource = VpnXaResource.of(adapter.vpn(vpnName), participant);
+        this.resource = VpnXaResource.of(adapter.vpn(vpnName), participant, adapter.sharedDataSource());
         this.localTransaction = new ManagedLocalTransaction(resource);
     }
 

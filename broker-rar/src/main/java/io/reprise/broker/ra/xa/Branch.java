@@ -23,6 +23,7 @@ public final class Branch {
     private final List<BranchParticipant> participants = new ArrayList<>(2);
     private BranchState state = BranchState.ACTIVE;
     private boolean commitAttempted;
+    private int writtenSize = -1;
 
     Branch(BranchRegistry registry, BranchName id) {
         this.registry = registry;
@@ -58,7 +59,7 @@ public final class Branch {
      * find it in that state. If a prepare, commit or rollback is in progress, this waits for it, and restores the
      * interrupt status afterwards.
      *
-     * @return the resulting state: a final one, {@code PREPARED} or {@code PREPARE_UNKNOWN}
+     * @return the resulting state: a final one, {@code PREPARED}, {@code PREPARE_UNKNOWN} or {@code LEASED}
      */
     public BranchState rollBackIfAbandoned() {
         boolean abandoned;
@@ -107,6 +108,26 @@ public final class Branch {
     /** Leaves {@code DECIDING} for a state in which the branch still awaits its commit or rollback. */
     synchronized void leaveInDoubt(BranchState next) {
         transitionTo(next);
+    }
+
+    /** Returns the number of messages that the work unit sends or acknowledges. */
+    int size() {
+        synchronized (unit) {
+            return unit.publishes().size() + unit.acknowledgements().size();
+        }
+    }
+
+    /** Records that a slot holds the work unit as it was at the given {@link #size}. */
+    synchronized void markWritten(int size) {
+        writtenSize = size;
+    }
+
+    /** Returns whether a slot holds all of the work unit. */
+    boolean isWritten() {
+        int size = size();
+        synchronized (this) {
+            return writtenSize == size;
+        }
     }
 
     /** Records that the engine was asked to commit the branch, and returns whether it had been asked before. */

@@ -36,6 +36,9 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
             BranchState.ACTIVE, BranchState.ROLLBACK_ONLY, BranchState.PREPARED, BranchState.PREPARE_UNKNOWN);
 
     void commitOnePhase(Branch branch, Duration timeout) throws XAException {
+        if (isInSlot(branch)) {
+            return;
+        }
         beginFirstPhase(branch);
         if (branch.unit().isEmpty()) {
             branch.settle(BranchState.COMMITTED);
@@ -54,6 +57,9 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
     }
 
     int prepare(Branch branch, Xid xid) throws XAException {
+        if (isInSlot(branch)) {
+            return XAResource.XA_RDONLY;
+        }
         beginFirstPhase(branch);
         if (branch.unit().isEmpty()) {
             branch.settle(BranchState.COMMITTED);
@@ -87,6 +93,9 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
     }
 
     void rollback(Branch branch, Xid xid) throws XAException {
+        if (branch.state() == BranchState.LEASED) {
+            return; // SharedCommit completes it when the transaction has ended.
+        }
         switch (begin(branch, UNDECIDED)) {
             case PREPARED -> rollbackPrepared(branch, xid);
             case PREPARE_UNKNOWN -> rollbackAfterUnknownPrepare(branch, xid);
@@ -153,6 +162,20 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
             branch.completeAndFailDeliveries(BranchState.OUTCOME_UNKNOWN);
             throw XaFailure.of(XAException.XAER_RMFAIL, branch.id(), outcome);
         }
+    }
+
+    /** Returns whether a slot holds the branch's work, which leaves nothing to do here. Throws if it holds only a part. */
+    private static boolean isInSlot(Branch branch) throws XAException {
+        if (branch.state() != BranchState.LEASED) {
+            return false;
+        }
+        if (!branch.isWritten()) {
+            throw XaFailure.of(
+                    XAException.XA_RBROLLBACK,
+                    "branch " + branch.id()
+                            + " sent or received a message after its slot was written, in a late Synchronization");
+        }
+        return true;
     }
 
     private void beginFirstPhase(Branch branch) throws XAException {

@@ -10,6 +10,8 @@ public enum BranchState {
     PREPARED,
     /** The outcome of the prepare is unknown, so the branch must be rolled back. */
     PREPARE_UNKNOWN,
+    /** The work is in a slot, and commits with the application's database transaction. */
+    LEASED,
     COMMITTED,
     ROLLED_BACK,
     /** The outcome could not be determined, for example that of an interrupted one-phase commit. */
@@ -23,7 +25,8 @@ public enum BranchState {
         return switch (this) {
             case ACTIVE -> next == ROLLBACK_ONLY || next == DECIDING || next == ROLLED_BACK;
             case ROLLBACK_ONLY -> next == DECIDING || next == ROLLED_BACK;
-            case DECIDING -> next == PREPARED || next == PREPARE_UNKNOWN || next.isFinal();
+            case DECIDING -> next != ACTIVE && next != DECIDING;
+            case LEASED -> next.isFinal();
             case PREPARED, PREPARE_UNKNOWN -> next == DECIDING;
             case COMMITTED, ROLLED_BACK, OUTCOME_UNKNOWN -> false;
         };

@@ -7,7 +7,11 @@ import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.CommitOutcome.Unknown;
 import io.reprise.broker.model.publish.CommitTicket;
+import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.SlotLease;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.work.Uninterruptibly;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -16,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OnePhaseCommits {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    private static final Duration FIRST_ANSWER_WAIT = Duration.ofSeconds(1);
 
     private final BooleanSupplier brokerStopped;
     private final Limits limits;
@@ -69,7 +76,11 @@ public final class OnePhaseCommits {
         branch.unit().ticket(ticket);
         CommitOutcome outcome = commit.get();
         if (outcome instanceof Unknown interruption) {
-            outcome = resolve(access, ticket, Math.max(polls(timeout), polls(limits.minWait())), outcome);
+            outcome = resolve(
+                    access,
+                    vpn -> vpn.submit(WorkUnit.resolving(ticket)),
+                    Math.max(polls(timeout), polls(limits.minWait())),
+                    outcome);
             if (outcome instanceof Rejected) {
                 outcome = new Rejected(ErrorCode.NOT_STORED, "cancelled after an interruption: " + interruption.text());
             }
@@ -83,10 +94,24 @@ public final class OnePhaseCommits {
         return outcome;
     }
 
-    private CommitOutcome resolve(VpnAccess access, CommitTicket ticket, long maxPolls, CommitOutcome unknown) {
+    /** Ends the lease of a slot, and waits through a failover until the VPN's owner has resolved it. */
+    CommitOutcome awaitSlot(VpnAccess access, SlotLease.Id lease) {
+        Function<VpnSpi, PendingOutcome> query = vpn -> vpn.completeSlot(lease, true);
+        CompletableFuture<CommitOutcome> answer = queryOutcome(access, query);
+        if (Uninterruptibly.awaitDone(answer, FIRST_ANSWER_WAIT.toNanos()) && isDefinite(answer.join())) {
+            return answer.join();
+        }
+        CommitOutcome outcome =
+                resolve(access, query, polls(limits.minWait()), new Unknown("The slot is not resolved yet"));
+        // Only the first query may have seen the fold.
+        return answer.getNow(outcome) instanceof Stored stored ? stored : outcome;
+    }
+
+    private CommitOutcome resolve(
+            VpnAccess access, Function<VpnSpi, PendingOutcome> query, long maxPolls, CommitOutcome unknown) {
         boolean interrupted = false;
         long pollsLeft = maxPolls;
-        CompletableFuture<CommitOutcome> answer = queryOutcome(access, ticket);
+        CompletableFuture<CommitOutcome> answer = queryOutcome(access, query);
         try {
             while (pollsLeft-- > 0 && !brokerStopped.getAsBoolean()) {
                 if (isDefinite(answer.getNow(unknown))) {
@@ -94,7 +119,7 @@ public final class OnePhaseCommits {
                 }
                 interrupted |= pause();
                 if (answer.isDone() && !isDefinite(answer.join())) {
-                    answer = queryOutcome(access, ticket);
+                    answer = queryOutcome(access, query);
                 }
                 if (pollsLeft % 10 == 0 && isStopping()) {
                     pollsLeft = isUnavailable(access) ? 0 : Math.min(pollsLeft, polls(limits.stopWait()));
@@ -108,10 +133,11 @@ public final class OnePhaseCommits {
         }
     }
 
-    private static CompletableFuture<CommitOutcome> queryOutcome(VpnAccess access, CommitTicket ticket) {
+    private static CompletableFuture<CommitOutcome> queryOutcome(
+            VpnAccess access, Function<VpnSpi, PendingOutcome> query) {
         CompletableFuture<CommitOutcome> answer = new CompletableFuture<>();
         try {
-            access.vpn().submit(WorkUnit.resolving(ticket)).whenSettled(Runnable::run, answer::complete);
+            query.apply(access.vpn()).whenSettled(Runnable::run, answer::complete);
         } catch (BrokerException e) {
             answer.complete(new Rejected(e.code(), String.valueOf(e.getMessage())));
         } catch (RuntimeException e) {

@@ -20,6 +20,7 @@ public final class VpnXaResource implements XAResource {
 
     private final VpnAccess access;
     private final @Nullable BranchParticipant participant;
+    private final @Nullable SlotWriter slotWriter;
     private final BranchCompleter completer;
     private final RecoveredBranches branchesOfThisVpn;
     private final RecoveredBranches scannedBranches;
@@ -29,7 +30,8 @@ public final class VpnXaResource implements XAResource {
     private volatile @Nullable BranchRegistry registry;
     private volatile Duration timeout = DEFAULT_TIMEOUT;
 
-    private VpnXaResource(VpnAccess access, @Nullable BranchParticipant participant) {
+    private VpnXaResource(VpnAccess access, @Nullable BranchParticipant participant, @Nullable SlotWriter slotWriter) {
+        this.slotWriter = slotWriter;
         this.access = access;
         this.participant = participant;
         this.completer = new BranchCompleter(access, true);
@@ -39,12 +41,17 @@ public final class VpnXaResource implements XAResource {
 
     /** Creates the resource for a participant. If recovery uses it, it lists and completes the branches of all VPNs. */
     public static VpnXaResource of(VpnAccess access, BranchParticipant participant) {
-        return new VpnXaResource(access, participant);
+        return of(access, participant, null);
+    }
+
+    /** @param slotWriter the application's datasource, in whose transaction the branches that this resource begins may commit */
+    public static VpnXaResource of(VpnAccess access, BranchParticipant participant, @Nullable SlotWriter slotWriter) {
+        return new VpnXaResource(access, participant, slotWriter);
     }
 
     /** Creates a resource that recovers this VPN's branches but cannot be enlisted. It needs no closing. */
     public static VpnXaResource forRecovery(VpnAccess access) {
-        return new VpnXaResource(access, null);
+        return new VpnXaResource(access, null, null);
     }
 
     @Override
@@ -191,6 +198,9 @@ public final class VpnXaResource implements XAResource {
             if (!joined) {
                 registry().forget(branch);
             }
+        }
+        if (slotWriter != null && !(xid instanceof LocalXid)) {
+            SharedCommit.watch(branch, access, slotWriter);
         }
     }
 

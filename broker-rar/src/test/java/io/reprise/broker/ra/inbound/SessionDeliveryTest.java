@@ -469,7 +469,7 @@ class SessionDeliveryTest {
     }
 
     private SessionDelivery start() {
-        return start(receiver -> new TransactedSettlement(receiver, access(), new ManualAdapterExecutor(broker)));
+        return start(receiver -> new TransactedSettlement(receiver, access(), new ManualAdapterExecutor(broker), null));
     }
 
     private SessionDelivery start(Function<CreditReceiver, Settlement> settlement) {

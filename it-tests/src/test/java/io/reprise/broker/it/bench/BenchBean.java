@@ -12,6 +12,7 @@ enum BenchBean {
     DUPS_OK(CountingBean.class, 15, 1),
     BATCH(CountingBean.class, 15, 100),
     XA(InsertingBean.class, 15, 1),
+    SHARED(InsertingBean.class, 15, 1),
     XA_BATCH(InsertingBean.class, 15, 100),
     FORWARD(RelayingBean.class, 15, 1),
     LATENCY(TimingBean.class, 15, 1);
@@ -43,6 +44,9 @@ enum BenchBean {
         Map<String, String> properties = new HashMap<>(peer.activation(queue(), sessions));
         if (peer == Peer.REPRISE) {
             properties.put("maxMessagesPerTransaction", String.valueOf(messagesPerTransaction));
+        }
+        if (this == SHARED && peer == Peer.REPRISE) {
+            properties.put("sharedDataSource", "java:jboss/datasources/" + InsertingBean.DATASOURCE);
         }
         if (this == DUPS_OK) {
             properties.put("acknowledgeMode", "Dups-ok-acknowledge");

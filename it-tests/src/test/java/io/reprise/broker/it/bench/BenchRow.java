@@ -64,6 +64,10 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                         "Bean inserts a row through XA",
                         workloads -> workloads.deliver(Traffic.to(BenchBean.XA))),
                 rate(
+                        "mdb-15-shared",
+                        "The same bean; opt-in shared transaction, Artemis XA",
+                        workloads -> workloads.deliver(Traffic.to(BenchBean.SHARED))),
+                rate(
                         "mdb-15-batch",
                         "Backlog; opt-in batches of 100, Artemis unbatched",
                         workloads -> workloads.drain(BenchBean.BATCH)),

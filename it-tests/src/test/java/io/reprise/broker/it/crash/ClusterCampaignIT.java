@@ -26,8 +26,20 @@ class ClusterCampaignIT {
 
     @Test
     void losesAndRepeatsNothingAndResumesWithinTenSeconds() throws Exception {
+        runFaults(false);
+
+        assertThat(Collections.max(pauses)).as("the longest pause").isLessThanOrEqualTo(MAX_PAUSE);
+    }
+
+    /** The pauses depend on the application's pool here, so they are only reported. */
+    @Test
+    void losesAndRepeatsNothingWithTheBeansTableOnGalera() throws Exception {
+        runFaults(true);
+    }
+
+    private void runFaults(boolean shared) throws Exception {
         List<ClusterFault> faults = faults();
-        try (ClusterStack stack = new ClusterStack("cluster-campaign")) {
+        try (ClusterStack stack = new ClusterStack(shared ? "cluster-campaign-shared" : "cluster-campaign", shared)) {
             stack.start(Campaign.backlog(), 200 + 35 * faults.size());
             try (ClusterLoad load = new ClusterLoad(stack, random)) {
                 load.awaitService(stack.nodes());
@@ -35,11 +47,10 @@ class ClusterCampaignIT {
                 for (ClusterFault fault : faults) {
                     run(fault, stack, load);
                 }
-                report(stack.audit(load.finish()));
+                report(shared ? "cluster faults, shared transactions" : "cluster faults", stack.audit(load.finish()));
             }
         }
         assertThat(duringReplay).as("faults during the replay").isPositive();
-        assertThat(Collections.max(pauses)).as("the longest pause").isLessThanOrEqualTo(MAX_PAUSE);
     }
 
     private List<ClusterFault> faults() {
@@ -76,10 +87,10 @@ class ClusterCampaignIT {
         return onOwner ? owner : other;
     }
 
-    private void report(Ledger ledger) {
+    private void report(String name, Ledger ledger) {
         List<Long> millis = pauses.stream().map(Duration::toMillis).sorted().toList();
         Campaign.recordResult(
-                "cluster faults",
+                name,
                 pauses.size(),
                 "" + seed,
                 "%s; no branch in doubt; %d faults during the replay; backlog %d; median pause %d ms, longest %d ms"

@@ -7,7 +7,9 @@ import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.database.GaleraCluster;
 import io.reprise.broker.it.database.MariaDbSettings;
 import io.reprise.broker.it.process.FileTree;
+import io.reprise.broker.it.server.ApplicationDatasource;
 import io.reprise.broker.it.server.ClusterNode;
+import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.ServerSettings;
 import io.reprise.broker.it.server.WildFlyCluster;
 import io.reprise.broker.it.server.WildFlyServer;
@@ -33,16 +35,23 @@ import org.jboss.dmr.ModelNode;
 final class ClusterStack implements AutoCloseable {
     private static final String BACKLOG = "backlog";
     private static final String REPLAY_LOG = "log";
+    private static final String SHARED_SCHEMA = "shop";
 
     private final Path folder;
     private final GaleraCluster galera;
     private final EmbeddedMariaDb applicationDatabase;
+    private final EffectDatabase effects;
     private final WildFlyCluster cluster;
     private int backlog;
     private int replayed;
 
     /** Starts the databases. Call {@link #start} next. */
     ClusterStack(String name) throws IOException {
+        this(name, false);
+    }
+
+    /** @param shared whether the beans' table is on Galera, and their datasource is shared instead of XA */
+    ClusterStack(String name, boolean shared) throws IOException {
         folder = Path.of("target", "it", name).toAbsolutePath();
         FileTree.delete(folder);
         System.setProperty(
@@ -52,12 +61,32 @@ final class ClusterStack implements AutoCloseable {
         applicationDatabase = EmbeddedMariaDb.start(MariaDbSettings.temporary(folder.resolve("application-database"))
                 .with("--debug-no-sync")
                 .with("--innodb-log-file-size=96M"));
+        // No fault hits the third member.
+        effects = shared
+                ? () -> DriverManager.getConnection(
+                        galera.members().get(2).jdbcUrl(SHARED_SCHEMA) + "?sessionVariables=wsrep_sync_wait=1",
+                        galera.user(),
+                        galera.password())
+                : applicationDatabase::connect;
         try {
-            cluster = WildFlyCluster.createWithSwitches(settings(), 2);
+            cluster = WildFlyCluster.createWithSwitches(shared ? sharing(settings()) : settings(), 2);
         } catch (RuntimeException failure) {
             closeDatabases();
             throw failure;
         }
+    }
+
+    /** Replaces the application's datasources with plain ones on Galera, which refuses XA. */
+    private ServerSettings sharing(ServerSettings settings) {
+        galera.members().get(2).execute("CREATE DATABASE " + SHARED_SCHEMA);
+        String url = galera.jdbcUrl(SHARED_SCHEMA).replace("socketTimeout=30000", "socketTimeout=5000");
+        ServerConfiguration configuration = ServerConfiguration.reprise();
+        for (String name : List.of("CrashXa", "CrashLast")) {
+            configuration = configuration.with(new ApplicationDatasource(
+                    name, ApplicationDatasource.Kind.LAST_RESOURCE, url, galera.user(), galera.password()));
+        }
+        return settings.withConfiguration(configuration)
+                .withProperty("reprise.sharedDataSource", "java:jboss/datasources/CrashXa");
     }
 
     private ServerSettings settings() {
@@ -73,7 +102,7 @@ final class ClusterStack implements AutoCloseable {
     void start(int backlogMessages, int replayedMessages) throws SQLException {
         backlog = backlogMessages;
         replayed = replayedMessages;
-        CrashStack.createEffectTable(applicationDatabase);
+        CrashStack.createEffectTable(effects);
         Campaign.log("starting the nodes");
         cluster.start();
         ClusterNode owner = owner();
@@ -113,8 +142,8 @@ final class ClusterStack implements AutoCloseable {
         return galera;
     }
 
-    EmbeddedMariaDb applicationDatabase() {
-        return applicationDatabase;
+    EffectDatabase applicationDatabase() {
+        return effects;
     }
 
     /** The owner of the default VPN, according to the database. */
@@ -167,10 +196,10 @@ final class ClusterStack implements AutoCloseable {
                     assertThat(List.of(Relay.QUEUE, Relayed.QUEUE)).allMatch(queue -> client.depth(queue) == 0);
                     for (ClusterNode node : nodes()) {
                         Path log = folder.resolve("server").resolve(node.name()).resolve("data/tx-object-store");
-                        CrashStack.assertSettled(client, applicationDatabase, new TransactionDecisions(log).pending());
+                        CrashStack.assertSettled(client, effects, new TransactionDecisions(log).pending());
                     }
                 });
-        Ledger ledger = Ledger.withoutLastResources(applicationDatabase);
+        Ledger ledger = Ledger.withoutLastResources(effects);
         for (String publisher : publishers) {
             ledger.check(publisher, Publishers.batch(publisher), 1);
             ledger.checkRelayed(publisher);
@@ -180,6 +209,7 @@ final class ClusterStack implements AutoCloseable {
         for (ClusterNode node : nodes()) {
             assertThat(node.client().alarms("database-rolled-back")).isEmpty();
             assertThat(node.client().alarms("commit-outcome-unknown")).isEmpty();
+            assertThat(node.client().alarms("shared-datasource-unusable")).isEmpty();
         }
         return ledger;
     }

@@ -41,7 +41,7 @@ class CrashIT {
         long seed = Campaign.seed();
         Random random = new Random(seed);
         List<String> publishers = new ArrayList<>();
-        Ledger ledger = new Ledger(stack.applicationDatabase());
+        Ledger ledger = new Ledger(stack.applicationDatabase()::connect);
 
         for (int round = 1; round <= Campaign.rounds(); round++) {
             int target = Campaign.randomMessageCount(random);
@@ -103,7 +103,7 @@ class CrashIT {
     void threeResourceTransactionIsAtomicWhenServerHaltsBetweenPrepareAndCommit() throws Exception {
         long seed = Campaign.seed();
         Random random = new Random(seed);
-        Ledger ledger = new Ledger(stack.applicationDatabase());
+        Ledger ledger = new Ledger(stack.applicationDatabase()::connect);
         CrashPoint.CommitPhase[] moments = CrashPoint.CommitPhase.values();
         int rounds = Math.max(Campaign.rounds(), moments.length);
 
@@ -132,7 +132,7 @@ class CrashIT {
     }
 
     private static Ledger verifyPublishers(List<String> publishers) throws Exception {
-        Ledger ledger = new Ledger(stack.applicationDatabase());
+        Ledger ledger = new Ledger(stack.applicationDatabase()::connect);
         for (String publisher : publishers) {
             ledger.check(publisher, Publishers.batch(publisher), 1);
         }

@@ -68,7 +68,7 @@ final class CrashStack implements AutoCloseable {
         CrashStack stack = new CrashStack(database, applicationDatabase, server);
         boolean started = false;
         try {
-            createEffectTable(applicationDatabase);
+            createEffectTable(applicationDatabase::connect);
             server.start();
             server.management().deploy(BrokerEar.file());
             stack.client().awaitReady(TIMEOUT);
@@ -183,11 +183,11 @@ final class CrashStack implements AutoCloseable {
 
     private void assertDrainedAndResolved() throws IOException, SQLException {
         assertThat(database.isRunning()).isTrue();
-        assertSettled(client(), applicationDatabase, DECISIONS.pending());
+        assertSettled(client(), applicationDatabase::connect, DECISIONS.pending());
     }
 
     /** Asserts that the queues are empty, and that no resource or transaction manager has an unfinished transaction. */
-    static void assertSettled(RepriseClient client, EmbeddedMariaDb applicationDatabase, List<Path> decisions)
+    static void assertSettled(RepriseClient client, EffectDatabase applicationDatabase, List<Path> decisions)
             throws IOException, SQLException {
         for (String queue : List.of(Work.QUEUE, Next.QUEUE)) {
             for (String counter : List.of("spooledMsgCount", "inDoubtMsgCount", "reservedMsgCount")) {
@@ -207,7 +207,7 @@ final class CrashStack implements AutoCloseable {
     }
 
     /** Returns the number of rows that a query returns. */
-    private static long countRows(EmbeddedMariaDb applicationDatabase, String sql) throws SQLException {
+    private static long countRows(EffectDatabase applicationDatabase, String sql) throws SQLException {
         try (Connection connection = applicationDatabase.connect();
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(sql)) {
@@ -219,7 +219,7 @@ final class CrashStack implements AutoCloseable {
         }
     }
 
-    static void createEffectTable(EmbeddedMariaDb applicationDatabase) throws SQLException {
+    static void createEffectTable(EffectDatabase applicationDatabase) throws SQLException {
         try (Connection connection = applicationDatabase.connect();
                 Statement statement = connection.createStatement()) {
             statement.execute(EffectTable.CREATE);

@@ -2,7 +2,6 @@ package io.reprise.broker.it.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.it.database.EmbeddedMariaDb;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -18,19 +17,19 @@ import java.util.stream.IntStream;
 /** Checks the publishers' acknowledged messages against the {@link EffectTable}, and keeps totals. */
 final class Ledger {
 
-    private final EmbeddedMariaDb database;
+    private final EffectDatabase database;
     private long acknowledged;
     private long unknown;
     private long processed;
     private long repeated;
     private boolean usesLastResources = true;
 
-    Ledger(EmbeddedMariaDb database) {
+    Ledger(EffectDatabase database) {
         this.database = database;
     }
 
     /** For a load that writes only through XA, where no repetition is allowed. */
-    static Ledger withoutLastResources(EmbeddedMariaDb database) {
+    static Ledger withoutLastResources(EffectDatabase database) {
         Ledger ledger = new Ledger(database);
         ledger.usesLastResources = false;
         return ledger;

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.cluster.delivery.RoutedConnection;
 import io.reprise.broker.engine.cluster.link.Target;
 import io.reprise.broker.engine.cluster.live.RoutedLive;
 import io.reprise.broker.engine.cluster.send.SendRequest;
+import io.reprise.broker.engine.cluster.send.SlotExchange;
 import io.reprise.broker.engine.cluster.send.Step;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.Delivery;
@@ -23,10 +24,12 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.BodyStoreSpi;
 import io.reprise.broker.model.spi.BodyUpload;
+import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -126,6 +129,22 @@ record RoutedVpn(
     @Override
     public CommitOutcome forgetHeuristic(Xid xid) {
         return run(Step.FORGET, xid, new WorkUnit());
+    }
+
+    @Override
+    public SlotLease leaseSlot(WorkUnit unit) {
+        SlotExchange slot = SlotExchange.leasing();
+        withUploads(unit, whole -> send(Step.LEASE_SLOT, whole, slot)).await().orThrow();
+        return Objects.requireNonNull(slot.granted());
+    }
+
+    @Override
+    public PendingOutcome completeSlot(SlotLease.Id lease, boolean awaited) {
+        return send(Step.COMPLETE_SLOT, new WorkUnit(), SlotExchange.completing(lease, awaited));
+    }
+
+    private PendingOutcome send(Step step, WorkUnit unit, SlotExchange slot) {
+        return vpn.sends().submit(new SendRequest(step, caller, clientName, null, unit, slot), local);
     }
 
     private CommitOutcome run(Step step, Xid xid, WorkUnit unit) {

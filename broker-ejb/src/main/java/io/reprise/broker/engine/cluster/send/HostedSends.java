@@ -12,11 +12,16 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.work.SerialWork;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
@@ -29,6 +34,9 @@ final class HostedSends implements LinkHandler {
     private final OwnedEpoch epoch;
     private final Queue<ReceivedRequest> ordered = new ConcurrentLinkedQueue<>();
     private final SerialWork work;
+
+    /** The slots that are leased over this link, by their ids. */
+    private final Map<Long, SlotLease.Id> leases = new ConcurrentHashMap<>();
 
     private record ReceivedRequest(SendRequest request, List<Long> handles, Reply reply, long arrivedNanos) {}
 
@@ -80,10 +88,10 @@ final class HostedSends implements LinkHandler {
     }
 
     private void start(ReceivedRequest received) {
-        if (received.request().step() == Step.COMMIT) {
-            run(received);
-        } else {
+        if (received.request().step().blocks()) {
             link.workers().execute(() -> run(received));
+        } else {
+            run(received);
         }
     }
 
@@ -94,10 +102,39 @@ final class HostedSends implements LinkHandler {
                 throw new NotExecutedException("The link to the owner of VPN '" + link.vpnName() + "' is ending");
             }
             VpnSpi vpn = service.engine().connection(request.caller());
-            request.run(request.clientName() == null ? vpn : vpn.named(request.clientName()))
-                    .whenSettled(Runnable::run, outcome -> answer(received, outcome));
+            PendingOutcome pending = request.run(request.clientName() == null ? vpn : vpn.named(request.clientName()));
+            if (request.slot() != null) {
+                trackLease(request.slot());
+            }
+            pending.whenSettled(Runnable::run, outcome -> answer(received, outcome));
         } catch (RuntimeException e) {
             received.reply().fail(e);
+        }
+    }
+
+    private void trackLease(SlotExchange slot) {
+        SlotLease.Id completed = slot.completed();
+        SlotLease granted = slot.granted();
+        if (completed != null) {
+            leases.remove(completed.slot(), completed);
+        } else if (granted != null) {
+            leases.put(granted.id().slot(), granted.id());
+            if (!link.isOpen()) {
+                completeLeases();
+            }
+        }
+    }
+
+    @Override
+    public void ended(String reason) {
+        completeLeases();
+    }
+
+    /** Has the link's slots fenced at once, so that their messages do not wait for the leases to expire [LOG.md L35]. */
+    private void completeLeases() {
+        if (!leases.isEmpty() && !epoch.isEnding()) {
+            VpnSpi vpn = service.engine().connection(Caller.management(link.vpnName()));
+            leases.values().forEach(lease -> vpn.completeSlot(lease, true));
         }
     }
 
@@ -111,7 +148,7 @@ final class HostedSends implements LinkHandler {
                     && epoch.isEnding()) {
                 received.reply().fail(new NotExecutedException(rejected.text()));
             } else {
-                received.reply().answer(OutcomeCodec.encode(outcome));
+                received.reply().answer(received.request().encodeAnswer(outcome));
             }
         } catch (RuntimeException e) {
             received.reply().fail(new IllegalStateException("Cannot report " + outcome, e));

@@ -42,7 +42,7 @@ final class PendingSend implements PendingOutcomeSpi {
             if (target instanceof Target.Remote owner) {
                 var unused = owner.link()
                         .request(ServiceId.SEND, request.encode(acknowledged))
-                        .thenApply(OutcomeCodec::read)
+                        .thenApply(request::readAnswer)
                         .whenComplete((answer, failure) ->
                                 listener.accept(failure == null ? answer : outcomeOf(failure.getCause())));
             } else {

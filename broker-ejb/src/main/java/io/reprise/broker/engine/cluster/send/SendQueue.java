@@ -238,7 +238,7 @@ public final class SendQueue {
         }
         // An XA step blocks. Its caller waits for it, so no later request depends on its order.
         Runnable start = () -> start(queued, target);
-        return queued.send().request.step() == Step.COMMIT ? start : () -> workers.execute(start);
+        return queued.send().request.step().blocks() ? () -> workers.execute(start) : start;
     }
 
     /** Resumes or rejects waiting sends. Never blocks. */

@@ -11,6 +11,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -27,15 +28,17 @@ import org.jspecify.annotations.Nullable;
  * A work unit or an XA step, with its sender.
  *
  * @param clientName the client whose statistics count the messages, if any
- * @param branch null for {@link Step#COMMIT}
- * @param unit empty for the steps after {@link Step#PREPARE}
+ * @param branch null unless this is a step of an XA branch
+ * @param unit empty for the steps that complete a branch or a lease
+ * @param slot null unless this is a step of a slot
  */
 public record SendRequest(
         Step step,
         Caller caller,
         @Nullable String clientName,
         @Nullable BranchId branch,
-        WorkUnit unit) {
+        WorkUnit unit,
+        @Nullable SlotExchange slot) {
     private static final List<Step> STEPS = List.of(Step.values());
     private static final ValueCodec<String> TEXT = ValueCodec.of(String.class);
     private static final ValueCodec<BranchId> BRANCH = ValueCodec.of(BranchId.class);
@@ -47,7 +50,12 @@ public record SendRequest(
     private static final int MESSAGE_OVERHEAD_BYTES = 256;
     private static final long MAX_BYTES = Integer.MAX_VALUE / 2;
 
-    /** Runs the request on a local engine. All steps but {@link Step#COMMIT} block until their outcome. */
+    public SendRequest(
+            Step step, Caller caller, @Nullable String clientName, @Nullable BranchId branch, WorkUnit unit) {
+        this(step, caller, clientName, branch, unit, null);
+    }
+
+    /** Runs the request on a local engine. See {@link Step#blocks}. */
     PendingOutcome run(VpnSpi vpn) {
         return switch (step) {
             case COMMIT -> vpn.submit(unit);
@@ -55,7 +63,16 @@ public record SendRequest(
             case COMMIT_PREPARED -> PendingOutcome.of(vpn.commitPrepared(xid()));
             case ROLLBACK_PREPARED -> PendingOutcome.of(vpn.rollbackPrepared(xid()));
             case FORGET -> PendingOutcome.of(vpn.forgetHeuristic(xid()));
+            case LEASE_SLOT, COMPLETE_SLOT -> Objects.requireNonNull(slot).run(vpn, unit);
         };
+    }
+
+    byte[] encodeAnswer(CommitOutcome outcome) {
+        return slot == null ? OutcomeCodec.encode(outcome) : slot.encodeAnswer(outcome);
+    }
+
+    CommitOutcome readAnswer(WireReader in) {
+        return slot == null ? OutcomeCodec.read(in) : slot.readAnswer(in);
     }
 
     private BranchId xid() {
@@ -82,6 +99,9 @@ public record SendRequest(
                     "at most " + MAX_BYTES + " B");
         }
         WireWriter out = new WireWriter((int) size + 128).writeByte(step.ordinal());
+        if (slot != null) {
+            slot.write(out);
+        }
         CallerCodec.write(out, caller);
         TEXT.writeNullable(out, clientName);
         BRANCH.writeNullable(out, branch);
@@ -95,12 +115,15 @@ public record SendRequest(
 
     /** @param deliveries returns the delivery of a handle, or throws */
     static SendRequest read(WireReader in, Link link, LongFunction<Delivery> deliveries) {
+        Step step = STEPS.get(in.readByte());
+        SlotExchange slot = step == Step.LEASE_SLOT || step == Step.COMPLETE_SLOT ? SlotExchange.read(in) : null;
         return new SendRequest(
-                STEPS.get(in.readByte()),
+                step,
                 CallerCodec.read(in, link),
                 TEXT.readNullable(in),
                 BRANCH.readNullable(in),
-                readUnit(in, deliveries));
+                readUnit(in, deliveries),
+                slot);
     }
 
     private static WorkUnit readUnit(WireReader in, LongFunction<Delivery> deliveries) {

@@ -6,5 +6,12 @@ public enum Step {
     PREPARE,
     COMMIT_PREPARED,
     ROLLBACK_PREPARED,
-    FORGET
+    FORGET,
+    LEASE_SLOT,
+    COMPLETE_SLOT;
+
+    /** Whether running the step blocks until its outcome. */
+    boolean blocks() {
+        return this != COMMIT && this != COMPLETE_SLOT;
+    }
 }

@@ -1,4 +1,4 @@
-package io.reprise.broker.engine.store;
+package io.reprise.broker.it.process;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -88,7 +88,7 @@ public final class FaultyProxy implements Closeable {
     }
 
     /** Returns the number of requests that wait for {@link #deliverLate()}. */
-    synchronized int delayedCount() {
+    public synchronized int delayedCount() {
         return delayedRequests.size();
     }
 

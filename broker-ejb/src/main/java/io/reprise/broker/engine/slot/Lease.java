@@ -1,0 +1,59 @@
+package io.reprise.broker.engine.slot;
+
+import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.log.Effect.PreparedWork;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.spi.SlotLease;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** One use of a slot, from the admission of its unit until the log has its outcome. {@link SlotLeases} guards its state. */
+final class Lease {
+    enum State {
+        /** The application's transaction may still be running. */
+        OPEN,
+        /** The slot is about to be read, or its outcome is being stored. */
+        RESOLVING,
+        /** The last attempt to resolve it failed, and will be repeated. */
+        STALLED
+    }
+
+    final SlotLease.Id id;
+    final SlotUnit unit;
+
+    /** What the VPN's state reserves for the lease. It has acknowledgements only after a takeover, when there are no {@link #deliveries}. */
+    final PreparedWork reserved;
+
+    /** They are being settled, so nothing can return their messages before the lease is resolved. */
+    final List<EngineDelivery> deliveries;
+
+    final long openedMillis;
+
+    /** {@code Stored} or {@code Rejected} once the log has the outcome; {@code Unknown} if that is left to the next owner. */
+    final CompletableFuture<CommitOutcome> outcome;
+
+    /** Answers those who wait for the current attempt to resolve the lease. */
+    CompletableFuture<CommitOutcome> attempt = new CompletableFuture<>();
+
+    /** Null after a takeover, when the clients of the unit are unknown. */
+    @Nullable
+    SlotDecisions decisions;
+
+    volatile Slot slot;
+    State state = State.OPEN;
+
+    /** When a lock first kept the slot from being fenced. */
+    OptionalLong lockedSinceMillis = OptionalLong.empty();
+
+    Lease(SlotClaim claim, SlotUnit unit, PreparedWork reserved, List<EngineDelivery> deliveries, long nowMillis) {
+        this.id = claim.id;
+        this.slot = claim.slot;
+        this.outcome = claim.outcome;
+        this.unit = unit;
+        this.reserved = reserved;
+        this.deliveries = deliveries;
+        this.openedMillis = nowMillis;
+    }
+}

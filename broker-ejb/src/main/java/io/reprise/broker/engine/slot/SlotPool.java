@@ -1,0 +1,147 @@
+package io.reprise.broker.engine.slot;
+
+import io.reprise.broker.engine.store.SlotStore;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.work.Uninterruptibly;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A VPN's free slots, which it creates on demand. The longest idle is leased first, so that a Galera member has had time to apply its last
+ * change. Thread-safe; the monitor is never held during I/O.
+ */
+final class SlotPool {
+    static final int MAX_SLOTS = 1_024;
+
+    /** How long a folded unit stays in its slot, where the next lease would overwrite it anyway. */
+    static final Duration CLEAR_AFTER = Duration.ofSeconds(5);
+
+    private static final int GROWTH = 32;
+    private static final int LOW_WATER = 8;
+
+    private final SlotStore store;
+    private final InstantSource clock;
+    private final SecureRandom random = new SecureRandom();
+    private final Deque<Idle> free = new ArrayDeque<>();
+    private int size;
+    private boolean growing;
+    private volatile @Nullable SlotCipher cipher;
+    private volatile @Nullable String statement;
+
+    private record Idle(Slot slot, boolean hasUnit, long sinceMillis) {}
+
+    /** @param size the number of the VPN's slots, none of which is free until it is {@linkplain #put put} here */
+    SlotPool(SlotStore store, InstantSource clock, int size) {
+        this.store = store;
+        this.clock = clock;
+        this.size = size;
+    }
+
+    /** Reads or creates the VPN's key at the first call. */
+    SlotCipher cipher() {
+        SlotCipher known = cipher;
+        if (known == null) {
+            byte[] candidate = new byte[SlotCipher.KEY_BYTES];
+            random.nextBytes(candidate);
+            known = new SlotCipher(store.key(candidate));
+            cipher = known;
+        }
+        return known;
+    }
+
+    String statement() {
+        String known = statement;
+        if (known == null) {
+            known = store.updateStatement();
+            statement = known;
+        }
+        return known;
+    }
+
+    /** Returns an unpredictable number above 0. */
+    long randomId() {
+        return Math.max(1, random.nextLong() >>> 1);
+    }
+
+    /** Takes a slot, or throws {@code BACK_PRESSURE} if none becomes free in time. */
+    Slot take(long timeoutMillis) {
+        if (beginGrowth()) {
+            grow();
+        }
+        synchronized (this) {
+            if (!Uninterruptibly.awaitCondition(
+                    this, () -> !free.isEmpty(), TimeUnit.MILLISECONDS.toNanos(timeoutMillis))) {
+                throw new BrokerException(
+                        ErrorCode.BACK_PRESSURE,
+                        "not stored: none of the VPN's " + size + " slots became free within publishTimeout, "
+                                + timeoutMillis + " ms");
+            }
+            return free.removeFirst().slot();
+        }
+    }
+
+    private synchronized boolean beginGrowth() {
+        boolean needed = !growing && free.size() < LOW_WATER && size + GROWTH <= MAX_SLOTS;
+        growing |= needed;
+        return needed;
+    }
+
+    private void grow() {
+        List<Long> created = List.of();
+        try {
+            List<Long> ids = Stream.generate(this::randomId).limit(GROWTH).toList();
+            store.create(ids);
+            created = ids;
+        } finally {
+            endGrowth(created);
+        }
+    }
+
+    private synchronized void endGrowth(List<Long> created) {
+        growing = false;
+        size += created.size();
+        created.forEach(id -> put(new Slot(id, SlotStore.FIRST_EPOCH, 0), false));
+    }
+
+    /** Frees a slot that nobody can write at its epoch, and whose unit, if it has one, is resolved in the log. */
+    synchronized void put(Slot slot, boolean hasUnit) {
+        free.addLast(new Idle(slot, hasUnit, clock.millis()));
+        notifyAll();
+    }
+
+    /** Removes the units of idle slots, so that the table keeps no message content. */
+    void clearIdle() {
+        List<Idle> idle = takeIdleWithUnits();
+        boolean cleared = false;
+        try {
+            if (!idle.isEmpty()) {
+                store.clear(idle.stream().map(Idle::slot).collect(Collectors.toMap(Slot::id, Slot::sequence)));
+            }
+            cleared = true;
+        } finally {
+            for (Idle each : idle) {
+                put(each.slot(), !cleared);
+            }
+        }
+    }
+
+    /** Leaves enough free slots that the pool does not grow meanwhile. */
+    private synchronized List<Idle> takeIdleWithUnits() {
+        long latestMillis = clock.millis() - CLEAR_AFTER.toMillis();
+        List<Idle> idle = free.stream()
+                .filter(each -> each.hasUnit() && each.sinceMillis() <= latestMillis)
+                .limit(Math.max(0, free.size() - LOW_WATER))
+                .toList();
+        idle.forEach(free::remove);
+        return idle;
+    }
+}

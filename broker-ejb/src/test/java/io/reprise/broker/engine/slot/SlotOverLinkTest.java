@@ -1,0 +1,8 @@
+package io.reprise.broker.engine.slot;
+
+import io.reprise.broker.engine.fixture.OverLink;
+import org.junit.jupiter.api.Tag;
+
+@OverLink
+@Tag("campaign")
+class SlotOverLinkTest extends SlotTest {}

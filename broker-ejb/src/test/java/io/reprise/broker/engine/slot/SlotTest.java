@@ -1,0 +1,220 @@
+package io.reprise.broker.engine.slot;
+
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.engine.fixture.LargeMessages;
+import io.reprise.broker.engine.fixture.ReceiverFixture;
+import io.reprise.broker.engine.store.InMemorySlots;
+import io.reprise.broker.engine.store.InMemoryVpnStore.Call;
+import io.reprise.broker.engine.store.InMemoryVpnStore.Fault;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.SlotLease;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.vpn.Broker;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Leases, folds and fences on the in-memory store. Each transaction acknowledges a message of {@code q} and sends one to {@code r}. */
+class SlotTest extends ReceiverFixture {
+    private static final String VPN = Broker.DEFAULT_VPN;
+
+    @SuppressWarnings("NullAway.Init")
+    private DeliverySession session;
+
+    private VpnSpi vpn() {
+        return broker.broker().vpn(VPN);
+    }
+
+    private InMemorySlots table() {
+        return broker.store(VPN).slotTable();
+    }
+
+    private SlotLease lease() {
+        return lease(TestVpn.message("r", "out"));
+    }
+
+    private SlotLease lease(Message output) {
+        publish("q", "in");
+        session = bind("q").openSession();
+        return vpn().leaseSlot(WorkUnit.acknowledging(TestVpn.next(session)).publish(output));
+    }
+
+    private SlotLease committed(SlotLease lease) {
+        assertThat(table().write(lease)).isTrue();
+        table().commit(lease);
+        return lease;
+    }
+
+    private CommitOutcome complete(SlotLease lease) {
+        return vpn().completeSlot(lease.id(), true).await();
+    }
+
+    private void awaitCommitted() {
+        soon().untilAsserted(() ->
+                assertThat(List.of(backlog("q"), backlog("r"))).containsExactly(List.of(), List.of("out:0")));
+    }
+
+    private void assertRedelivered() {
+        assertThat(TestVpn.text(TestVpn.next(bind("q").openSession()))).isEqualTo("in");
+        assertThat(backlog("r")).isEmpty();
+    }
+
+    @Test
+    void aCommittedSlotIsFoldedOnceAndThenCleared() {
+        SlotLease lease = committed(lease());
+
+        assertThat(complete(lease)).isInstanceOf(CommitOutcome.Stored.class);
+        broker.reopen(VPN);
+
+        awaitCommitted();
+        soon().until(() -> {
+            clock.advance(SlotPool.CLEAR_AFTER);
+            return table().units() == 0;
+        });
+    }
+
+    @Test
+    void anUnwrittenSlotIsFencedBeforeItsMessageReturns() {
+        SlotLease lease = lease();
+
+        assertThat(complete(lease)).isEqualTo(FoldOperation.ROLLED_BACK);
+
+        assertThat(table().write(lease)).isFalse();
+        assertThat(TestVpn.next(session).deliveryCount()).isEqualTo(2);
+    }
+
+    @Test
+    void anAbandonedLeaseExpires() {
+        SlotLease lease = lease();
+        session.close();
+
+        clock.advance(SlotLeases.LEASE_LIMIT);
+
+        assertRedelivered();
+        assertThat(table().write(lease)).isFalse();
+    }
+
+    @Test
+    void aTakeoverFencesAnUnwrittenSlot() {
+        SlotLease lease = lease();
+
+        broker.reopen(VPN);
+
+        assertThat(table().write(lease)).isFalse();
+        assertRedelivered();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Fault.class)
+    void aCrashDuringTheFoldLeavesOneOutput(Fault fault) {
+        SlotLease lease = committed(vpn().leaseSlot(WorkUnit.publishing(TestVpn.message("r", "out"))));
+        broker.store(VPN).failNext(Call.APPEND, fault);
+
+        assertThat(complete(lease)).isNotInstanceOf(CommitOutcome.Stored.class);
+
+        soon().ignoreExceptions().until(() -> backlog("r").equals(List.of("out:0")));
+    }
+
+    @Test
+    void aRefusedFoldIsRepeated() {
+        SlotLease lease = committed(lease());
+        broker.store(VPN).refuseNextAppend("refused by the test");
+
+        complete(lease);
+
+        awaitCommitted();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+    void aLockedSlotHoldsOnlyItsOwnMessagesAndRaisesAnAlarm(boolean takeover, boolean commits) {
+        SlotLease lease = lease();
+        table().write(lease);
+        session.close();
+        if (takeover) {
+            broker.reopen(VPN);
+        }
+        assertThat(complete(lease)).isInstanceOf(CommitOutcome.Unknown.class);
+        publish("q", "other");
+        DeliverySession next = bind("q").openSession();
+        Delivery other = TestVpn.next(next);
+        assertThat(TestVpn.text(other)).isEqualTo("other");
+        broker.vpn().commit(WorkUnit.acknowledging(other)).orThrow();
+        next.close();
+        clock.advance(SlotLeases.LOCK_LIMIT);
+        soon().until(() -> broker.ownerAlarms().isActive(AlarmCode.SLOT_LOCKED, VPN, ""));
+
+        if (commits) {
+            table().commit(lease);
+            awaitCommitted();
+        } else {
+            table().rollBack(lease);
+            assertRedelivered();
+        }
+        soon().until(() -> !broker.ownerAlarms().isActive(AlarmCode.SLOT_LOCKED, VPN, ""));
+    }
+
+    @Test
+    void aLockWithoutAUnitKeepsTheNextOwnerFromServing() {
+        SlotLease lease = lease();
+        table().lock(lease);
+
+        broker.store(VPN).takeOver();
+
+        soon().until(() -> broker.ownerAlarms().list(VPN).stream()
+                .anyMatch(alarm -> alarm.detail().contains("commit_slot")));
+        table().rollBack(lease);
+        soon().ignoreExceptions().until(() -> backlog("q").size() == 1);
+    }
+
+    @Test
+    void aLeaseReservesQuotaUntilItIsResolved() {
+        set("maxMsgSpoolUsage", 1L);
+        Message large = TestVpn.message("q", "x".repeat(600_000));
+        SlotLease first = vpn().leaseSlot(WorkUnit.publishing(large));
+
+        assertThatThrownBy(() -> vpn().leaseSlot(WorkUnit.publishing(large))).hasMessageContaining("maxMsgSpoolUsage");
+        complete(first);
+        SlotLease second = committed(vpn().leaseSlot(WorkUnit.publishing(large)));
+        set("ingressEnabled", false);
+
+        assertThat(complete(second)).isInstanceOf(CommitOutcome.Stored.class);
+        assertThat(backlog("q")).hasSize(1);
+    }
+
+    @Test
+    void aLargeBodyOfALockedSlotSurvivesATakeover() {
+        SlotLease lease = lease(LargeMessages.upload(vpn(), "r", LargeMessages.CHUNKED));
+        table().write(lease);
+        vpn().leaseSlot(WorkUnit.publishing(LargeMessages.upload(vpn(), "r", LargeMessages.CHUNKED)));
+
+        broker.reopen(VPN);
+        soon().until(() -> broker.store(VPN).uploadedBytes() == LargeMessages.CHUNKED);
+        table().commit(lease);
+
+        assertThat(TestVpn.next(bind("r").openSession()).message().body()).hasSize(LargeMessages.CHUNKED);
+    }
+
+    @Test
+    void aUnitThatTheBrokerDidNotIssueIsIgnored() {
+        SlotLease lease = lease();
+        byte[] altered = lease.unit().clone();
+        altered[altered.length / 2] ^= 1;
+        committed(new SlotLease(lease.id(), lease.epoch(), lease.sequence(), altered, lease.statement()));
+
+        broker.reopen(VPN);
+
+        assertRedelivered();
+    }
+}

@@ -1,0 +1,58 @@
+package io.reprise.broker.ra.shared;
+
+import jakarta.transaction.Transaction;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Names the datasources and connection factories that take part in a transaction. JTA has no such query, so this asks Narayana by
+ * reflection [WILDFLY.md 48]. Stateless.
+ */
+final class EnlistedResources {
+    private static final ClassValue<Optional<Method>> PROVIDER = method("getProviderInterface", Class.class);
+    private static final ClassValue<Optional<Method>> RESOURCES = method("getResources");
+    private static final ClassValue<Optional<Method>> JNDI_NAME = method("getJndiName");
+
+    private EnlistedResources() {}
+
+    /** Returns the JNDI names under which the server recovers the resources; none if it does not reveal them. */
+    static List<String> names(Transaction transaction) {
+        Object provided = Objects.requireNonNullElse(call(PROVIDER, transaction, Transaction.class), transaction);
+        List<String> names = new ArrayList<>(2);
+        if (call(RESOURCES, provided) instanceof Map<?, ?> resources) {
+            for (Object resource : resources.keySet().toArray()) {
+                if (call(JNDI_NAME, resource) instanceof String name) {
+                    names.add(name);
+                }
+            }
+        }
+        return names;
+    }
+
+    private static @Nullable Object call(ClassValue<Optional<Method>> methods, Object target, Object... arguments) {
+        Optional<Method> method = methods.get(target.getClass());
+        try {
+            return method.isEmpty() ? null : method.get().invoke(target, arguments);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Cannot list the resources of a transaction", e);
+        }
+    }
+
+    private static ClassValue<Optional<Method>> method(String name, Class<?>... parameters) {
+        return new ClassValue<>() {
+            @Override
+            protected Optional<Method> computeValue(Class<?> type) {
+                try {
+                    return Optional.of(type.getMethod(name, parameters)).filter(Method::trySetAccessible);
+                } catch (NoSuchMethodException e) {
+                    return Optional.empty();
+                }
+            }
+        };
+    }
+}

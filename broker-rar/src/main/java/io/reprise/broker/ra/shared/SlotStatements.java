@@ -1,0 +1,117 @@
+package io.reprise.broker.ra.shared;
+
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.SlotLease;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.ra.environment.ServerTransactions;
+import jakarta.transaction.HeuristicMixedException;
+import jakarta.transaction.HeuristicRollbackException;
+import jakarta.transaction.NotSupportedException;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.TransactionManager;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** Writes slots through an application's datasource. Stateless. */
+final class SlotStatements {
+    private SlotStatements() {}
+
+    /** The datasource cannot be shared, for the reason in the message. */
+    static final class UnusableException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        UnusableException(String message, @Nullable Throwable cause) {
+            super(message, cause);
+        }
+    }
+
+    /**
+     * Commits an empty work unit through the datasource, and has the broker read it. The calling thread must have no transaction.
+     *
+     * @return the name of the datasource among a transaction's resources, whichever JNDI name was used to find it
+     * @throws BrokerException if the VPN is unavailable, which says nothing about the datasource
+     */
+    static String prove(DataSource dataSource, VpnSpi vpn, ServerTransactions transactions) throws UnusableException {
+        TransactionManager manager = transactions.manager();
+        if (manager == null || transactions.registry() == null) {
+            throw new UnusableException("this server provides no transaction manager", null);
+        }
+        SlotLease lease = vpn.leaseSlot(new WorkUnit());
+        String resourceName;
+        PendingOutcome pending;
+        try {
+            manager.begin();
+            resourceName = writeOrRollBack(dataSource, lease, manager);
+            manager.commit();
+        } catch (NotSupportedException
+                | SystemException
+                | RollbackException
+                | HeuristicMixedException
+                | HeuristicRollbackException e) {
+            throw new UnusableException("a test transaction failed: " + e, e);
+        } finally {
+            pending = vpn.completeSlot(lease.id(), true);
+        }
+        CommitOutcome outcome = pending.await();
+        if (outcome instanceof CommitOutcome.Rejected rejected && rejected.code() == ErrorCode.XA_UNKNOWN_BRANCH) {
+            throw new UnusableException(
+                    "the broker does not see what it commits, so it reaches a copy of the broker's database", null);
+        }
+        outcome.orThrow();
+        return resourceName;
+    }
+
+    private static String writeOrRollBack(DataSource dataSource, SlotLease lease, TransactionManager manager)
+            throws UnusableException, SystemException {
+        String resourceName = null;
+        try (Connection connection = dataSource.getConnection()) {
+            List<String> names = EnlistedResources.names(manager.getTransaction());
+            if (connection.getAutoCommit() || names.size() != 1) {
+                throw new UnusableException("its connections do not take part in JTA transactions; set jta=true", null);
+            }
+            if (!update(connection, lease)) {
+                throw new UnusableException(
+                        "it does not find the broker's slot, so it reaches another database server", null);
+            }
+            resourceName = names.get(0);
+            return resourceName;
+        } catch (SQLException e) {
+            throw new UnusableException(
+                    "it must reach the broker's database server, with the right to update commit_slot: "
+                            + String.valueOf(e.getMessage()).replaceAll("\\(conn=-?\\d+\\) ?", ""),
+                    e);
+        } finally {
+            if (resourceName == null) {
+                manager.rollback();
+            }
+        }
+    }
+
+    /** Writes a slot in the calling thread's transaction. Returns false if the slot has been fenced. */
+    static boolean write(DataSource dataSource, SlotLease lease) throws SQLException {
+        try (Connection connection = dataSource.getConnection()) {
+            if (connection.getAutoCommit()) {
+                throw new SQLException("The connection is not part of the transaction");
+            }
+            return update(connection, lease);
+        }
+    }
+
+    private static boolean update(Connection connection, SlotLease lease) throws SQLException {
+        try (PreparedStatement update = connection.prepareStatement(lease.statement())) {
+            update.setLong(1, lease.sequence());
+            update.setBytes(2, lease.unit());
+            update.setLong(3, lease.id().slot());
+            update.setLong(4, lease.epoch());
+            return update.executeUpdate() == 1;
+        }
+    }
+}

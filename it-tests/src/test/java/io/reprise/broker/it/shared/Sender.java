@@ -1,0 +1,39 @@
+package io.reprise.broker.it.shared;
+
+import jakarta.annotation.Resource;
+import jakarta.jms.ConnectionFactory;
+import jakarta.servlet.annotation.WebServlet;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.transaction.UserTransaction;
+import java.io.IOException;
+import javax.sql.DataSource;
+
+/** Enlists the database before the broker. */
+@WebServlet("/order")
+public class Sender extends HttpServlet {
+    private static final long serialVersionUID = 1L;
+
+    @Resource
+    private transient UserTransaction transaction;
+
+    @Resource(lookup = Shop.XA)
+    private transient DataSource database;
+
+    @Resource(lookup = Shop.FACTORY)
+    private transient ConnectionFactory factory;
+
+    @Override
+    protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        try {
+            transaction.begin();
+            Shop.insert(database, request.getParameter("name"));
+            Shop.send(factory, request.getParameter("name"));
+            transaction.commit();
+            response.getWriter().print("committed");
+        } catch (Exception e) {
+            response.getWriter().print(e.getClass().getSimpleName());
+        }
+    }
+}

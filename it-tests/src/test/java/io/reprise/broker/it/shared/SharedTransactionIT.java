@@ -1,0 +1,316 @@
+package io.reprise.broker.it.shared;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.it.crash.TransactionDecisions;
+import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.process.FaultyProxy;
+import io.reprise.broker.it.process.FaultyProxy.Fault;
+import io.reprise.broker.it.process.JavaProcess;
+import io.reprise.broker.it.server.ApplicationDatasource;
+import io.reprise.broker.it.server.ApplicationDatasource.Kind;
+import io.reprise.broker.it.server.ApplicationUser;
+import io.reprise.broker.it.server.ServerConfiguration;
+import io.reprise.broker.it.server.ServerSettings;
+import io.reprise.broker.it.server.WildFlyServer;
+import io.reprise.broker.it.suite.BrokerEar;
+import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.suite.TestSchema;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The {@link Shop} on the broker's database server, with the grant of docs/shared-transactions.md and snapshot isolation. */
+@Tag("campaign")
+class SharedTransactionIT {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Path FOLDER = Path.of("target", "it", "shared-transactions");
+    private static final ApplicationUser ADMIN = ApplicationUser.withGeneratedPassword(
+            "admin", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
+    private static final String PERSISTENCE = """
+            <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+              <persistence-unit name="shop"><jta-data-source>%s</jta-data-source></persistence-unit>
+            </persistence>""".formatted(Shop.LOCAL);
+
+    private static EmbeddedMariaDb database;
+    private static FaultyProxy commits;
+    private static WildFlyServer server;
+
+    private long slotsBefore;
+    private long preparesBefore;
+
+    @BeforeAll
+    static void start() throws Exception {
+        database = EmbeddedMariaDb.startTemporary();
+        commits = new FaultyProxy(database.port(), "\3COMMIT");
+        execute(
+                "SET GLOBAL innodb_snapshot_isolation = ON",
+                "CREATE DATABASE shop",
+                "CREATE TABLE shop.orders (id VARCHAR(40) PRIMARY KEY, name VARCHAR(40))",
+                "GRANT ALL ON shop.* TO shop IDENTIFIED BY 'secret', ungranted IDENTIFIED BY 'secret'");
+        String direct = database.jdbcUrl("shop");
+        server = WildFlyServer.create(ServerSettings.in(FOLDER)
+                .withConfiguration(ServerConfiguration.reprise()
+                        .with(new ApplicationDatasource(
+                                "Local",
+                                Kind.LAST_RESOURCE,
+                                "jdbc:mariadb://127.0.0.1:" + commits.port() + "/shop",
+                                "shop",
+                                "secret"))
+                        .with(new ApplicationDatasource(
+                                "Xa", Kind.XA, direct + "?useServerPrepStmts=true", "shop", "secret"))
+                        .with(new ApplicationDatasource("Ungranted", Kind.XA, direct, "ungranted", "secret")))
+                .withJavaOptions(JavaProcess.serverOptions())
+                .withDatabase(database)
+                .withProperty("reprise.sharedDataSource", Shop.XA)
+                .withUser(ADMIN));
+        server.start();
+        server.management().deploy(BrokerEar.file());
+        client().awaitReady(TIMEOUT);
+        await().atMost(TIMEOUT)
+                .until(() -> client().alarms("shared-datasource-unusable").size() == 1);
+        execute(
+                "CREATE TABLE shop.slot_write (id BIGINT AUTO_INCREMENT PRIMARY KEY)",
+                "CREATE TRIGGER reprise.count_writes AFTER UPDATE ON reprise.commit_slot FOR EACH ROW"
+                        + " IF NEW.seq <> OLD.seq THEN INSERT INTO shop.slot_write VALUES (); END IF",
+                "GRANT SELECT (id, epoch), UPDATE (seq, unit) ON reprise.commit_slot TO shop");
+        await().atMost(TIMEOUT)
+                .until(() -> client().alarms("shared-datasource-unusable").isEmpty());
+        client().createQueue(Shop.OUT, Map.of());
+        deployShop();
+    }
+
+    private static void deployShop() {
+        server.management()
+                .deploy(ShrinkWrap.create(WebArchive.class, "shop.war")
+                        .addClasses(Shop.class, JpaBean.class, XaBean.class, UngrantedBean.class, Sender.class)
+                        .addAsResource(new StringAsset(PERSISTENCE), "META-INF/persistence.xml")
+                        .addAsManifestResource(new StringAsset("""
+                        <jboss xmlns="urn:jboss:1.0">
+                          <jboss-deployment-dependencies xmlns="urn:jboss:deployment-dependencies:1.0">
+                            <dependency name="%s"/>
+                          </jboss-deployment-dependencies>
+                        </jboss>""".formatted(BrokerEar.NAME)), "jboss-all.xml"));
+        process("shop-jpa", "ready");
+        process("shop-xa", "ready");
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        if (server != null) {
+            server.close();
+        }
+        commits.close();
+        database.close();
+    }
+
+    @BeforeEach
+    void reset() {
+        client().purge(Shop.OUT);
+        execute("DELETE FROM shop.orders");
+        slotsBefore = slotCommits();
+        preparesBefore = prepares();
+    }
+
+    @AfterEach
+    void assertNothingIsInDoubt() throws IOException {
+        assertThat(client().preparedBranches()).isZero();
+        assertThat(column("XA RECOVER")).isEmpty();
+        assertThat(new TransactionDecisions(FOLDER.resolve("data/tx-object-store")).pending())
+                .isEmpty();
+    }
+
+    @Test
+    void beansAndSendersCommitWithoutAPrepare() throws IOException {
+        process("shop-jpa", "jpa");
+        process("shop-jpa", "large");
+        process("shop-xa", "xa");
+        process("shop-xa", "fails once");
+        process("shop-xa", "no output");
+        assertThat(order("sender")).isEqualTo("committed");
+
+        assertThat(client().depth(Shop.OUT)).isEqualTo(5);
+        assertThat(rows()).containsExactlyInAnyOrder("jpa", "large", "xa", "fails once", "no output", "sender");
+        assertThat(slotCommits() - slotsBefore).isEqualTo(6);
+        assertThat(prepares()).isEqualTo(preparesBefore);
+    }
+
+    @Test
+    void batchesCommitThroughSlots() {
+        client().changeQueue("shop-xa", Map.of("egressEnabled", false));
+        List<String> names = IntStream.range(0, 40).mapToObj(i -> "batch" + i).toList();
+        names.forEach(name -> client().sendToQueue("shop-xa", name));
+
+        client().changeQueue("shop-xa", Map.of("egressEnabled", true));
+        client().awaitDrained("shop-xa", TIMEOUT);
+
+        assertThat(rows()).containsExactlyInAnyOrderElementsOf(names);
+        assertThat(client().depth(Shop.OUT)).isEqualTo(names.size());
+        assertThat(slotCommits() - slotsBefore).isBetween(8L, 40L);
+        assertThat(prepares()).isEqualTo(preparesBefore);
+    }
+
+    @Test
+    void aTransactionThatDoesNotUseTheDatasourceUsesNoSlot() {
+        process("shop-xa", "no row");
+
+        assertThat(client().depth(Shop.OUT)).isOne();
+        assertThat(slotCommits()).isEqualTo(slotsBefore);
+    }
+
+    @Test
+    void aThirdResourceMakesTheDatabasesPrepare() {
+        process("shop-xa", "third");
+
+        assertThat(rows()).containsExactlyInAnyOrder("third", "third resource");
+        assertThat(client().depth(Shop.OUT)).isOne();
+        assertThat(slotCommits() - slotsBefore).isOne();
+        assertThat(prepares() - preparesBefore).isEqualTo(2);
+        awaitEmptyTransactionLog();
+    }
+
+    @Test
+    void aDatasourceWithoutTheGrantRaisesAnAlarmAndUsesXa() {
+        await().atMost(TIMEOUT)
+                .until(() -> client().alarms("shared-datasource-unusable").size() == 1);
+
+        process("shop-ungranted", "any");
+
+        assertThat(rows()).containsExactly("ungranted");
+        assertThat(prepares() - preparesBefore).isOne();
+        awaitEmptyTransactionLog();
+    }
+
+    @Test
+    void aRefusedSendRollsTheRowBack() throws IOException {
+        client().changeQueue(Shop.OUT, Map.of("maxMsgSize", 1));
+        try {
+            assertThat(order("refused")).isEqualTo("RollbackException");
+        } finally {
+            client().changeQueue(Shop.OUT, Map.of("maxMsgSize", 10_000_000));
+        }
+
+        assertThat(rows()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CUT_BEFORE", "CUT_AFTER", "CUT_WHILE"})
+    void anInterruptedCommitLeavesOneRowAndOneOutput(Fault fault) {
+        int marked = commits.markedCount();
+        commits.arm(fault);
+
+        process("shop-jpa", "interrupted");
+
+        assertThat(commits.markedCount()).isGreaterThan(marked);
+        assertThat(rows()).containsExactly("interrupted");
+        assertThat(client().depth(Shop.OUT)).isOne();
+    }
+
+    /** One transaction has committed and is not folded. Another has written its slot, and its lock outlives the server. */
+    @Tag("campaign")
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aKillAfterTheWriteLeavesOneRowAndOneOutput(boolean lockedTransactionCommits) {
+        int marked = commits.markedCount();
+        commits.arm(Fault.HOLD_ANSWER, Fault.HOLD_REQUEST);
+        client().sendToQueue("shop-jpa", "committed");
+        await().atMost(TIMEOUT).until(() -> rows().contains("committed"));
+        client().sendToQueue("shop-jpa", "large");
+        await().atMost(TIMEOUT).until(() -> commits.markedCount() == marked + 2);
+
+        server.kill();
+        server.start();
+        client().awaitReady(TIMEOUT);
+        client().sendToQueue("shop-jpa", "later");
+        await().atMost(TIMEOUT)
+                .until(() -> client().alarms("slot-locked").size() == 1 && client().depth(Shop.OUT) == 2);
+        assertThat(rows()).containsExactlyInAnyOrder("committed", "later");
+        if (!lockedTransactionCommits) {
+            commits.cutAll();
+        }
+        commits.resume();
+
+        client().awaitDrained("shop-jpa", TIMEOUT);
+        assertThat(rows()).containsExactlyInAnyOrder("committed", "large", "later");
+        assertThat(client().depth(Shop.OUT)).isEqualTo(3);
+        await().atMost(TIMEOUT).until(() -> client().alarms("slot-locked").isEmpty());
+    }
+
+    private static void awaitEmptyTransactionLog() {
+        await().atMost(TIMEOUT)
+                .until(() -> new TransactionDecisions(FOLDER.resolve("data/tx-object-store"))
+                        .pending()
+                        .isEmpty());
+    }
+
+    private static void process(String queue, String name) {
+        client().awaitConsumers(queue, 1, TIMEOUT);
+        client().sendToQueue(queue, name);
+        client().awaitDrained(queue, TIMEOUT);
+    }
+
+    private static String order(String name) throws IOException {
+        try (InputStream answer =
+                server.httpUri().resolve("/shop/order?name=" + name).toURL().openStream()) {
+            return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private static RepriseClient client() {
+        return new RepriseClient(server.httpUri(), ADMIN.name(), ADMIN.password());
+    }
+
+    private static List<String> rows() {
+        return column("SELECT name FROM shop.orders");
+    }
+
+    private static long slotCommits() {
+        return Long.parseLong(column("SELECT COUNT(*) FROM shop.slot_write").get(0));
+    }
+
+    private static long prepares() {
+        return Long.parseLong(column(
+                        "SELECT variable_value FROM information_schema.global_status WHERE variable_name = 'Com_xa_prepare'")
+                .get(0));
+    }
+
+    private static List<String> column(String query) {
+        try {
+            return new TestSchema(database.jdbcUrl(), database.user(), database.password()).column(query);
+        } catch (SQLException e) {
+            throw new IllegalStateException(query, e);
+        }
+    }
+
+    private static void execute(String... statements) {
+        try (Connection connection = database.connect();
+                Statement statement = connection.createStatement()) {
+            for (String sql : statements) {
+                statement.execute(sql);
+            }
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
