@@ -5,6 +5,7 @@ import static io.reprise.broker.model.json.MessageLineWriter.BODY_PART;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.topic.TopicName;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
@@ -62,12 +63,18 @@ public final class MessageLineReader implements AutoCloseable {
         }
         OptionalInt length = MessageDocument.declaredLength(document);
         if (length.isEmpty()) {
-            Message message = MessageDocument.read(document);
+            Message message = requireStorable(MessageDocument.read(document));
             return new MessageLine(lines.number(), message, message.bodyLength(), null);
         }
-        Message headers = MessageDocument.readHeaders(document);
+        Message headers = requireStorable(MessageDocument.readHeaders(document));
         unreadParts = new Parts(length.getAsInt());
         return new MessageLine(lines.number(), headers, length.getAsInt(), unreadParts);
+    }
+
+    /** JSON can hold text that the broker cannot store. Refusing it here names its line, before anything is sent. */
+    private static Message requireStorable(Message message) {
+        MessageCodec.encode(message.withBody(new byte[0]));
+        return message;
     }
 
     private <T> T atLine(Supplier<T> reading) {

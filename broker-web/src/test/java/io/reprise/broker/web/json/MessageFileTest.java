@@ -117,6 +117,8 @@ class MessageFileTest {
                 "{@,'publisherId':'p'} | publisherSequence: missing",
                 "{@,'body':'a','body':'b'} | body",
                 "{@,'body':'ä'} | not UTF-8",
+                "{@,'properties':{'a':'\\ud83d'}} | unpaired surrogate",
+                "{@,'correlationId':'\\ud83d','bodyKind':'text','bodyLength':0} | unpaired surrogate",
                 "{@ | per line",
                 "[{@}] | does not begin with {",
                 "{'bodyPart':'AA=='} | without its message"
