@@ -54,7 +54,7 @@ final class HistoryCommand implements Runnable {
         }
         int found = pages.run(
                 session, "/msgHistories?" + given.get(0), rows -> session.print(Fields.array(rows), () -> print(rows)));
-        if (found == 0) {
+        if (found == 0 && !pages.isContinued()) {
             throw ExitCode.NOT_FOUND.failure("The message history of VPN '" + session.vpn()
                     + "' has no message with this id. It may be too old, or its send may have been rejected.");
         }

@@ -35,11 +35,11 @@ final class SearchPages {
      * @param query a path of the monitor API with at least one parameter
      */
     int run(Session session, String query, Consumer<List<JsonObject>> print) {
-        long deadlineNanos = System.nanoTime() + timeLimit.toNanos();
+        long startNanos = System.nanoTime();
         List<JsonObject> rows = new ArrayList<>();
         String next = cursor;
         do {
-            long seconds = Duration.ofNanos(deadlineNanos - System.nanoTime()).toSeconds() + 1;
+            long seconds = remaining(startNanos).toSeconds() + 1;
             JsonObject page = session.semp()
                     .monitorPage(query + "&count=" + Math.min(PAGE_SIZE, count - rows.size()) + "&timeLimit="
                             + Math.max(1, Math.min(REQUEST_SECONDS, seconds))
@@ -47,7 +47,7 @@ final class SearchPages {
             rows.addAll(Fields.rows(page, "data"));
             next = Fields.text(Fields.child(Fields.child(page, "meta"), "paging"), "cursorQuery")
                     .replaceFirst("^cursor=([^&]*).*", "$1");
-        } while (!next.isEmpty() && rows.size() < count && System.nanoTime() - deadlineNanos < 0);
+        } while (!next.isEmpty() && rows.size() < count && remaining(startNanos).compareTo(Duration.ZERO) > 0);
         print.accept(rows);
         if (!next.isEmpty() && rows.size() < count) {
             throw ExitCode.FAILED.failure("The time limit ended the search. Continue with --cursor " + next);
@@ -56,5 +56,14 @@ final class SearchPages {
             session.terminal().note("There may be more matches. Continue with --cursor " + next);
         }
         return rows.size();
+    }
+
+    private Duration remaining(long startNanos) {
+        return timeLimit.minusNanos(System.nanoTime() - startNanos);
+    }
+
+    /** Returns whether this continues a search, whose earlier pages may have had matches. */
+    boolean isContinued() {
+        return !cursor.isEmpty();
     }
 }

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.store.InMemoryVpnStore.Call;
 import io.reprise.broker.engine.store.InMemoryVpnStore.Fault;
 import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.history.MessageHistory;
 import io.reprise.broker.model.history.MessageHistoryPage;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -120,6 +122,28 @@ class MessageHistoryStorageTest extends HistoryFixture {
         assertThat(broker.storage().storedBytes()
                         - broker.core().entries().storage().storedBytes())
                 .isBetween(storedBytes(), 1_000_000L);
+    }
+
+    /** These are the sizes that docs/finding-messages.md states. */
+    @ParameterizedTest
+    @CsvSource({"1, 230, 280", "100, 170, 220"})
+    void aConsumedMessageTakesTheDocumentedSpace(int messagesPerBlock, int minBytes, int maxBytes) {
+        int count = 200;
+        try (var flow = broker.bind("q");
+                DeliverySession session = flow.openSession()) {
+            for (int n = 1; n <= count; n++) {
+                publish(order(UUID.randomUUID().toString()).messageId("ID:" + UUID.randomUUID()));
+                broker.acknowledge(TestVpn.next(session));
+                if (n % messagesPerBlock == 0) {
+                    broker.backgroundTasks.runCheckpoint();
+                }
+            }
+        }
+
+        long chargedBytes = blocks().stream()
+                .mapToLong(block -> block.endOffset() - block.startOffset())
+                .sum();
+        assertThat(chargedBytes / count).isBetween((long) minBytes, (long) maxBytes);
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.store.AppendResult;
+import io.reprise.broker.engine.store.InMemoryVpnStore.Call;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.management.AlarmCode;
@@ -180,6 +181,42 @@ class VpnAlarmsTest {
 
         assertThat(broker.administration.statistics().checkpointLagEntries()).isGreaterThan(5);
         assertThat(isRaised(AlarmCode.CHECKPOINT_LAGS)).isTrue();
+    }
+
+    @Test
+    void messageHistoryThatCannotBeWrittenRaisesAlarmsUntilItIsSwitchedOff() {
+        VpnAlarmMonitor monitor =
+                newMonitor(new VpnAlarmMonitor.Thresholds(Duration.ofHours(1), 5, Duration.ofHours(1)));
+        setHistoryQuota(1);
+        broker.createQueue("q", "q");
+        broker.rows().failAlways(Call.WRITE_HISTORY, true);
+        DeliverySession session = broker.consume("q");
+        for (int i = 0; i < 20; i++) {
+            publish("q", 200_000);
+            broker.acknowledge(next(session));
+        }
+
+        runTasksForAMinute(monitor);
+        assertThat(isRaised(AlarmCode.CHECKPOINT_LAGS)).isTrue();
+        assertThat(isRaised(AlarmCode.STORAGE_NOT_RECLAIMED)).isTrue();
+
+        setHistoryQuota(0);
+        runTasksForAMinute(monitor);
+        assertThat(isRaised(AlarmCode.CHECKPOINT_LAGS)).isFalse();
+        assertThat(isRaised(AlarmCode.STORAGE_NOT_RECLAIMED)).isFalse();
+    }
+
+    private void setHistoryQuota(long megabytes) {
+        broker.administration.changeVpn(
+                broker.administration.vpn().settings().with(VpnAttributes.MAX_MSG_HISTORY_USAGE, megabytes), -1);
+    }
+
+    private void runTasksForAMinute(VpnAlarmMonitor monitor) {
+        for (int i = 0; i < 4; i++) {
+            broker.backgroundTasks.runAll();
+            monitor.runOnce();
+            broker.clock.advance(Duration.ofSeconds(20));
+        }
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.time.Duration;
  *
  * @param resumeAt 0 for the first page, and otherwise {@link MessageHistoryPage#resumeAt}
  * @param limit 1–100
- * @param timeLimit how long to look for messages; following the events of those found takes up to as long again
+ * @param timeLimit how long to compare headers. Finding a broker's id and reading the events of the matches are not limited
  */
 public record MessageHistoryQuery(Key key, String id, long resumeAt, int limit, Duration timeLimit) {
 

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,13 +68,23 @@ final class Where {
                 problems.addInvalid(
                         "parameter where, attribute " + comparison.attribute(), comparison.operator(), "== and !=");
             }
-            // A missing header is listed as empty text, but is unknown to a selector.
-            Wildcard pattern = Wildcard.of(comparison.operand());
             boolean equal = comparison.operator().equals("==");
-            terms.add("(" + field + (equal ? " " : " NOT ") + pattern.asLike()
-                    + (pattern.matches("") == equal ? " OR " + field + " IS NULL)" : ")"));
+            String like = spellings(field, comparison.operand()).stream()
+                    .map(text -> field + " " + Wildcard.of(text).asLike())
+                    .collect(Collectors.joining(" OR ", equal ? "(" : "NOT (", ")"));
+            // A missing header is listed as empty text, but is unknown to a selector.
+            boolean matchesMissing = Wildcard.of(comparison.operand()).matches("") == equal;
+            terms.add(matchesMissing ? "(" + like + " OR " + field + " IS NULL)" : like);
         }
         return String.join(" AND ", terms);
+    }
+
+    /** A message id matches with and without its prefix, as it does in the message history. */
+    private static List<String> spellings(String field, String operand) {
+        if (!field.equals("JMSMessageID")) {
+            return List.of(operand);
+        }
+        return List.of(operand, operand.startsWith("ID:") ? operand.substring(3) : "ID:" + operand);
     }
 
     boolean isEverything() {

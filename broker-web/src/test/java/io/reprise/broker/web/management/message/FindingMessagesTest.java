@@ -86,6 +86,19 @@ class FindingMessagesTest {
         assertThat(find(collection, "timeLimit", "20", "where", "msgId>3")).containsExactly(4L, 5L);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {QUEUE, LOG})
+    void aMessageIdMatchesWithOrWithoutItsPrefix(String collection) {
+        server.engine().publish(Message.to(TopicName.of("t")).messageId("ID:m2").build());
+        server.engine().publish(Message.to(TopicName.of("t")).build());
+
+        assertThat(find(collection, "where", "messageId==ID:m2")).containsExactly(2L, 6L);
+        assertThat(find(collection, "where", "messageId==m2")).containsExactly(2L, 6L);
+        assertThat(find(collection, "where", "messageId!=ID:m2")).containsExactly(1L, 3L, 4L, 5L, 7L);
+        assertThat(find(collection, "where", "messageId==ID:*")).containsExactly(1L, 2L, 3L, 4L, 5L, 6L);
+        assertThat(find(collection, "where", "messageId==")).containsExactly(7L);
+    }
+
     @Test
     void searchesTheLogBackwardsAndDeadLettersByTheirSource() {
         server.vpn().messages(EndpointKind.QUEUE, "orders").deadLetter("n = 2");
