@@ -50,7 +50,11 @@ class SharedTransactionIT {
             "admin", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
     private static final String PERSISTENCE = """
             <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
-              <persistence-unit name="shop"><jta-data-source>%s</jta-data-source></persistence-unit>
+              <persistence-unit name="shop">
+                <jta-data-source>%s</jta-data-source>
+                <shared-cache-mode>NONE</shared-cache-mode>
+                <properties><property name="hibernate.cache.use_second_level_cache" value="false"/></properties>
+              </persistence-unit>
             </persistence>""".formatted(Shop.LOCAL);
 
     private static EmbeddedMariaDb database;
