@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Splits a stream into lines without decoding them, so that the broker can validate each in its declared charset. */
 final class InputLines {
     private static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
+    private static final int LOOK_AHEAD = 64 * 1024;
 
     private final BufferedReader reader;
     private long number;
@@ -37,6 +38,27 @@ final class InputLines {
             return null;
         } catch (IOException failure) {
             throw ExitCode.FAILED.failure("Cannot read standard input: " + failure.getMessage());
+        }
+    }
+
+    /**
+     * Returns whether a further non-empty line has arrived in full, so that {@link #next} will not wait. It looks at most
+     * 64 KiB ahead.
+     */
+    boolean hasWaitingLine() {
+        try {
+            reader.mark(LOOK_AHEAD + 1);
+            boolean content = false;
+            boolean complete = false;
+            for (int seen = 0; seen < LOOK_AHEAD && !complete && reader.ready(); seen++) {
+                int next = reader.read();
+                complete = content && (next == '\n' || next == '\r');
+                content = next != '\n' && next != '\r';
+            }
+            reader.reset();
+            return complete;
+        } catch (IOException failure) {
+            return false; // The next read reports it.
         }
     }
 

@@ -2,19 +2,33 @@ package io.reprise.broker.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.message.LargeBody;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.Utf8Text;
+import io.reprise.broker.model.topic.TopicName;
 import jakarta.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "publish", description = "Publish an argument, a file, or each non-empty line of standard input.")
+@Command(
+        name = "publish",
+        description = "Publish an argument, a file, each non-empty line of standard input, or a message file.")
 final class PublishCommand implements Runnable {
-    @Parameters(index = "0", paramLabel = "DESTINATION", description = "A topic, or a queue with --queue.")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "DESTINATION",
+            description = "A topic, or a queue with --queue.")
     private String destination = "";
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "TEXT")
@@ -30,6 +44,13 @@ final class PublishCommand implements Runnable {
             paramLabel = "FILE",
             description = "Publish the file as one message; - is standard input.")
     private @Nullable Path file;
+
+    @Option(
+            names = "--from",
+            paramLabel = "FILE",
+            description = "Publish the messages in a JSON Lines file, as from 'log export'; - is standard input."
+                    + " A DESTINATION replaces theirs.")
+    private @Nullable Path messageFile;
 
     @Option(
             names = "--content-type",
@@ -52,7 +73,9 @@ final class PublishCommand implements Runnable {
     private boolean retain;
 
     private final Session session;
+    private final MessageBatch batch = new MessageBatch();
     private long published;
+    private long currentLine;
 
     PublishCommand(Session session) {
         this.session = session;
@@ -61,6 +84,10 @@ final class PublishCommand implements Runnable {
     @Override
     public void run() {
         validate();
+        if (messageFile != null) {
+            new FilePublisher(session, messageFile, destination.isEmpty() ? null : requireTarget()).run();
+            return;
+        }
         if (file != null) {
             byte[] body = session.terminal().read(file);
             String decoded = new String(body, UTF_8);
@@ -80,6 +107,14 @@ final class PublishCommand implements Runnable {
     }
 
     private void validate() {
+        if (destination.isEmpty() && (messageFile == null || toQueue)) {
+            throw ExitCode.USAGE.failure("A DESTINATION is required, and its name must not be empty.");
+        }
+        boolean hasContent = file != null || text != null || contentType != null || !properties.isEmpty();
+        if (messageFile != null && (hasContent || timeToLive != null || retain)) {
+            throw ExitCode.USAGE.failure(
+                    "--from publishes messages as they are in the file. It takes only a DESTINATION and --queue.");
+        }
         if (file != null && text != null) {
             throw ExitCode.USAGE.failure("Give TEXT or --file, not both.");
         }
@@ -95,17 +130,95 @@ final class PublishCommand implements Runnable {
         });
     }
 
+    /** Lines that have already arrived share a request. A line never waits for the next. */
     private void publishLines() {
         session.http(); // Prompts for credentials before the input is read.
         var lines = new InputLines(session.terminal().input());
         try {
-            for (byte[] line = lines.next(); line != null; line = lines.next()) {
-                publish(line, "text/plain");
+            for (byte[] line = nextLine(lines); line != null; line = nextLine(lines)) {
+                Optional<Message> message = forBatch(line);
+                message.ifPresent(batched -> batch.add(lines.number(), batched));
+                if (message.isEmpty() || batch.isFull() || !lines.hasWaitingLine()) {
+                    flush();
+                }
+                if (message.isEmpty()) {
+                    currentLine = lines.number();
+                    publish(line, "text/plain");
+                }
             }
+            flush();
         } catch (CommandFailure failure) {
             throw failure.exitCode()
                     .failure("Stopped at line %d, with %d published before it: %s"
-                            .formatted(lines.number(), published, failure.getMessage()));
+                            .formatted(currentLine, published, failure.getMessage()));
+        }
+    }
+
+    private byte @Nullable [] nextLine(InputLines lines) {
+        try {
+            return lines.next();
+        } catch (CommandFailure unreadable) {
+            flush();
+            currentLine = lines.number();
+            throw unreadable;
+        }
+    }
+
+    /** Returns empty for a line that only the request for a single message can interpret, or report as invalid. */
+    private Optional<Message> forBatch(byte[] line) {
+        String type = contentType == null ? "text/plain" : contentType;
+        if (retain
+                || line.length > LargeBody.CHUNK_BYTES
+                || !type.matches("text/plain|application/json")
+                || Utf8Text.tryDecode(line).isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Message.to(target())
+                    .contentType(type)
+                    .ttlMillis(timeToLive == null ? 0 : timeToLive.toMillis())
+                    .properties(new LinkedHashMap<>(properties))
+                    .body(BodyKind.TEXT, line)
+                    .build());
+        } catch (BrokerException invalidDestination) {
+            return Optional.empty();
+        }
+    }
+
+    private TopicName target() {
+        return toQueue ? TopicName.queueTopic(destination) : TopicName.of(destination);
+    }
+
+    private TopicName requireTarget() {
+        try {
+            return target();
+        } catch (BrokerException invalid) {
+            throw ExitCode.USAGE.failure(String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    /** A rejected batch stored nothing. Its lines are then sent one by one, up to the first that fails. */
+    private void flush() {
+        List<MessageBatch.Entry> entries = batch.take();
+        if (entries.size() > 1) {
+            try {
+                currentLine = entries.get(0).line();
+                MessageBatch.send(session, entries);
+                published += entries.size();
+                return;
+            } catch (CommandFailure failure) {
+                if (failure.exitCode() == ExitCode.UNKNOWN) {
+                    throw ExitCode.UNKNOWN.failure("The request held the %d lines up to line %d. %s"
+                            .formatted(
+                                    entries.size(),
+                                    entries.get(entries.size() - 1).line(),
+                                    failure.getMessage()));
+                }
+            }
+        }
+        for (MessageBatch.Entry entry : entries) {
+            currentLine = entry.line();
+            publish(entry.message().body(), "text/plain");
         }
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.suite.SharedBroker;
 import io.reprise.broker.it.suite.SuiteUsers;
@@ -54,7 +55,7 @@ class CliIT {
         cli.run("log create").ok();
         cli.run("publish payments/eu 10").ok();
 
-        eventually(() -> assertThat(operator.run("status").ok()).startsWith("Reprise is UP."));
+        eventually(() -> assertThat(operator.run("status").ok()).startsWith("Reprise is UP.\nVersion " + BuildInfo.current().describe()));
         assertThat(operator.run("nodes").ok())
                 .containsPattern("(?s)\\n(\\S+) +standalone +true .*\\ndefault +\\1 +ACTIVE");
         assertThat(operator.run("nodes rebalance").ok()).contains("spread evenly");
@@ -222,6 +223,63 @@ class CliIT {
                 .contains("line 2, with 1 published");
         assertThat(cli.run(new byte[0], closed, "consume piped").failed(1)).contains("Cannot write");
         assertThat(cli.object("consume piped -n 1").getInt("deliveryCount")).isEqualTo(1);
+    }
+
+    @Test
+    void exportedLogIsPublishedAgainWithoutChange(@TempDir Path directory) throws IOException {
+        useNewVpn("cli-export");
+        cli.run("queue create q --set maxMsgSize=50000000").ok();
+        cli.run("log create --quota 100").ok();
+        String part = "{'bodyPart':'" + "AAEC".repeat(1_000_000) + "'}\r\n";
+        String typed = "\uFEFF{'body':'grüß\\r\\n','properties':{'n':{'long':1},'f':{'float':'0.1'}},'priority':9}\r\n"
+                + "{'bodyKind':'object','bodyLength':36000000}\r\n" + part.repeat(12)
+                + "{'bodyKind':'map','body':{'c':{'char':'x'},'b':{'bytes':'AP8='}}}\r\n"
+                + "{'bodyKind':'stream','body':[null,1.5],'deliveryMode':'Non-Persistent'}\r\n{}";
+        assertThat(cli.pipe(typed.replace('\'', '"'), "publish --queue q --from -")
+                        .ok())
+                .isEqualTo("Published 5 messages.\n");
+        Path file = directory.resolve("log.jsonl");
+
+        assertThat(cli.run("log export --output", file.toString()).ok()).startsWith("Exported 5 messages");
+        String last = cli.rows("queue browse q").get(4).getString("replicationGroupMsgId");
+        cli.run("publish --from", file.toString()).ok();
+
+        String logFields = "\"replicationGroupMsgId\":\"[^\"]+\",\"spooledTimeMillis\":\\d+,";
+        String original = Files.readString(file).replaceAll(logFields, "");
+        String copy = cli.run("log export --from", last).ok().replaceAll(logFields, "");
+        assertThat(copy.equals(original)).as("the copies equal the originals").isTrue();
+        assertThat(original.lines().findFirst().orElseThrow())
+                .contains("{\"n\":{\"long\":\"1\"},\"f\":{\"float\":\"0.1\"}}", "grüß\\r\\n");
+        assertThat(cli.run("log export --topic other/>").ok()).isEmpty();
+        cli.run("queue purge q --yes").ok();
+        cli.run("log trim --yes --older-than now").ok();
+    }
+
+    @Test
+    void messageFileIsCheckedFirstAndPublishedAtomically(@TempDir Path directory) throws IOException {
+        cli.run("queue create filed").ok();
+        String good = "{\"destination\":\"/QUEUE/filed\",\"properties\":{\"JMS_Reprise_DuplicateId\":\"1\"}}\n";
+        Path file = Files.writeString(directory.resolve("m.jsonl"), good.repeat(1_001) + "{\"destination\":1}");
+
+        assertThat(cli.run("publish --from", file.toString()).failed(2)).contains("line 1002", "destination");
+        assertThat(cli.pipe(good + good.replace("filed", "absent"), "publish --from -")
+                        .err())
+                .contains("Stopped at line 1, with 0 published", "absent");
+        cli.pipe(good, "publish --from - --ttl 1m").failed(2);
+        assertThat(cli.rows("queue browse filed")).isEmpty();
+        assertThat(cli.pipe(good + good, "publish --from -").ok()).contains("Published 1 message", "dropped 1");
+        cli.pipe("{\"destination\":\"/TOPIC/t\",\"deliveryMode\":\"Direct\"}", "publish --from -")
+                .ok();
+    }
+
+    @Test
+    void rejectedBatchOfLinesStillStopsAtTheLineThatFails() {
+        cli.run("queue create small --set maxMsgSize=100").ok();
+
+        assertThat(cli.pipe("a\nb\n" + "c".repeat(200) + "\nd\n", "publish -q small")
+                        .failed(1))
+                .contains("line 3, with 2 published");
+        assertThat(cli.rows("queue browse small")).hasSize(2);
     }
 
     @Test

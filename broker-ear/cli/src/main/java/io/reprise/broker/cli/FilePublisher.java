@@ -1,0 +1,120 @@
+package io.reprise.broker.cli;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.json.MessageLine;
+import io.reprise.broker.model.json.MessageLineReader;
+import io.reprise.broker.model.message.LargeBody;
+import io.reprise.broker.model.topic.TopicName;
+import jakarta.json.JsonObject;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Publishes a message file in order: small guaranteed messages in batches, and any other by itself. */
+final class FilePublisher {
+    private static final Pattern BATCH_INDEX = Pattern.compile("^messages\\[(\\d{1,4})]");
+
+    private final Session session;
+    private final Path file;
+    private final @Nullable TopicName destination;
+    private final MessageBatch batch = new MessageBatch();
+    private long total;
+    private long published;
+    private long duplicates;
+
+    /** The first line that is not known to be published. */
+    private long pendingLine = 1;
+
+    /** @param destination replaces the destination of every message */
+    FilePublisher(Session session, Path file, @Nullable TopicName destination) {
+        this.session = session;
+        this.file = file;
+        this.destination = destination;
+    }
+
+    void run() {
+        // A pipe can be read only once.
+        if (Files.isRegularFile(file) || !Files.exists(file) && !file.toString().equals("-")) {
+            read(line -> total++);
+        }
+        session.http();
+        try {
+            read(this::publish);
+            flush();
+        } catch (CommandFailure failure) {
+            throw failure.exitCode()
+                    .failure("Stopped at line %d, with %d published before it: %s"
+                            .formatted(pendingLine, published, failure.getMessage()));
+        }
+        JsonObject result = Fields.object(Map.of("publishedMsgCount", published, "duplicateMsgCount", duplicates));
+        session.print(
+                result,
+                "Published " + Fields.messages(result, "publishedMsgCount") + "."
+                        + (duplicates == 0 ? "" : " The broker dropped " + duplicates + " that it already had."));
+    }
+
+    private void read(Consumer<MessageLine> action) {
+        String name = file.toString().equals("-") ? "standard input" : file.toString();
+        try (var lines = new MessageLineReader(session.terminal().open(file), name, destination)) {
+            for (MessageLine line = lines.next(); line != null; line = lines.next()) {
+                action.accept(line);
+            }
+        } catch (BrokerException malformed) {
+            throw ExitCode.USAGE.failure(String.valueOf(malformed.getMessage()));
+        } catch (UncheckedIOException failure) {
+            throw ExitCode.USAGE.failure("Cannot read " + name + ": " + failure.getMessage());
+        }
+    }
+
+    private void publish(MessageLine line) {
+        if (!line.hasParts()
+                && line.message().sizeBytes() <= LargeBody.CHUNK_BYTES
+                && line.message().deliveryMode().isGuaranteed()) {
+            batch.add(line.number(), line.message());
+            if (batch.isFull()) {
+                flush();
+            }
+            return;
+        }
+        flush();
+        pendingLine = line.number();
+        boolean duplicate = session.http()
+                .upload("/rest/upload/" + BrokerHttp.encode(session.vpn()), line.openRequest(), line.requestLength())
+                .containsKey("duplicate");
+        count(duplicate ? 0 : 1, duplicate ? 1 : 0, line.number());
+    }
+
+    private void flush() {
+        List<MessageBatch.Entry> entries = batch.take();
+        if (entries.isEmpty()) {
+            return;
+        }
+        pendingLine = entries.get(0).line();
+        try {
+            JsonObject result = MessageBatch.send(session, entries);
+            count(
+                    Fields.number(result, "publishedMsgCount"),
+                    Fields.number(result, "duplicateMsgCount"),
+                    entries.get(entries.size() - 1).line());
+        } catch (CommandFailure failure) {
+            throw failure.exitCode()
+                    .failure(BATCH_INDEX
+                            .matcher(String.valueOf(failure.getMessage()))
+                            .replaceFirst(index -> "line "
+                                    + entries.get(Integer.parseInt(index.group(1)))
+                                            .line()));
+        }
+    }
+
+    private void count(long stored, long dropped, long lastLine) {
+        published += stored;
+        duplicates += dropped;
+        pendingLine = lastLine + 1;
+        session.terminal().progress(published + duplicates, total, published + " of " + total + " messages");
+    }
+}

@@ -1,0 +1,52 @@
+package io.reprise.broker.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.reprise.broker.model.json.MessageDocument;
+import io.reprise.broker.model.message.Message;
+import jakarta.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Collects messages for one request, of which the broker stores all or none. */
+final class MessageBatch {
+    private static final int MAX_MESSAGES = 1_000;
+    private static final int FULL_CHARACTERS = 2_000_000;
+
+    /** A message, and the number of its line in the input. */
+    record Entry(long line, Message message, String document) {}
+
+    private final List<Entry> entries = new ArrayList<>();
+    private long characters;
+
+    void add(long line, Message message) {
+        String document = MessageDocument.write(message).toString();
+        entries.add(new Entry(line, message, document));
+        characters += document.length();
+    }
+
+    boolean isFull() {
+        return entries.size() >= MAX_MESSAGES || characters >= FULL_CHARACTERS;
+    }
+
+    /** Returns the messages, and starts a new batch. */
+    List<Entry> take() {
+        List<Entry> taken = List.copyOf(entries);
+        entries.clear();
+        characters = 0;
+        return taken;
+    }
+
+    static JsonObject send(Session session, List<Entry> batch) {
+        String request = batch.stream().map(Entry::document).collect(Collectors.joining(",", "{\"messages\":[", "]}"));
+        return session.http()
+                .send(
+                        "POST",
+                        "/rest/v1/" + BrokerHttp.encode(session.vpn()),
+                        Map.of("Content-Type", "application/json"),
+                        request.getBytes(UTF_8))
+                .json();
+    }
+}
