@@ -48,7 +48,7 @@
               <target>
                 <property file="src/main/build/commit.properties"/>
                 <!-- The explicit folder keeps Git from answering for a repository that merely contains these sources -->
-                <exec executable="git" outputproperty="commit.checkout" errorproperty="commit.error" failifexecutionfails="false">
+                <exec executable="git" outputproperty="commit.checkout" errorproperty="commit.error" resultproperty="commit.status" failifexecutionfails="false">
                   <arg value="--git-dir=${project.basedir}/../.git"/>
                   <arg line="rev-parse HEAD"/>
                 </exec>
