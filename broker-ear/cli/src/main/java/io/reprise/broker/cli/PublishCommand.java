@@ -168,6 +168,7 @@ final class PublishCommand implements Runnable {
     private Optional<Message> forBatch(byte[] line) {
         String type = contentType == null ? "text/plain" : contentType;
         if (retain
+                || properties.keySet().stream().anyMatch(name -> name.matches("(?i)(jms|_amq).*"))
                 || line.length > LargeBody.CHUNK_BYTES
                 || !type.matches("text/plain|application/json")
                 || Utf8Text.tryDecode(line).isEmpty()) {

@@ -76,7 +76,7 @@ public final class BatchResource extends EngineResource {
             WorkUnit unit = read(
                     documents(PayloadType.readBytes(charged, headers.getHeaderString(HttpHeaders.CONTENT_LENGTH))),
                     headers.getRequestHeaders());
-            unit.publishes().forEach(message -> UploadResource.requireRightToEnvelope(message, request));
+            unit.publishes().forEach(message -> UploadResource.requireRightToRestore(message, request));
             return response(vpn.commit(unit).orThrow(), unit.publishes().size());
         }
     }

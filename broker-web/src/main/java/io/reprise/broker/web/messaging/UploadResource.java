@@ -1,5 +1,6 @@
 package io.reprise.broker.web.messaging;
 
+import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.json.MessageDocument;
@@ -67,7 +68,7 @@ public final class UploadResource extends EngineResource {
                             ErrorCode.MISSING_PARAMETER, "the first line of the request has no bodyLength"));
             Message headers = TraceHeaders.addTo(
                     MessageDocument.readHeaders(document, clock.millis()), requestHeaders.getRequestHeaders());
-            requireRightToEnvelope(headers, request);
+            requireRightToRestore(headers, request);
             try (BodyUpload upload = new BodyUpload(vpn, headers)) {
                 copy(in, length, upload, charged);
                 return PublishResource.publish(vpn, upload.finish());
@@ -75,12 +76,26 @@ public final class UploadResource extends EngineResource {
         }
     }
 
-    /** The other protocols trust their own envelopes, so an ordinary client must not supply one. */
-    static void requireRightToEnvelope(Message message, HttpServletRequest request) {
-        if (message.envelope() != null && !request.isUserInRole(Roles.ADMIN)) {
+    /**
+     * An exported message may have an envelope, which the other protocols trust, and properties that only a provider sets.
+     * An ordinary client must supply neither.
+     */
+    static void requireRightToRestore(Message message, HttpServletRequest request) {
+        if (message.envelope() != null) {
+            requireAdministrator("the field envelope", request);
+        }
+        for (String name : message.properties().keySet()) {
+            if (UserProperty.isReserved(name) && !KeyProperties.VENDOR_NAMES.contains(name)) {
+                requireAdministrator("the reserved property " + name, request);
+            }
+        }
+    }
+
+    private static void requireAdministrator(String part, HttpServletRequest request) {
+        if (!request.isUserInRole(Roles.ADMIN)) {
             throw new BrokerException(
                     ErrorCode.ACCESS_DENIED,
-                    "the field envelope requires the role " + Roles.ADMIN + "; remove it to publish as a client");
+                    part + " requires the role " + Roles.ADMIN + "; remove it to publish as a client");
         }
     }
 

@@ -37,7 +37,7 @@ record UserProperty(String name, Object value) {
             problems.addInvalid("user property", "no name", "Solace-User-Property- and a name");
             return Optional.empty();
         }
-        if (name.startsWith("JMS") && !SETTABLE_JMS_NAMES.contains(name)) {
+        if (isReserved(name)) {
             problems.addInvalid(
                     description,
                     "a name reserved by Jakarta Messaging",
@@ -49,6 +49,10 @@ record UserProperty(String name, Object value) {
         String text = hasType ? typed.group(1) : headerValue;
         String type = hasType ? typed.group(2).toLowerCase(Locale.ROOT) : "string";
         return value(description, text, type, problems).map(value -> new UserProperty(name, value));
+    }
+
+    static boolean isReserved(String name) {
+        return name.startsWith("JMS") && !SETTABLE_JMS_NAMES.contains(name);
     }
 
     private static Optional<Object> value(String description, String text, String type, Problems problems) {

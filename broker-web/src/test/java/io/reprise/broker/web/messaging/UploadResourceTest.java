@@ -59,6 +59,13 @@ class UploadResourceTest {
         assertThat(upload("admin", request).status()).isEqualTo(200);
     }
 
+    @ParameterizedTest
+    @CsvSource({"client, JMSXUserID, 403", "client, JMSXGroupID, 200", "admin, JMSXUserID, 200"})
+    void onlyAnAdministratorMayRestoreAReservedProperty(String user, String name, int status) {
+        assertThat(upload(user, HEAD.replace("'n'", "'" + name + "'") + ",'bodyLength':0}").status())
+                .isEqualTo(status);
+    }
+
     private TestResponse upload(String user, String request) {
         return server.as(user).post("rest/upload/default", request.replace('\'', '"'));
     }
