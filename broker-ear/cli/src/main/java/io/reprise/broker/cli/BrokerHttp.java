@@ -135,10 +135,13 @@ final class BrokerHttp implements AutoCloseable {
         }
     }
 
-    /** Posts a body without holding it in memory. It is sent only after the broker has accepted the credentials. */
-    JsonObject upload(String path, InputStream body, long length) {
+    /**
+     * Posts a body once the broker has accepted the credentials. It is chunked, because Undertow rejects a declared length
+     * above {@code max-post-size} before the broker can raise that limit.
+     */
+    JsonObject upload(String path, InputStream body) {
         HttpUriRequestBase request = request("POST", path);
-        request.setEntity(new InputStreamEntity(body, length, ContentType.APPLICATION_OCTET_STREAM));
+        request.setEntity(new InputStreamEntity(body, ContentType.APPLICATION_OCTET_STREAM));
         request.setConfig(
                 RequestConfig.copy(PATIENT).setExpectContinueEnabled(true).build());
         try {

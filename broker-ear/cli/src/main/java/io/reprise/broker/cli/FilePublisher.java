@@ -84,7 +84,7 @@ final class FilePublisher {
         flush();
         pendingLine = line.number();
         boolean duplicate = session.http()
-                .upload("/rest/upload/" + BrokerHttp.encode(session.vpn()), line.openRequest(), line.requestLength())
+                .upload("/rest/upload/" + BrokerHttp.encode(session.vpn()), line.openRequest())
                 .containsKey("duplicate");
         count(duplicate ? 0 : 1, duplicate ? 1 : 0, line.number());
     }

@@ -65,11 +65,6 @@ public final class MessageLine {
         return new SequenceInputStream(new ByteArrayInputStream(requestHead()), openBody());
     }
 
-    /** Returns the length of {@link #openRequest} in bytes. */
-    public long requestLength() {
-        return (long) requestHead().length + bodyLength;
-    }
-
     private byte[] requestHead() {
         return MessageLineWriter.line(MessageDocument.writeHeaders(JSON.createObjectBuilder(), message, bodyLength)
                 .add(BODY_LENGTH, bodyLength)

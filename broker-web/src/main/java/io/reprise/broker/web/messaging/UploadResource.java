@@ -1,10 +1,10 @@
 package io.reprise.broker.web.messaging;
 
-import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.json.MessageDocument;
 import io.reprise.broker.model.json.StrictJson;
+import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.BodyUpload;

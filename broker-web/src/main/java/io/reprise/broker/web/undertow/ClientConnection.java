@@ -29,7 +29,10 @@ public final class ClientConnection {
         });
     }
 
-    /** Raises the listener's {@code max-post-size} for this thread's request, whose body must not have been opened. */
+    /**
+     * Raises the listener's {@code max-post-size} for this thread's request, whose body must not have been opened.
+     * A larger {@code Content-Length} never gets here, so this serves chunked requests.
+     */
     public static void allowRequestBytes(long maxBytes) {
         HttpServerExchange exchange = exchange();
         if (exchange.getMaxEntitySize() > 0 && exchange.getMaxEntitySize() < maxBytes) {

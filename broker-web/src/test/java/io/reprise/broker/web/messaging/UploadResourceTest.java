@@ -62,7 +62,8 @@ class UploadResourceTest {
     @ParameterizedTest
     @CsvSource({"client, JMSXUserID, 403", "client, JMSXGroupID, 200", "admin, JMSXUserID, 200"})
     void onlyAnAdministratorMayRestoreAReservedProperty(String user, String name, int status) {
-        assertThat(upload(user, HEAD.replace("'n'", "'" + name + "'") + ",'bodyLength':0}").status())
+        assertThat(upload(user, HEAD.replace("'n'", "'" + name + "'") + ",'bodyLength':0}")
+                        .status())
                 .isEqualTo(status);
     }
 

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.suite.SharedBroker;
 import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.it.wire.Listeners;
+import io.reprise.broker.model.build.BuildInfo;
 import jakarta.jms.JMSContext;
 import jakarta.json.JsonObject;
 import java.io.ByteArrayOutputStream;
@@ -55,7 +55,8 @@ class CliIT {
         cli.run("log create").ok();
         cli.run("publish payments/eu 10").ok();
 
-        eventually(() -> assertThat(operator.run("status").ok()).startsWith("Reprise is UP.\nVersion " + BuildInfo.current().describe()));
+        eventually(() -> assertThat(operator.run("status").ok())
+                .startsWith("Reprise is UP.\nVersion " + BuildInfo.current().describe()));
         assertThat(operator.run("nodes").ok())
                 .containsPattern("(?s)\\n(\\S+) +standalone +true .*\\ndefault +\\1 +ACTIVE");
         assertThat(operator.run("nodes rebalance").ok()).contains("spread evenly");
