@@ -76,6 +76,9 @@ final class ExpectedCopy {
     /** The clients that have acknowledged it in a prepared transaction. */
     final List<Client> preparedBy = new ArrayList<>();
 
+    /** The step in which a remote consumer last accepted it in a transaction, which lets the next delivery begin. */
+    int enlistedStep = -1;
+
     /** The step in which a consumer last rejected it. */
     int rejectedStep = -1;
 
@@ -192,7 +195,11 @@ final class ExpectedCopy {
 
     /** Whether it comes first within one priority. A replay's copy and a kept message with a lower id have no order. */
     boolean precedes(ExpectedCopy other) {
-        return msgId != 0 && POSITION.compare(this, other) < 0 && (other.msgId == 0 || msgId < other.msgId);
+        // If its transaction failed in this step, the other may have been sent while this one was still taken.
+        return enlistedStep != endpoint.ledger.step()
+                && msgId != 0
+                && POSITION.compare(this, other) < 0
+                && (other.msgId == 0 || msgId < other.msgId);
     }
 
     boolean isExpired() {

@@ -67,6 +67,9 @@ final class RemoteClient extends ReceiverClient {
     @Override
     @Nullable
     Delivery enlist(Delivery delivery) {
+        unsettledDeliveries.stream()
+                .filter(open -> open.delivery.token() == delivery.token())
+                .forEach(open -> open.copy.enlistedStep = binding.endpoint.ledger.step());
         return receiver.enlist(delivery.token());
     }
 
