@@ -1,9 +1,9 @@
 import { expect } from "@playwright/test";
-import { test } from "./console.js";
+import { PHONE, test } from "./console.js";
 
 /** Each view that no other test inspects, with a text that shows it has loaded. */
 const VIEWS = {
-  overview: "Stored messages",
+  overview: /Version \S+.*Commit \S+.*Stored messages/,
   queues: /A queue stores.*archiveNo consumer[\d,]+ (s|min)/,
   "queues/archive": "Ready",
   "queues/archive/subscriptions": "quakes/>",
@@ -40,9 +40,9 @@ test("every view is accessible", async ({ ui }) => {
 
 test("the console works in the dark theme at phone width", async ({ ui, page }) => {
   await page.emulateMedia({ colorScheme: "dark" });
-  await page.setViewportSize({ width: 375, height: 860 });
+  await page.setViewportSize(PHONE);
   await ui.signIn("admin");
-  await inspect(ui, ["overview", "queues/archive", "replay"], "phone-");
+  await inspect(ui, ["overview", "queues", "replay"], "phone-");
   await ui.button("Menu").click();
   await expect(page.locator("html")).toHaveCSS("color-scheme", "dark");
   await ui.button("Dark theme").click();

@@ -3,8 +3,8 @@ export const ROOT = process.env.REPRISE_URL;
 export const password = (user) => process.env[`REPRISE_PASSWORD_${user}`];
 
 /** Calls the API as the administrator, independently of the browser. */
-export async function call(method, path, body, type = "application/json") {
-  const headers = { Authorization: `Basic ${btoa(`admin:${password("admin")}`)}`, "Content-Type": type };
+export async function call(method, path, body, type = "application/json", more = {}) {
+  const headers = { Authorization: `Basic ${btoa(`admin:${password("admin")}`)}`, "Content-Type": type, ...more };
   const response = await fetch(`${ROOT}/${path}`, { method, headers, body });
   if (!response.ok) throw new Error(`${method} ${path}: ${await response.text()}`);
   return (await response.json()).data;
@@ -24,8 +24,8 @@ export const act = (path) => call("PUT", `SEMP/v2/action/msgVpns/default/${path}
 export const put = (path, settings = {}) =>
   call("PUT", `SEMP/v2/config/msgVpns/default/${path}`, JSON.stringify(settings));
 
-export const publish = (topic, body, type) =>
-  call("POST", `rest/v1/default/TOPIC/${encodeURIComponent(topic)}`, body, type);
+export const publish = (topic, body, type, headers) =>
+  call("POST", `rest/v1/default/TOPIC/${encodeURIComponent(topic)}`, body, type, headers);
 
 export const retain = (subject, body) => call("POST", `rest/produce?subject=${encodeURIComponent(subject)}`, body);
 

@@ -2,6 +2,8 @@ import AxeBuilder from "@axe-core/playwright";
 import { expect, test as base } from "@playwright/test";
 import { password, ROOT } from "./broker.js";
 
+export const PHONE = { width: 375, height: 1500 };
+
 /** Drives the console by the names that a user sees. */
 class Console {
   /** Failed requests that the test provokes. The browser logs each as an error. */
@@ -16,7 +18,8 @@ class Console {
   button = (name, scope = this.page) => scope.getByRole("button", { name, exact: true });
   link = (name, scope = this.main) => scope.getByRole("link", { name, exact: true });
   field = (name) => this.page.getByLabel(name, { exact: true });
-  row = (hasText) => this.main.locator("tbody tr", { hasText });
+  card = (name) => this.main.getByRole("region", { name, exact: typeof name === "string" });
+  row = (hasText, scope = this.main) => scope.locator(".table tbody tr", { hasText });
   stat = (name) => this.dialog.locator(".stats > div", { hasText: name }).locator("dd");
   open = (view) => this.page.goto(`#/default/${view}`);
   sees = (text) => expect(this.page.locator("body")).toContainText(text);
@@ -38,12 +41,15 @@ class Console {
     await this.dialog.waitFor({ state: "detached" });
   }
 
-  /** Checks accessibility and width. With SCREENSHOTS set to a directory, it also saves a picture there. */
-  async inspect(name) {
+  /**
+   * Checks accessibility and width, with `phone` also at a phone's width. With SCREENSHOTS set to a directory, it saves
+   * pictures there.
+   */
+  async inspect(name, { phone = false } = {}) {
     const { page } = this;
     await page.waitForFunction(() => !document.querySelector(".loading"));
-    if (process.env.SCREENSHOTS)
-      await page.screenshot({ path: `${process.env.SCREENSHOTS}/${name}.png`, caret: "initial" });
+    if (process.env.SCREENSHOTS) await this.#savePictures(`${process.env.SCREENSHOTS}/${name}`);
+    if (phone) await this.#onPhone(() => this.#expectNothingCutOff(name));
     const { violations } = await new AxeBuilder({ page })
       .options({ resultTypes: ["violations"], preload: false })
       .setLegacyMode()
@@ -58,6 +64,31 @@ class Console {
     expect
       .soft(await page.evaluate(() => document.documentElement.scrollWidth), name)
       .toBeLessThanOrEqual(page.viewportSize().width);
+  }
+
+  async #onPhone(action) {
+    const size = this.page.viewportSize();
+    await this.page.setViewportSize(PHONE);
+    await action();
+    await this.page.setViewportSize(size);
+  }
+
+  #expectNothingCutOff(name) {
+    const tooWide = (elements) =>
+      elements.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.tagName);
+    return expect.poll(() => this.page.locator("html, dialog, .table").evaluateAll(tooWide), name).toEqual([]);
+  }
+
+  async #savePictures(prefix) {
+    const { page } = this;
+    const save = (suffix) => page.screenshot({ path: `${prefix}${suffix}.png`, caret: "initial" });
+    await save("");
+    if (page.viewportSize().width === PHONE.width) return;
+    await page.emulateMedia({ colorScheme: "dark" });
+    await expect(page.locator("html")).toHaveCSS("color-scheme", "dark");
+    await save("-dark");
+    await page.emulateMedia({ colorScheme: "light" });
+    await this.#onPhone(() => save("-phone"));
   }
 }
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect } from "@playwright/test";
-import { createQueue, depth, monitor, publish, put, retain, ROOT } from "./broker.js";
+import { call, createQueue, depth, monitor, publish, put, retain, ROOT } from "./broker.js";
 
 const FILE = new URL(
   "../../../../it-tests/launcher/src/main/resources/io/reprise/broker/it/demo/earthquakes.jsonl",
@@ -25,6 +25,7 @@ export default async function setUp() {
   await patient
     .poll(() => monitor("activations"))
     .toContainEqual(expect.objectContaining({ endpointName: "earthquake-alerts", state: "RUNNING" }));
+  await call("PATCH", "SEMP/v2/config/msgVpns/default", '{"maxMsgHistoryUsage": 20}');
   await put("replayLogs/all", { ingressEnabled: true, egressEnabled: true, maxSpoolUsage: 2 });
   await createQueue("archive", "quakes/>");
   await createQueue("strong-earthquakes", "quakes/*/earthquake/strong");

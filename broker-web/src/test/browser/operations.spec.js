@@ -7,11 +7,12 @@ import { EARTHQUAKES } from "./earthquakes.js";
 test("an operator finds a stuck queue, sees why it failed, retries and replays the last hour", async ({ ui }) => {
   const failed = EARTHQUAKES.filter((quake) => quake.tsunami);
   await ui.signIn("support");
-  await ui.link("See why").click();
-  await expect(ui.row(failed[0].place)).toContainText(/earthquake-alerts.*Delivery limit.*IllegalStateException/);
-  await ui.inspect("dead-letters");
-  await ui.row(failed[0].place).getByRole("button", { name: "Open message" }).click();
-  await expect(ui.dialog.locator("pre")).toContainText('"tsunami": 1');
+  await ui.link("#DEAD_MSG_QUEUE", ui.card("Needs attention")).click();
+  const letter = ui.row(failed[0].place, ui.card(/dead letter/));
+  await expect(letter).toContainText(/earthquake-alerts.*Delivery limit.*IllegalStateException/);
+  await ui.inspect("dead-letters", { phone: true });
+  await letter.getByRole("button", { name: "Open message" }).click();
+  await expect(ui.dialog.locator("pre").last()).toContainText('"tsunami": 1');
   await ui.inspect("message");
   await ui.confirm("Close");
 
@@ -35,7 +36,8 @@ test("an operator finds a stuck queue, sees why it failed, retries and replays t
   await ui.link("Replay").click();
   await ui.button("Last hour").click();
   await ui.button("Preview replay").click();
-  const total = EARTHQUAKES.length.toLocaleString("en-US");
+  const sentToQueue = await monitor("replayLogs/all/msgs?where=topic==*QUE/earthquake-alerts");
+  const total = (EARTHQUAKES.length + sentToQueue.length).toLocaleString("en-US");
   await expect(ui.stat("To be replayed")).toHaveText(total);
   await ui.confirm("Start replay");
   await ui.sees(`${total} replayed · ${total} consumed`);
@@ -60,7 +62,7 @@ test("a replay warns about messages that are not logged, and can be cancelled", 
   expect(Date.parse(`${await ui.field("From").inputValue()}+05:30`) / 1000).toBe(oldestSpooledTime);
   await ui.field("Name").fill("late");
   await ui.button("Preview replay").click();
-  await ui.sees("removes 1 message that the log does not hold");
+  await ui.sees("1 message not in the log would be lost for good");
   await ui.inspect("replay-preview");
   await ui.button("Start replay").click();
   await ui.field("Discard 1 message").check();

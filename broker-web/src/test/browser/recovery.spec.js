@@ -19,7 +19,8 @@ test("an alarm shows its remedy, and an in-doubt transaction is committed", asyn
   await ui.sees("No transactions are in doubt");
 
   await ui.open("overview");
-  await ui.sees(/Dead message queue filling.*What to do: Check/);
+  await ui.main.getByText("Dead message queue filling").click();
+  await expect(ui.main.getByText("What to do: Check").first()).toBeVisible();
   await ui.inspect("alarm");
   await call("DELETE", "SEMP/v2/config/msgVpns/default/queues/full");
 });

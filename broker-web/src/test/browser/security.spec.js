@@ -113,7 +113,7 @@ test("markup in names, topics, payloads and exceptions stays text", async ({ ui,
   await retain(`/${markup}`, "updated");
   await expect(page.getByRole("listitem").first()).toContainText("updated");
   await ui.open("dead-letters");
-  await staysText(ui.row("centre for <img"));
+  await staysText(ui.row("centre for <img", ui.card(/dead letter/)));
 
   const [{ msgId }] = await monitor("queues/%23DEAD_MSG_QUEUE/msgs?where=lastExceptionMessage==*bold*");
   await act(`queues/%23DEAD_MSG_QUEUE/msgs/${msgId}/delete`);

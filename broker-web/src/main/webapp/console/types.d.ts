@@ -11,14 +11,14 @@ type Tone = "good" | "warning" | "bad" | "info" | "neutral";
 /** The latest result of a request. `data` keeps its last value when a refresh fails. */
 type Loaded<T> = { data?: T; error?: import("./api/http.js").ApiError };
 
-/** One page of a list. `count` is absent where counting would scan too much. */
-type ListPage = { rows: Row[]; count?: number; nextCursor?: string };
+/** One page of a list. `count` is absent where counting would scan too much. A search that `timedOut` can continue. */
+type ListPage = { rows: Row[]; count?: number; nextCursor?: string; timedOut?: boolean };
 
 /** A column with a `sort` value can be chosen as the list's order. */
 type Column = {
   title: Children;
   cell: (row: Row) => Children;
-  class?: "number" | "buttons" | "select" | "nowrap";
+  class?: "number" | "buttons" | "select" | "nowrap" | "prose";
   sort?: string;
 };
 

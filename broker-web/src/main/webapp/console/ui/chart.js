@@ -5,22 +5,21 @@ import { useStore } from "../state/store.js";
 import { theme } from "../state/theme.js";
 import { NONE, number, timeOfDay } from "./format.js";
 
-const HEIGHT = 170;
 const MIN_SPAN_SECONDS = 30;
 const COMPACT = new Intl.NumberFormat(undefined, { notation: "compact" });
 
 /**
  * A line chart over time. The legend shows the latest values, or those under the pointer.
- * @param {{times: number[], series: Record<string, (number | null)[]>}} props
+ * @param {{times: number[], series: Record<string, (number | null)[]>, height?: number}} props
  */
-export function Chart({ times, series }) {
+export function Chart({ times, series, height = 170 }) {
   const ref = useRef(/** @type {HTMLDivElement | null} */ (null));
   const plot = useRef(/** @type {uPlot | null} */ (null));
   useLayoutEffect(() => {
     const element = /** @type {HTMLDivElement} */ (ref.current);
-    const chart = new uPlot(options(element, Object.keys(series)), [times, ...Object.values(series)], element);
+    const chart = new uPlot(options(element, height, Object.keys(series)), [times, ...Object.values(series)], element);
     const resizing = new ResizeObserver(() =>
-      requestAnimationFrame(() => chart.setSize({ width: element.clientWidth, height: HEIGHT })),
+      requestAnimationFrame(() => chart.setSize({ width: element.clientWidth, height })),
     );
     resizing.observe(element);
     plot.current = chart;
@@ -29,16 +28,17 @@ export function Chart({ times, series }) {
       chart.destroy();
     };
   }, [useStore(theme)]);
-  useLayoutEffect(() => plot.current?.setData([times, ...Object.values(series)]), [times.at(-1)]);
+  useLayoutEffect(() => plot.current?.setData([times, ...Object.values(series)]), [times]);
   return h("div", { class: "chart", ref });
 }
 
 /**
  * @param {HTMLElement} element
+ * @param {number} height
  * @param {string[]} labels
  * @returns {uPlot.Options}
  */
-function options(element, labels) {
+function options(element, height, labels) {
   const style = getComputedStyle(element);
   /** @param {string} name */
   const colour = (name) => style.getPropertyValue(`--${name}`).trim();
@@ -57,7 +57,7 @@ function options(element, labels) {
   }));
   return {
     width: element.clientWidth,
-    height: HEIGHT,
+    height,
     cursor: { y: false, drag: { x: false } },
     scales: {
       x: {

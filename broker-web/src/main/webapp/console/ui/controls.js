@@ -93,6 +93,33 @@ export function Search({ label }) {
   return h("input", { type: "search", "aria-label": label, placeholder: label, value: text, onInput });
 }
 
+/**
+ * A one-line form that puts its values into the address when it is submitted.
+ * @param {{label: string, name: string, submit: string, children?: Children}} props
+ */
+export function Lookup({ label, name, submit, children }) {
+  const current = route.value.query[name];
+  /** @param {Event} event */
+  function onSubmit(event) {
+    event.preventDefault();
+    setQuery(
+      /** @type {Query} */ (Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)))),
+    );
+  }
+  const input = useRef(/** @type {HTMLInputElement | null} */ (null));
+  useLayoutEffect(() => {
+    if (input.current) input.current.value = current ?? "";
+  }, [current]);
+  return h(
+    "form",
+    { class: "lookup", role: "search", "aria-label": submit, onSubmit },
+    children,
+    h("input", { ref: input, name, "aria-label": label, placeholder: label, autocomplete: "off" }),
+    h("button", null, submit),
+    current && button("Clear", () => setQuery({ [name]: undefined })),
+  );
+}
+
 /** @type {(content: Blob, fileName: string) => void} */
 export const saveFile = (content, fileName) => {
   const href = URL.createObjectURL(content);

@@ -16,6 +16,9 @@ export const plural = (value, noun) => `${number(value)} ${noun}${value === 1 ? 
 /** @param {number} unixSeconds */
 export const time = (unixSeconds) => (unixSeconds ? TIME.format(unixSeconds * 1000) : NONE);
 
+/** @param {number} unixMillis */
+export const preciseTime = (unixMillis) => `${TIME.format(unixMillis)}.${String(unixMillis % 1000).padStart(3, "0")}`;
+
 /** @param {number} unixSeconds */
 export const timeOfDay = (unixSeconds) => TIME_OF_DAY.format(unixSeconds * 1000);
 

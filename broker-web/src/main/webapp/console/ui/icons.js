@@ -19,6 +19,7 @@ const PATHS = {
   tray: "M3 14l3-9h12l3 9v5H3zM3 14h5l1 2h6l1-2h5",
   check: `${CIRCLE}M8 12l3 3 5-6`,
   contrast: `${CIRCLE}M12 3v18M12 9h8M12 15h8`,
+  search: "M10.500 4a6.500 6.500 0 1 0 0 13a6.500 6.500 0 0 0 0-13zM15.500 15.500L21 21",
   menu: "M4 6h16M4 12h16M4 18h16",
   close: "M6 6l12 12M18 6L6 18",
 };

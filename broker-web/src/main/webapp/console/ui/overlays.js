@@ -17,7 +17,7 @@ const toast = new Store(/** @type {{tone: Tone, text: string} | null} */ (null))
 export const openDialog = (content) => dialog.set(content);
 export const closeDialog = () => dialog.set(null);
 
-/** Shows the open dialog, and the result of the last action. Errors stay until they are dismissed. */
+/** Shows the open dialog, and the result of the last action. Errors and warnings stay until they are dismissed. */
 export function Overlays() {
   const message = useStore(toast);
   const dismiss = () => toast.set(null);
@@ -56,7 +56,7 @@ export function Dialog({ title, wide, onClose = closeDialog, children }) {
   );
 }
 
-/** @typedef {{submit: string, danger?: boolean, run: (values: Row) => Promise<string>}} Change `run` returns the text to report */
+/** @typedef {{submit: string, danger?: boolean, run: (values: Row) => Promise<string | {warning: string}>}} Change `run` returns the text to report */
 
 /** @param {Change & {children?: Children}} props */
 export function DialogForm({ submit, danger, run, children }) {
@@ -64,7 +64,10 @@ export function DialogForm({ submit, danger, run, children }) {
   async function onSubmit(values) {
     const own = dialog.value;
     try {
-      toast.set({ tone: "good", text: await run(values).finally(refresh) });
+      const result = await run(values).finally(refresh);
+      toast.set(
+        typeof result === "string" ? { tone: "good", text: result } : { tone: "warning", text: result.warning },
+      );
       if (dialog.value === own) closeDialog();
     } catch (failure) {
       if (dialog.value === own) throw failure;

@@ -5,7 +5,7 @@ import { usePolling } from "../state/polling.js";
 import { route, setQuery } from "../state/route.js";
 import { button } from "./controls.js";
 import { age, NONE, number, time } from "./format.js";
-import { hint, toolbar } from "./layout.js";
+import { hint, notice, toolbar } from "./layout.js";
 import { placeholder, whenLoaded } from "./states.js";
 
 const PAGE_SIZE = 25;
@@ -40,7 +40,7 @@ export const buttonColumn = (buttons) => ({
 export function Table({ columns, rows, rowKey, sort }) {
   const shown = columns.filter((column) => column !== false);
   /** @param {Row} row */
-  const cells = (row) => shown.map((column) => h("td", { class: column.class }, column.cell(row)));
+  const cells = (row) => shown.map((column) => cell(column, row));
   const head = h(
     "tr",
     null,
@@ -49,6 +49,17 @@ export function Table({ columns, rows, rowKey, sort }) {
   const body = rows.map((row) => h("tr", { key: rowKey && row[rowKey] }, cells(row)));
   return h("div", { class: "table", tabIndex: 0 }, h("table", null, h("thead", null, head), h("tbody", null, body)));
 }
+
+/**
+ * On a phone, the table has no header row, and each cell shows its label.
+ * @type {(column: Column, row: Row) => Children}
+ */
+const cell = (column, row) =>
+  h(
+    "td",
+    { class: column.class, "data-label": typeof column.title === "string" ? column.title : undefined },
+    column.cell(row),
+  );
 
 /**
  * @param {Column} column
@@ -75,20 +86,29 @@ export function usePagedList(path, query, api) {
   const [paging, setPaging] = useState({ identity, cursors: /** @type {string[]} */ ([]) });
   const cursors = paging.identity === identity ? paging.cursors : [];
   const cursor = cursors.at(-1);
-  const loaded = usePolling(() => list(path, { ...query, count: PAGE_SIZE, cursor }, api), [identity, cursor]);
+  const loaded = usePolling(() => list(path, { count: PAGE_SIZE, ...query, cursor }, api), [identity, cursor]);
   /** @param {string[]} next */
   const setCursors = (next) => setPaging({ identity, cursors: next });
   return { ...loaded, cursors, setCursors };
 }
 
-/** @param {Layout & {page: ReturnType<typeof usePagedList>, empty: Children}} props */
+/** @typedef {{page: ReturnType<typeof usePagedList>, empty: Children}} Paging */
+
+/** @param {Layout & Paging} props */
 export function PagedTable({ page, empty, ...layout }) {
+  return h(Paged, { page, empty, view: (rows) => h(Table, { ...layout, rows }) });
+}
+
+/** @param {Paging & {view: (rows: Row[]) => Children}} props */
+export function Paged({ page, empty, view }) {
   const { cursors, setCursors, data } = page;
-  const { search } = route.value.query;
+  const { search, find } = route.value.query;
   const next = data?.nextCursor;
-  const table = whenLoaded(page, ({ rows }) => {
-    if (rows.length > 0) return h(Table, { ...layout, rows });
-    if (cursors.length > 0) return placeholder("tray", "Nothing is left on this page");
+  const content = whenLoaded(page, ({ rows, timedOut }) => {
+    const unfinished = timedOut && notice("info", "The search reached its time limit. Next continues it.");
+    if (rows.length > 0 || timedOut) return [rows.length > 0 && view(rows), unfinished];
+    if (cursors.length > 0) return placeholder("tray", find ? "No more matches" : "Nothing is left on this page");
+    if (find) return placeholder("search", "No matches");
     return search ? placeholder("tray", "No matches", `Nothing contains “${search}”.`) : empty;
   });
   const pager = h(
@@ -100,5 +120,5 @@ export function PagedTable({ page, empty, ...layout }) {
       button("Next", () => next && setCursors([...cursors, next]), { "aria-disabled": !next }),
     ),
   );
-  return [table, (next || cursors.length > 0) && pager];
+  return [content, (next || cursors.length > 0) && pager];
 }

@@ -1,14 +1,14 @@
 import { h } from "preact";
 import { requestJson } from "../api/http.js";
-import { DEFAULT_DEAD_MESSAGE_QUEUE, QUEUES } from "../api/kinds.js";
+import { QUEUES } from "../api/kinds.js";
 import { inVpn, list, read } from "../api/semp.js";
 import { usePolling } from "../state/polling.js";
 import { link, route } from "../state/route.js";
-import { linkButton } from "../ui/controls.js";
-import { age, bytes, number, plural, words } from "../ui/format.js";
-import { badge, Card, code, notice, Page, stats } from "../ui/layout.js";
+import { bytes, number, words } from "../ui/format.js";
+import { badge, Card, notice, Page, stats } from "../ui/layout.js";
 import { whenLoaded } from "../ui/states.js";
 import { Table } from "../ui/table.js";
+import { NeedsAttention } from "./endpoints/condition.js";
 import { endpointColumns } from "./endpoints/list.js";
 import { Traffic } from "./traffic.js";
 
@@ -20,28 +20,18 @@ export function Overview() {
   const path = inVpn();
   const vpn = usePolling(() => read(path), path);
   const health = usePolling(loadHealth, "health");
-  const alarms = usePolling(() => list(`${path}/alarms`, { where: "active==true" }), path);
   const queues = usePolling(() => list(`${path}/queues`, { sort: "depth", count: 5 }), path);
-  const dead = usePolling(() => read(inVpn("queues", DEFAULT_DEAD_MESSAGE_QUEUE)), path).data?.spooledMsgCount;
-  const summary = [
+  const summary =
     health.data &&
-      !health.error &&
-      (health.data.status === "UP" ? badge("good", "Healthy") : badge("bad", "Not ready")),
-    alarms.data?.count === 0 && !alarms.error && badge("neutral", "No alarms"),
-  ];
+    !health.error &&
+    (health.data.status === "UP" ? badge("neutral", "Server ready") : badge("bad", "Not ready"));
   return h(
     Page,
     { title: "Overview", about: `VPN ${route.value.vpn}`, actions: summary },
-    alarms.data?.rows.map(alarm),
-    dead > 0 &&
-      notice(
-        "warning",
-        `${plural(dead, "message")} could not be delivered.`,
-        linkButton("See why", link(["dead-letters"])),
-      ),
+    h(NeedsAttention, null),
     whenLoaded(vpn, (data) =>
       data.state === "ACTIVE"
-        ? [totals(data), h(Traffic, { vpn: data })]
+        ? [totals(data), h(Traffic, { path })]
         : notice("bad", `This server does not serve the VPN now. Its state is ${data.state}.`),
     ),
     h(
@@ -73,21 +63,4 @@ function totals(vpn) {
     "Live subscribers": number(vpn.subscribers),
     "Running replays": number(vpn.runningReplays),
   });
-}
-
-/** @param {Row} row */
-function alarm({ alarmName, nodeName, subject, detail, whatToDo, since }) {
-  const text = [
-    h("strong", null, [words(alarmName), subject].filter(Boolean).join(": ")),
-    h("p", null, `${detail} (for ${age(since)} on ${nodeName})`),
-    h(
-      "p",
-      null,
-      "What to do: ",
-      String(whatToDo)
-        .split("`")
-        .map((part, index) => (index % 2 ? code(part) : part)),
-    ),
-  ];
-  return notice("warning", text);
 }

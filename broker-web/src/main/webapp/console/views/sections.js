@@ -9,6 +9,7 @@ import { Webhooks } from "./admin/webhooks.js";
 import { Clients } from "./clients.js";
 import { Endpoint } from "./endpoints/detail.js";
 import { Endpoints } from "./endpoints/list.js";
+import { FindMessage } from "./find/page.js";
 import { Snapshot, Snapshots } from "./live/snapshots.js";
 import { TryIt } from "./live/try-it.js";
 import { DeadLettersPage } from "./messages/dead-letters.js";
@@ -37,6 +38,7 @@ export const SECTIONS = {
     { id: "queues", title: "Queues", icon: "queue", view: endpoints(QUEUES) },
     { id: "topicEndpoints", title: "Topic endpoints", icon: "topic", view: endpoints(TOPIC_ENDPOINTS) },
     { id: "dead-letters", title: "Dead letters", icon: "warning", view: DeadLettersPage },
+    { id: "find", title: "Find a message", icon: "search", view: FindMessage },
     { id: "replay", title: "Replay", icon: "replay", view: Replay },
     {
       id: "snapshots",

@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { useErrorBoundary, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { request } from "../api/http.js";
-import { list } from "../api/semp.js";
+import { list, read } from "../api/semp.js";
 import { can, session, signOut } from "../api/session.js";
 import { usePolling } from "../state/polling.js";
 import { link, route } from "../state/route.js";
@@ -12,6 +12,7 @@ import { icon } from "../ui/icons.js";
 import { hint, notice, Page } from "../ui/layout.js";
 import { Overlays, perform } from "../ui/overlays.js";
 import { forbidden, placeholder } from "../ui/states.js";
+import { Alarms } from "./alarms.js";
 import { SECTIONS } from "./sections.js";
 
 /** @param {import("./sections.js").Section} section */
@@ -59,12 +60,14 @@ export function Shell() {
       brand,
       vpnSwitcher(vpns.data ?? []),
       navigation(section),
+      can("monitor") && h(Version, { key: offline }),
       h(Account, null),
     ),
     h(
       "main",
       { ref: main, tabIndex: -1, class: offline ? "offline" : "" },
       offline && notice("bad", "The broker is unavailable, so this page may be out of date. Reconnecting…"),
+      can("monitor") && h(Alarms, null),
       h(Content, { key: link([section, name], {}, vpn), id: section, name }),
     ),
     h(Overlays, null),
@@ -109,6 +112,12 @@ function navigation(current) {
     return links.length > 0 && [hint(group), links];
   });
   return h("nav", { "aria-label": "Main" }, groups);
+}
+
+/** Is recreated after an outage, which may have been an upgrade. */
+function Version() {
+  const { data } = usePolling(() => read("about"), "about", { once: true });
+  return data && h("p", { class: "hint version" }, `Version ${data.version}`, h("br", null), `Commit ${data.commit}`);
 }
 
 function Account() {

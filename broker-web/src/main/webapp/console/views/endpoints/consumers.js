@@ -60,8 +60,8 @@ export function Beans({ where }) {
   );
 }
 
-/** @param {Row} bean */
-function endpointLink({ endpointType, endpointName }) {
+/** @param {Row} row */
+export function endpointLink({ endpointType, endpointName }) {
   const { collection } = endpointType === "queue" ? QUEUES : TOPIC_ENDPOINTS;
   return endpointName && h("a", { href: link([collection, endpointName]) }, endpointName);
 }

@@ -4,26 +4,26 @@ import { inVpn, read } from "../../api/semp.js";
 import { usePolling } from "../../state/polling.js";
 import { link, route } from "../../state/route.js";
 import { age, bytes, number } from "../../ui/format.js";
-import { badge, notice, Page, stats, Tabs } from "../../ui/layout.js";
+import { Page, stats, Tabs } from "../../ui/layout.js";
 import { placeholder, whenLoaded } from "../../ui/states.js";
 import { DeadLetters } from "../messages/dead-letters.js";
 import { Messages } from "../messages/list.js";
 import { Collection } from "../objects/collection.js";
 import { deleteButton, editButton, Settings } from "../objects/editor.js";
 import { EndpointReplay } from "../replay/log.js";
+import { Traffic } from "../traffic.js";
+import { Condition } from "./condition.js";
 import { Consumers } from "./consumers.js";
-import { diagnose } from "./status.js";
+import { quota, statusBadges } from "./status.js";
 
 /** @param {{kind: Kind, name: string}} props */
 export function Endpoint({ kind, name }) {
   const path = inVpn(kind.collection, name);
   const loaded = usePolling(() => read(path), path);
   const target = { kind, path: inVpn(kind.collection) };
-  const status = loaded.data && diagnose(loaded.data);
   const actions = loaded.data &&
-    status &&
     !loaded.error && [
-      badge(status.tone, status.label),
+      statusBadges(loaded.data),
       editButton(target, loaded.data),
       name !== DEFAULT_DEAD_MESSAGE_QUEUE &&
         deleteButton(target, loaded.data, () => location.assign(link([kind.collection]))),
@@ -32,11 +32,11 @@ export function Endpoint({ kind, name }) {
     Page,
     { title: name, parent: kind.title, actions },
     whenLoaded(loaded, (endpoint) => [
-      status?.advice && notice("warning", status.advice),
+      h(Condition, { kind, endpoint }),
       stats({
         Messages: number(endpoint.spooledMsgCount),
         Oldest: age(endpoint.oldestSpooledTime),
-        Size: bytes(endpoint.spooledBytes),
+        Size: [bytes(endpoint.spooledBytes), quota(endpoint)],
         "In flight": number(endpoint.inFlightMsgCount),
         Acknowledged: number(endpoint.acknowledgedMsgs),
         Redelivered: number(endpoint.redeliveredMsgs),
@@ -58,12 +58,17 @@ function tabs(kind, endpoint) {
     if (endpoint.deadMsgQueue) return h(DeadLetters, { queue: endpoint.deadMsgQueue, origin: name });
     return placeholder("tray", "No dead message queue", "Messages that cannot be delivered are deleted.");
   }
+  const { effectiveMaxRedelivery: value, effectiveMaxRedeliverySource: source } = endpoint;
+  const overrides = source === "endpoint" ? undefined : { maxRedelivery: { value, source } };
   return {
-    messages: { title: "Messages", view: () => h(Messages, { path, name, endpoint }) },
+    messages: {
+      title: "Messages",
+      view: () => [h(Traffic, { path, height: 110 }), h(Messages, { path, name, endpoint })],
+    },
     dead: { title: "Dead letters", view: deadLetters },
     consumers: { title: "Consumers", view: () => h(Consumers, { kind, name }) },
     subscriptions: { title: "Subscriptions", view: () => h(Collection, { kind: SUBSCRIPTIONS, parent: path }) },
     replay: { title: "Replay", view: () => h(EndpointReplay, { kind, endpoint }) },
-    settings: { title: "Settings", view: () => h(Settings, { kind, object: endpoint }) },
+    settings: { title: "Settings", view: () => h(Settings, { kind, object: endpoint, overrides }) },
   };
 }

@@ -2,25 +2,25 @@ import { h } from "preact";
 import { inVpn } from "../../api/semp.js";
 import { link, route } from "../../state/route.js";
 import { Search } from "../../ui/controls.js";
-import { age, bytes, plural } from "../../ui/format.js";
-import { badge, Card, Page } from "../../ui/layout.js";
+import { age, plural } from "../../ui/format.js";
+import { Card, Page } from "../../ui/layout.js";
 import { placeholder } from "../../ui/states.js";
 import { numberColumn, PagedTable, usePagedList } from "../../ui/table.js";
 import { createButton } from "../objects/editor.js";
-import { diagnose } from "./status.js";
+import { quota, statusBadges } from "./status.js";
 
 /** What the columns and the status need. */
 const FIELDS =
-  "spooledMsgCount,spooledBytes,oldestSpooledTime,rxMsgRate,txMsgRate,bindCount,redeliveredMsgs," +
-  "heldMsgCount,delayedMsgCount,ingressEnabled,egressEnabled,replayState";
+  "spooledMsgCount,oldestSpooledTime,rxMsgRate,txMsgRate,bindCount,redeliveredMsgs," +
+  "condition,conditionSeverity,replayState,quotaBytes,quotaUsedPercent";
 
 /** @type {(kind: Kind) => Column[]} */
 export const endpointColumns = ({ collection, key }) => [
   { title: "Name", sort: "name", cell: (row) => h("a", { href: link([collection, row[key]]) }, row[key]) },
-  { title: "Status", cell: (row) => badge(diagnose(row).tone, diagnose(row).label) },
+  { title: "Condition", cell: statusBadges },
   { ...numberColumn("Messages", "spooledMsgCount"), sort: "depth" },
   { ...numberColumn("Oldest", "oldestSpooledTime", age), sort: "age" },
-  numberColumn("Size", "spooledBytes", bytes),
+  { title: "Quota", class: "nowrap", cell: quota },
   numberColumn("In/s", "rxMsgRate"),
   numberColumn("Out/s", "txMsgRate"),
   numberColumn("Consumers", "bindCount"),

@@ -6,12 +6,15 @@ import { can } from "../../api/session.js";
 import { usePolling } from "../../state/polling.js";
 import { route, setQuery } from "../../state/route.js";
 import { button, Field, valueOf } from "../../ui/controls.js";
-import { NONE, number, plural, words } from "../../ui/format.js";
+import { NONE, plural } from "../../ui/format.js";
 import { badge, Card, hint, Page } from "../../ui/layout.js";
 import { confirmChange, perform } from "../../ui/overlays.js";
 import { placeholder } from "../../ui/states.js";
 import { buttonColumn, numberColumn, PagedTable, timeColumn, usePagedList } from "../../ui/table.js";
-import { deathReason, EXCEPTION_COLUMN, ID_COLUMN, openMessage } from "./detail.js";
+import { Causes, confirmRetry } from "./causes.js";
+import { deathReason, ID_COLUMN, openMessage } from "./detail.js";
+import { EXCEPTION_COLUMN } from "./failure.js";
+import { MessageSearch, searchQuery } from "./search.js";
 
 /** Any queue is a dead message queue if an endpoint names it as such. */
 async function loadDeadMessageQueues() {
@@ -33,7 +36,7 @@ export function DeadLettersPage() {
   const others = usePolling(loadDeadMessageQueues, inVpn(), { once: true }).data ?? [];
   const options = Object.fromEntries([DEFAULT_DEAD_MESSAGE_QUEUE, ...others, queue].map((name) => [name, name]));
   /** @param {Event} event */
-  const onChange = (event) => setQuery({ queue: valueOf(event) });
+  const onChange = (event) => setQuery({ queue: valueOf(event), cause: undefined });
   return h(
     Page,
     {
@@ -49,7 +52,12 @@ export function DeadLettersPage() {
 /** @param {{queue: string, origin?: string}} props `origin` limits the list and its actions to one endpoint */
 export function DeadLetters({ queue, origin }) {
   const path = inVpn("queues", queue);
-  const page = usePagedList(`${path}/msgs`, { where: origin && `deathEndpointName==${literal(origin)}` });
+  const { cause, find } = route.value.query;
+  const query = searchQuery(
+    origin && `deathEndpointName==${literal(origin)}`,
+    cause && `deadLetterGroupId==${literal(cause)}`,
+  );
+  const page = usePagedList(`${path}/msgs`, query);
   const [ticked, setTicked] = useState(/** @type {number[]} */ ([]));
   const ids = page.data?.rows.map((row) => row.msgId) ?? [];
   const selected = ids.filter((id) => ticked.includes(id));
@@ -57,13 +65,14 @@ export function DeadLetters({ queue, origin }) {
   const actions =
     selected.length > 0
       ? actionsOnSome(path, selected, ` ${selected.length} selected`)
-      : actionsOnAll(path, total, origin);
-  return h(
+      : total > 0 && !cause && !find && actionsOnAll(path, total, origin);
+  const messages = h(
     Card,
     {
       title: total > 0 ? plural(total, "dead letter") : "Dead letters",
-      actions: can("operate") && total > 0 && actions,
+      actions: [cause && button("Show all causes", () => setQuery({ cause: undefined })), can("operate") && actions],
     },
+    can("browse") && h(MessageSearch, null),
     h(PagedTable, {
       page,
       rowKey: "msgId",
@@ -89,6 +98,7 @@ export function DeadLetters({ queue, origin }) {
     total > 0 && !can("browse") && hint("Exceptions are shown to users with the role reprise-browse."),
     openMessage(path),
   );
+  return [h(Causes, { path, origin }), messages];
 }
 
 /** @type {(ids: number[], selected: number[], select: (ids: number[]) => void) => Column} */
@@ -144,23 +154,10 @@ function actionsOnSome(path, ids, suffix) {
 function actionsOnAll(path, total, origin) {
   const selection = origin ? { selector: `JMS_Reprise_DeathQueue = '${origin}'` } : {};
   const subject = plural(total, "dead letter") + (origin ? ` from ${origin}` : "");
-  async function retry() {
-    const { retriedMsgCount, stayed } = await act(path, "retryMsgs", selection);
-    const summary = `Retried ${plural(retriedMsgCount, "message")}.`;
-    const obstacles = Object.entries(stayed).map(
-      ([reason, count]) => `${number(count)} (${words(reason).toLowerCase()})`,
-    );
-    if (obstacles.length > 0) throw new Error(`${summary} Not retried: ${obstacles.join(", ")}.`);
-    return summary;
-  }
   const remove = async () =>
     `Deleted ${plural((await act(path, "deleteMsgs", selection)).deletedMsgCount, "message")}.`;
-  const body =
-    "Each message returns to its endpoint with a new delivery count. Fix the cause first, or it will fail again.";
   return [
-    button("Retry all", () => confirmChange({ title: `Retry ${subject}?`, body, submit: "Retry", run: retry }), {
-      class: "primary",
-    }),
+    button("Retry all", () => confirmRetry(path, subject, selection), { class: "primary" }),
     deletion("Delete all", `Delete ${subject}?`, remove),
   ];
 }

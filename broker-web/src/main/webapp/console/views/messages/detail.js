@@ -1,12 +1,13 @@
 import { h } from "preact";
 import { child, read } from "../../api/semp.js";
 import { usePolling } from "../../state/polling.js";
-import { route, setQuery } from "../../state/route.js";
-import { button } from "../../ui/controls.js";
-import { bytes, plural, time } from "../../ui/format.js";
-import { code, facts, hint, notice, toolbar } from "../../ui/layout.js";
+import { link, route, setQuery } from "../../state/route.js";
+import { button, linkButton } from "../../ui/controls.js";
+import { bytes, plural, time, words } from "../../ui/format.js";
+import { code, facts, notice, toolbar } from "../../ui/layout.js";
 import { Dialog } from "../../ui/overlays.js";
 import { whenLoaded } from "../../ui/states.js";
+import { failureDetail } from "./failure.js";
 import { Payload } from "./payload.js";
 
 /** @type {Record<string, string>} */
@@ -30,19 +31,6 @@ export const ID_COLUMN = {
     button(msgId, () => setQuery({ message: msgId }), { class: "link", "aria-label": `Open message ${msgId}` }),
 };
 
-/** @type {Column} */
-export const EXCEPTION_COLUMN = {
-  title: "Last exception",
-  cell: (row) =>
-    row.lastExceptionClass &&
-    h(
-      "div",
-      { class: "exception" },
-      h("strong", null, row.lastExceptionClass.split(".").at(-1)),
-      hint(row.lastExceptionMessage),
-    ),
-};
-
 /**
  * Shows the message that the view's `message` parameter names, if any.
  * @param {string} parent the path of an endpoint or replay log
@@ -60,10 +48,11 @@ function MessageDialog({ id, path, actions }) {
     Dialog,
     { title: `Message ${id}`, wide: true, onClose: () => setQuery({ message: undefined }) },
     whenLoaded(loaded, (message) => [
-      message.lastExceptionClass &&
-        notice("bad", [h("strong", null, message.lastExceptionClass), h("p", null, message.lastExceptionMessage)]),
+      failureDetail(message),
+      message.pendingAction &&
+        notice("info", `When the running attempt ends: ${words(message.pendingAction).toLowerCase()}.`),
+      toolbar(linkButton("History", link(["find"], { id })), actions?.(message)),
       messageFacts(message),
-      toolbar(actions?.(message)),
       h("h3", null, "Payload"),
       h(Payload, { path }),
     ]),

@@ -7,7 +7,10 @@ import { badge, Card } from "../../ui/layout.js";
 import { confirmChange, perform } from "../../ui/overlays.js";
 import { placeholder } from "../../ui/states.js";
 import { numberColumn, PagedTable, textColumn, timeColumn, usePagedList } from "../../ui/table.js";
-import { EXCEPTION_COLUMN, ID_COLUMN, openMessage } from "./detail.js";
+import { messageActions } from "./actions.js";
+import { ID_COLUMN, openMessage } from "./detail.js";
+import { EXCEPTION_COLUMN, hasFailure } from "./failure.js";
+import { MessageSearch, searchQuery } from "./search.js";
 
 /** @type {Record<string, Tone>} */
 const TONES = { "in-flight": "info", delayed: "warning", "in-doubt": "warning", held: "bad" };
@@ -17,12 +20,12 @@ const TONES = { "in-flight": "info", delayed: "warning", "in-doubt": "warning", 
  * @param {{path: string, name: string, endpoint: Row}} props
  */
 export function Messages({ path, name, endpoint }) {
-  const page = usePagedList(`${path}/msgs`);
+  const page = usePagedList(`${path}/msgs`, searchQuery());
   const release = async () => `Released ${plural((await act(path, "releaseMsgs")).releasedMsgCount, "message")}.`;
   const purge = () =>
     confirmChange({
       title: `Purge ${name}?`,
-      body: `It holds ${plural(endpoint.spooledMsgCount, "message")}. All that are not in flight are deleted permanently.`,
+      body: `It holds ${plural(endpoint.spooledMsgCount, "message")}. They are deleted permanently, except those that a consumer is processing for the first time.`,
       submit: "Purge",
       danger: true,
       run: async () => `Deleted ${plural((await act(path, "deleteMsgs")).deletedMsgCount, "message")}.`,
@@ -34,6 +37,7 @@ export function Messages({ path, name, endpoint }) {
   return h(
     Card,
     { title: "Messages", actions },
+    can("browse") && h(MessageSearch, null),
     h(PagedTable, {
       page,
       rowKey: "msgId",
@@ -44,13 +48,13 @@ export function Messages({ path, name, endpoint }) {
           title: "State",
           cell: ({ state }) => badge(TONES[state] ?? "neutral", state === "free" ? "Ready" : words(state)),
         },
-        Boolean(page.data?.rows.some((row) => row.lastExceptionClass)) && EXCEPTION_COLUMN,
+        Boolean(page.data?.rows.some(hasFailure)) && EXCEPTION_COLUMN,
         numberColumn("Attempts", "deliveryCount"),
         numberColumn("Size", "size", bytes),
         timeColumn("Received", "spooledTime"),
       ],
       empty: placeholder("check", "No messages are waiting"),
     }),
-    openMessage(path),
+    openMessage(path, ({ msgId }) => messageActions(path, endpoint, msgId)),
   );
 }

@@ -1,6 +1,6 @@
 import { h } from "preact";
 import { can } from "../../api/session.js";
-import { Card } from "../../ui/layout.js";
+import { Card, notice } from "../../ui/layout.js";
 import { placeholder } from "../../ui/states.js";
 import { buttonColumn, PagedTable, usePagedList } from "../../ui/table.js";
 import { createButton, deleteButton, editButton } from "./editor.js";
@@ -15,7 +15,10 @@ export function Collection({ kind, parent, api, columns, href, builtIn }) {
   /** @type {Column} */
   const name = {
     title: kind.keyLabel ?? "Name",
-    cell: (row) => (href ? h("a", { href: href(row[kind.key]) }, row[kind.key]) : row[kind.key]),
+    cell: (row) => [
+      href ? h("a", { href: href(row[kind.key]) }, row[kind.key]) : row[kind.key],
+      row.warning && notice("warning", row.warning),
+    ],
   };
   const buttons = buttonColumn((row) => [
     columns && editButton(target, row),

@@ -6,7 +6,7 @@ import { can } from "../../api/session.js";
 import { usePolling } from "../../state/polling.js";
 import { button, Field, valueOf } from "../../ui/controls.js";
 import { NONE, number, words } from "../../ui/format.js";
-import { Card, facts } from "../../ui/layout.js";
+import { Card, facts, hint } from "../../ui/layout.js";
 import { confirmChange, Dialog, DialogForm, openDialog } from "../../ui/overlays.js";
 import { whenLoaded } from "../../ui/states.js";
 
@@ -59,9 +59,11 @@ function Editor({ kind, path, object }) {
     async function run({ name }) {
       const edited = settings.filter((setting) => setting.name in changes);
       const body = Object.fromEntries(edited.map((setting) => [setting.name, typed(setting, changes[setting.name])]));
-      if (object) await configure("PATCH", objectPath({ kind, path }, object), body);
-      else await configure("POST", path, { [kind.key]: name, ...body });
-      return object ? `Saved ${kind.noun} ${object[kind.key]}.` : `Created ${kind.noun} ${name}.`;
+      const { meta } = object
+        ? await configure("PATCH", objectPath({ kind, path }, object), body)
+        : await configure("POST", path, { [kind.key]: name, ...body });
+      const done = object ? `Saved ${kind.noun} ${object[kind.key]}.` : `Created ${kind.noun} ${name}.`;
+      return meta.warnings ? { warning: [done, ...meta.warnings].join(" ") } : done;
     }
     /** @param {Row} setting */
     const field = (setting) =>
@@ -121,14 +123,22 @@ function settingField(setting, value, set) {
   return h(Field, setting.writeOnly ? { ...input, type: "password", autocomplete: "new-password" } : input);
 }
 
-/** @param {{kind: Kind, object: Row, actions?: Children}} props */
-export function Settings({ kind, object, actions }) {
-  /** @param {Row} setting */
-  function shown({ name, description, unit = "" }) {
-    const value = object[name];
+/**
+ * @typedef {Record<string, {value: unknown, source: string}>} Overrides values that apply instead of the object's own
+ * @param {{kind: Kind, object: Row, overrides?: Overrides, actions?: Children}} props
+ */
+export function Settings({ kind, object, overrides = {}, actions }) {
+  /** @type {(setting: Row, value: any) => string} */
+  const text = ({ description, unit = "" }, value) => {
     if (value === 0) return description.includes("0 means no limit") ? "No limit" : "0";
     if (typeof value === "boolean") return value ? "Yes" : "No";
     return typeof value === "number" ? `${number(value)} ${unit}` : value || NONE;
+  };
+  /** @param {Row} setting */
+  function shown(setting) {
+    const own = text(setting, object[setting.name]);
+    const override = overrides[setting.name];
+    return override ? [text(setting, override.value), hint(`Set by ${override.source}. Otherwise: ${own}`)] : own;
   }
   const values = whenLoaded(useAttributes(kind), ({ settings }) =>
     facts(Object.fromEntries(settings.map((setting) => [words(setting.name), shown(setting)]))),

@@ -11,6 +11,7 @@ import { confirmChange } from "../../ui/overlays.js";
 import { placeholder, whenLoaded } from "../../ui/states.js";
 import { numberColumn, PagedTable, textColumn, timeColumn, usePagedList } from "../../ui/table.js";
 import { ID_COLUMN, openMessage } from "../messages/detail.js";
+import { MessageSearch, searchQuery } from "../messages/search.js";
 import { Collection } from "../objects/collection.js";
 import { createButton, deleteButton, editButton } from "../objects/editor.js";
 import { ReplayProgress, RunningReplays } from "./progress.js";
@@ -123,8 +124,9 @@ function LoggedMessages({ path }) {
   return h(
     Card,
     { title: "Newest first" },
+    h(MessageSearch, null),
     h(PagedTable, {
-      page: usePagedList(`${path}/msgs`, { order: "desc", select: "msgId,topic,size,spooledTime" }),
+      page: usePagedList(`${path}/msgs`, { ...searchQuery(), order: "desc", select: "msgId,topic,size,spooledTime" }),
       rowKey: "msgId",
       columns: [
         ID_COLUMN,

@@ -8,7 +8,7 @@ import { usePolling } from "../../state/polling.js";
 import { link, route, setQuery } from "../../state/route.js";
 import { button, Field, Form, valueOf } from "../../ui/controls.js";
 import { localInput, number, plural, time } from "../../ui/format.js";
-import { Card, facts, notice, stats } from "../../ui/layout.js";
+import { Card, code, facts, notice, stats } from "../../ui/layout.js";
 import { confirmChange } from "../../ui/overlays.js";
 import { isReplaying } from "../endpoints/status.js";
 import { Timeline } from "./timeline.js";
@@ -48,10 +48,17 @@ export function StartReplay({ log, target }) {
     setPreset("");
   }
   /** @param {Row} values */
-  function onSubmit({ collection, name, rate }) {
+  function onSubmit({ collection, name, rate, selector, backlog }) {
     // The broker rejects a start before the log was created. Here that simply means from the beginning.
     const start = query.after ? { afterMsg: query.after } : from && from > log.createdTime ? { fromTime: from } : {};
-    return preview(target ?? { collection, name }, { ...start, toTime: to, ratePerSecond: Number(rate) });
+    const request = {
+      ...start,
+      toTime: to,
+      ratePerSecond: Number(rate),
+      selector: selector.trim() || undefined,
+      keepBacklog: backlog === "keep",
+    };
+    return preview(target ?? { collection, name }, request);
   }
   return h(
     Card,
@@ -81,6 +88,7 @@ export function StartReplay({ log, target }) {
         }),
         h(Field, { label: "Messages per second", name: "rate", type: "number", min: 1, placeholder: "No limit" }),
         !target && h(EndpointPicker, null),
+        h(Scope, null),
       ),
     ),
   );
@@ -101,6 +109,28 @@ function TimeField({ label, help, initial, onEdit }) {
     defaultValue,
     onInput,
   });
+}
+
+/** As in the API, a selector keeps the backlog unless the user chooses otherwise. */
+function Scope() {
+  const [hasSelector, setHasSelector] = useState(false);
+  const [chosen, setChosen] = useState("");
+  return [
+    h(Field, {
+      label: "Only messages that match",
+      name: "selector",
+      placeholder: "customer = 42",
+      help: "A message selector. Empty replays all.",
+      onInput: (/** @type {Event} */ event) => setHasSelector(valueOf(event).trim() !== ""),
+    }),
+    h(Field, {
+      label: "Waiting messages",
+      name: "backlog",
+      options: { replace: "Replace them", keep: "Keep them" },
+      value: chosen || (hasSelector ? "keep" : "replace"),
+      onChange: (/** @type {Event} */ event) => setChosen(valueOf(event)),
+    }),
+  ];
 }
 
 function EndpointPicker() {
@@ -141,30 +171,27 @@ async function preview({ collection, name }, request) {
   const path = inVpn(collection, name);
   const progress = link([collection, name, "replay"], route.value.query);
   const [counts, endpoint] = await Promise.all([act(path, "startReplay", { ...request, dryRun: true }), read(path)]);
-  const lost = counts.removedNotLoggedMsgCount;
+  const lost = counts.discardedMsgCount;
   const body = [
     stats({
       "In the range": number(counts.loggedMsgCount),
       "To be replayed": number(counts.matchingMsgCount),
-      "To be removed": number(counts.removedMsgCount),
+      ...(request.keepBacklog ? { Kept: number(counts.keptMsgCount) } : { "Never delivered": number(lost) }),
     }),
+    notice(lost > 0 ? "bad" : "neutral", counts.summary),
     facts({
       "First message": time(counts.fromTime),
       End: request.toTime ? time(request.toTime) : "The newest message",
+      Selector: request.selector && code(request.selector),
     }),
-    h("p", null, "The replayed messages replace the current backlog. Live messages follow them."),
     counts.matchingMsgCount === 0 &&
-      notice("warning", "No message in this range matches the endpoint's subscriptions."),
-    isReplaying(endpoint) && notice("warning", "This cancels the replay that is running."),
-    counts.removedMsgCount > lost &&
-      (request.fromTime || request.afterMsg || request.toTime) &&
-      notice("warning", "Waiting messages outside this range are removed without being delivered."),
-    counts.topicFilterRemark && notice("info", counts.topicFilterRemark),
-    lost > 0 &&
       notice(
-        "bad",
-        `The replay removes ${plural(lost, "message")} that the log does not hold. This cannot be undone once it completes.`,
+        "warning",
+        `No message in this range matches the endpoint's subscriptions${request.selector ? " and the selector" : ""}` +
+          (counts.keptMsgCount > 0 ? ", apart from any that are still waiting." : "."),
       ),
+    isReplaying(endpoint) && notice("warning", "This cancels the replay that is running."),
+    counts.topicFilterRemark && notice("info", counts.topicFilterRemark),
     lost > 0 && h(Field, { type: "checkbox", required: true, label: `Discard ${plural(lost, "message")}` }),
   ];
   async function run() {

@@ -121,9 +121,12 @@ class MonitoringFilesTest {
                 .add("values", before.getOrDefault(series, "_") + " " + value)));
         JsonArrayBuilder expectations = Json.createArrayBuilder();
         queries.forEach(query -> expectations.add(Json.createObjectBuilder(Map.of(
-                "expr", "count((" + query + ") >= 0) > bool 0",
-                "eval_time", "1m",
-                "exp_samples", List.of(Map.of("labels", "{}", "value", 1))))));
+                "expr",
+                "count((" + query + ") >= 0) > bool 0",
+                "eval_time",
+                "1m",
+                "exp_samples",
+                List.of(Map.of("labels", "{}", "value", 1))))));
         JsonArrayBuilder tests = Json.createArrayBuilder()
                 .add(Json.createObjectBuilder()
                         .add("interval", "1m")
@@ -143,6 +146,10 @@ class MonitoringFilesTest {
     }
 
     private static List<String> matches(String regex, String text) {
-        return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1)).toList();
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
     }
 }

@@ -62,6 +62,7 @@ public final class MonitorVpns extends EngineResource {
             "clientProfiles",
             "alarms",
             "msgHistories",
+            "recentTraffic",
             "rejections");
 
     @GET

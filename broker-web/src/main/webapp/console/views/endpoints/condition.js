@@ -1,0 +1,81 @@
+import { h } from "preact";
+import { DEFAULT_DEAD_MESSAGE_QUEUE, QUEUES, TOPIC_ENDPOINTS } from "../../api/kinds.js";
+import { child, inVpn, list, read } from "../../api/semp.js";
+import { usePolling } from "../../state/polling.js";
+import { link } from "../../state/route.js";
+import { linkButton } from "../../ui/controls.js";
+import { Card, hint, notice, toolbar } from "../../ui/layout.js";
+import { numberColumn, Table } from "../../ui/table.js";
+import { messageActions } from "../messages/actions.js";
+import { failureSummary } from "../messages/failure.js";
+import { conditionBadge, SEVERITY_TONES } from "./status.js";
+
+const MAX_LISTED = 10;
+
+/**
+ * Says what is wrong with an endpoint. If one message is the cause, it offers to remove that message.
+ * @param {{kind: Kind, endpoint: Row}} props
+ */
+export function Condition({ kind, endpoint }) {
+  const { [kind.key]: name, condition, conditionSeverity, conditionReason, conditionMsgId: id } = endpoint;
+  if (condition === "ok") return null;
+  const path = inVpn(kind.collection, name);
+  return notice(
+    SEVERITY_TONES[conditionSeverity],
+    [h("p", null, conditionReason), id > 0 && h(Cause, { path: child(path, "msgs", id) })],
+    id > 0 &&
+      toolbar(
+        linkButton("Open message", link([kind.collection, name, "messages"], { message: id })),
+        messageActions(path, endpoint, id),
+      ),
+  );
+}
+
+/** @param {{path: string}} props */
+function Cause({ path }) {
+  const { data } = usePolling(() => read(path), path, { once: true });
+  return data && failureSummary(data);
+}
+
+/** @param {string} vpn its path */
+async function loadTroubled(vpn) {
+  const select = "condition,conditionSeverity,conditionReason,spooledMsgCount";
+  const lists = [QUEUES, TOPIC_ENDPOINTS].map(async ({ collection, key }) => {
+    /** @param {string} where */
+    const load = (where) => list(`${vpn}/${collection}`, { where, select: `${key},${select}`, count: MAX_LISTED + 1 });
+    const { rows, nextCursor } = await load("conditionSeverity!=ok,conditionSeverity!=info");
+    // Warnings must not crowd out what is critical.
+    const critical = nextCursor ? (await load("conditionSeverity==critical")).rows : [];
+    const rest = rows.filter((row) => !critical.some((other) => other[key] === row[key]));
+    return [...critical, ...rest].map((row) => ({
+      ...row,
+      name: row[key],
+      href: link(row.queueName === DEFAULT_DEAD_MESSAGE_QUEUE ? ["dead-letters"] : [collection, row[key]]),
+    }));
+  });
+  /** @param {Row} row */
+  const rank = (row) => Number(row.conditionSeverity !== "critical");
+  return (await Promise.all(lists)).flat().sort((a, b) => rank(a) - rank(b));
+}
+
+/** @type {Column[]} */
+const COLUMNS = [
+  { title: "Name", cell: ({ name, href }) => h("a", { href }, name) },
+  { title: "Condition", cell: conditionBadge },
+  numberColumn("Messages", "spooledMsgCount"),
+  { title: "Reason", class: "prose", cell: (row) => row.conditionReason },
+];
+
+/** The endpoints whose condition is a warning or critical, worst first. */
+export function NeedsAttention() {
+  const vpn = inVpn();
+  const { data: rows = [] } = usePolling(() => loadTroubled(vpn), vpn);
+  return (
+    rows.length > 0 &&
+    h(
+      Card,
+      { title: "Needs attention", actions: rows.length > MAX_LISTED && hint(`Only the first ${MAX_LISTED} are shown`) },
+      h(Table, { columns: COLUMNS, rows: rows.slice(0, MAX_LISTED), rowKey: "href" }),
+    )
+  );
+}
