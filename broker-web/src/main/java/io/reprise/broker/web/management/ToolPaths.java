@@ -12,6 +12,7 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.request.RequestTarget;
+import io.reprise.broker.web.security.Roles;
 import jakarta.annotation.Priority;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Accepts two habits of SEMP tools at the server's root: Ansible's private API prefixes, and the {@code +} that Ansible and KEDA send for
@@ -48,12 +50,17 @@ public final class ToolPaths implements ContainerRequestFilter {
             return;
         }
         URI uri = request.getUriInfo().getRequestUri();
-        String path =
-                withSpaces(PRIVATE_API.matcher(uri.getRawPath()).replaceFirst("/SEMP/v2/$1/"), request.getMethod());
+        String written = PRIVATE_API.matcher(uri.getRawPath()).replaceFirst("/SEMP/v2/$1/");
+        String path = mayListNames(request) ? withSpaces(written, request.getMethod()) : written;
         if (!path.equals(uri.getRawPath())) {
             request.setRequestUri(URI.create(uri.getScheme() + "://" + uri.getRawAuthority() + path
                     + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery())));
         }
+    }
+
+    /** This filter runs before the role check, whose refusal quotes the path and would show whether the name exists. */
+    private static boolean mayListNames(ContainerRequestContext request) {
+        return Stream.of(Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR).anyMatch(request.getSecurityContext()::isUserInRole);
     }
 
     /** A client encodes all names in the same way, so the first name with a {@code +} decides for the whole path. */

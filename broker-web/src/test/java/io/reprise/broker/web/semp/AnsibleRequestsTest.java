@@ -90,6 +90,21 @@ class AnsibleRequestsTest {
                 .containsExactly("a b", "a b c");
     }
 
+    @ParameterizedTest
+    @CsvSource({"client", "browse"})
+    void refusalDoesNotRevealWhetherANameWithASpaceExists(String user) {
+        HttpCalls calls = server.as(user).atServerRoot();
+        TestResponse missing = calls.get(QUEUES + "/a+b");
+        ok("POST", QUEUES, "{'queueName':'a b'}");
+
+        TestResponse existing = calls.get(QUEUES + "/a+b");
+
+        assertThat(existing.status()).isEqualTo(403);
+        assertThat(existing.text()).isEqualTo(missing.text());
+        assertThat(server.as("monitor").atServerRoot().get(QUEUES + "/a+b").status())
+                .isEqualTo(200);
+    }
+
     @Test
     void replayLogIsTrimmedThroughThePrivateActionApi() {
         ok("POST", VPNS + "/default/replayLogs", "{'replayLogName':'my log'}");
