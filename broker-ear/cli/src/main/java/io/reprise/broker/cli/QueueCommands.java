@@ -1,11 +1,16 @@
 package io.reprise.broker.cli;
 
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.settings.Attribute;
 import jakarta.json.JsonObject;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -108,11 +113,12 @@ record QueueCommands(Session session) {
                             description = "A queue attribute, such as maxRedelivery=5 or egressEnabled=false.")
                     Map<String, String> settings) {
         Map<String, Object> attributes = attributes(name, settings);
-        JsonObject before = session.semp().monitor(Semp.queue(name));
+        JsonObject before = session.semp().config(Semp.queue(name));
         JsonObject after = session.semp().change(Semp.queue(name), attributes);
-        String changes = settings.keySet().stream()
-                .filter(key ->
-                        after.containsKey(key) && !Fields.text(before, key).equals(Fields.text(after, key)))
+        // One setting can replace another, as a quota in MB does an exact one. Aliases would repeat a change.
+        String changes = after.keySet().stream()
+                .filter(key -> settings.containsKey(key) || declared(key).isPresent())
+                .filter(key -> !Fields.text(before, key).equals(Fields.text(after, key)))
                 .map(key -> key + ": " + Fields.text(before, key) + " -> " + Fields.text(after, key))
                 .collect(Collectors.joining(", "));
         session.print(
@@ -131,9 +137,16 @@ record QueueCommands(Session session) {
         return attributes;
     }
 
+    private static Optional<Attribute<?>> declared(String name) {
+        return EndpointAttributes.ALL.stream()
+                .<Attribute<?>>flatMap(each -> Stream.ofNullable(each.on(EndpointKind.QUEUE)))
+                .filter(attribute -> attribute.name().equals(name))
+                .findFirst();
+    }
+
     private static Object typed(String attribute, String value) {
-        // These two hold names, which may look like numbers.
-        if (attribute.equals("owner") || attribute.equals("deadMsgQueue")) {
+        // A name or a selector may look like a number or a flag.
+        if (declared(attribute).filter(known -> known.read(value) != null).isPresent()) {
             return value;
         }
         if (value.matches("(?i)true|false")) {

@@ -28,6 +28,10 @@ record Semp(BrokerHttp http, String vpn) {
         return http.get(path("monitor", pathAndQuery));
     }
 
+    JsonObject config(String path) {
+        return Fields.child(http.get(path("config", path)), "data");
+    }
+
     JsonObject create(String collection, Map<String, ?> attributes) {
         return Fields.child(http.send("POST", path("config", collection), attributes), "data");
     }
