@@ -60,7 +60,8 @@ public final class ToolPaths implements ContainerRequestFilter {
 
     /** This filter runs before the role check, whose refusal quotes the path and would show whether the name exists. */
     private static boolean mayListNames(ContainerRequestContext request) {
-        return Stream.of(Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR).anyMatch(request.getSecurityContext()::isUserInRole);
+        return Stream.of(Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR)
+                .anyMatch(request.getSecurityContext()::isUserInRole);
     }
 
     /** A client encodes all names in the same way, so the first name with a {@code +} decides for the whole path. */
