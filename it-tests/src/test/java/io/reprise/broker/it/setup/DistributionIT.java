@@ -132,6 +132,8 @@ class DistributionIT {
         assertThat(List.of(
                         "offline/reprise-setup.cli",
                         "docs/installation.md",
+                        "monitoring/reprise-alerts.yml",
+                        "monitoring/reprise-dashboard.json",
                         "licenses/Apache-2.0.txt",
                         "licenses/LGPL-2.1.txt",
                         "licenses/uplot/LICENSE",
