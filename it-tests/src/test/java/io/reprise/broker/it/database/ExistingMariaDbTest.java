@@ -3,7 +3,8 @@ package io.reprise.broker.it.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.it.EmbeddedBroker;
+import io.reprise.broker.it.junit.RepriseTest;
+import io.reprise.broker.it.junit.TestBroker;
 import io.reprise.broker.it.process.JavaProcess;
 import io.reprise.broker.it.suite.BrokerDatabase;
 import io.reprise.broker.it.suite.SharedDatabase;
@@ -15,17 +16,39 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 class ExistingMariaDbTest {
     private final TestSchema theirs = TestSchema.create();
 
-    /** Uses the kit's database as a test does, and leaves the clean-up to the end of the process. */
+    /** Runs an annotated test, and leaves the clean-up to the end of the process. */
+    @RepriseTest
     public static final class TestRun {
         public static void main(String[] arguments) {
-            BrokerDatabase database = BrokerDatabase.embedded(SharedDatabase.newSchema());
-            EmbeddedBroker.start(database.url(), database.user(), database.password())
-                    .close();
-            System.out.println("used " + database.url());
+            SummaryGeneratingListener results = new SummaryGeneratingListener();
+            LauncherFactory.create()
+                    .execute(
+                            LauncherDiscoveryRequestBuilder.request()
+                                    .selectors(DiscoverySelectors.selectClass(TestRun.class))
+                                    .build(),
+                            results);
+            results.getSummary().getFailures().forEach(failure -> System.out.println(failure.getException()));
+            System.out.println(
+                    "used " + BrokerDatabase.embedded(SharedDatabase.newSchema()).url());
+            System.exit(results.getSummary().getTestsSucceededCount() == 1 ? 0 : 1);
+        }
+
+        @Test
+        void messageSurvivesARestart(TestBroker broker) {
+            broker.createQueue("orders");
+            broker.sendToQueue("orders", "1");
+
+            broker.restart();
+
+            broker.assertThatMessage().withBody("1").isQueued();
         }
     }
 
@@ -41,7 +64,7 @@ class ExistingMariaDbTest {
         assertThat(run.exitStatus()).as("%s", run.outputLines()).isZero();
         assertThat(run.outputLines())
                 .anyMatch(line ->
-                        line.startsWith("used " + SharedDatabase.server().jdbcUrl("reprise_test_")));
+                        line.contains("used " + SharedDatabase.server().jdbcUrl("reprise_test_")));
         assertThat(theirs.column("SHOW DATABASES LIKE 'reprise_test%'")).isEmpty();
         assertThat(theirs.column("SHOW TABLES")).containsExactly("invoice");
     }
