@@ -1,19 +1,23 @@
 package io.reprise.broker.cli;
 
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The JDBC URL of the broker's database. Errors never quote it, because a mistyped one may hold a password.
  *
  * @param server the URL up to the database's name
- * @param options the driver's options, including the recommended ones that were not given
+ * @param given the driver's options as they were given, each as {@code name=value}
  */
-record DatabaseUrl(String server, String database, String options) {
+record DatabaseUrl(String server, String database, List<String> given) {
     private static final Pattern URL = Pattern.compile(
             "(?:jdbc:)?(?:mariadb|mysql):((?:[a-z-]+:)?//[^/?\\s]+)/([\\w$-]{1,64})/?(?:\\?(\\S*))?",
             Pattern.CASE_INSENSITIVE);
@@ -32,15 +36,38 @@ record DatabaseUrl(String server, String database, String options) {
             throw ExitCode.USAGE.failure(
                     "--db-url must name a server and a database, like jdbc:mariadb://localhost:3306/reprise.");
         }
-        Map<String, String> options = new LinkedHashMap<>();
-        RECOMMENDED.forEach(option -> options.put(option.split("=", 2)[0], option));
-        for (String option : url.group(3) == null ? new String[0] : url.group(3).split("&", -1)) {
-            options.put(option.split("=", 2)[0], option);
-        }
-        return new DatabaseUrl(
-                "jdbc:mariadb:" + url.group(1) + "/",
-                url.group(2),
-                options.values().stream().filter(option -> !option.isEmpty()).collect(Collectors.joining("&")));
+        return new DatabaseUrl("jdbc:mariadb:" + url.group(1) + "/", url.group(2), split(url.group(3)));
+    }
+
+    private static List<String> split(@Nullable String options) {
+        return Stream.of(Objects.toString(options, "").split("&", -1))
+                .filter(option -> !option.isEmpty())
+                .toList();
+    }
+
+    private static String name(String option) {
+        return option.split("=", 2)[0];
+    }
+
+    /** Adds the recommended options that were not given. */
+    private String options() {
+        return String.join("&", byName(Stream.concat(RECOMMENDED.stream(), given.stream())));
+    }
+
+    /** The last value of an option counts. */
+    private static Collection<String> byName(Stream<String> options) {
+        Map<String, String> last = new LinkedHashMap<>();
+        options.forEach(option -> last.put(name(option), option));
+        return last.values();
+    }
+
+    /** Returns the name of a given option that the other URL lacks, or has with another value. */
+    Optional<String> optionMissingFrom(String other) {
+        List<String> present = split(other.replaceFirst("^[^?]*\\??", ""));
+        return byName(given.stream()).stream()
+                .filter(option -> !present.contains(option))
+                .map(DatabaseUrl::name)
+                .findFirst();
     }
 
     String withoutOptions() {
@@ -48,10 +75,10 @@ record DatabaseUrl(String server, String database, String options) {
     }
 
     String withoutDatabase() {
-        return server + "?" + options;
+        return server + "?" + options();
     }
 
     String complete() {
-        return withoutOptions() + "?" + options;
+        return withoutOptions() + "?" + options();
     }
 }

@@ -100,26 +100,54 @@ final class InstallCommand implements Runnable {
         } else if (target.begin("User", "add " + administrator.name() + roles)) {
             administrator.add();
         }
-        check(database, administrator);
+        if (state.isClusterNode() && target.runningAt().isEmpty()) {
+            // A node starts only with its own transaction node identifier, which is on its usual command line.
+            target.report("Check", "skipped on a stopped cluster node. Start it as usual, and run this command again");
+        } else {
+            check(database, administrator);
+        }
     }
 
-    private void requireCompatible(ServerState state, DatabaseSetup database) {
+    private void requireCompatible(ServerState state, DatabaseSetup database) throws IOException {
         if (!state.hasMessaging()) {
             throw ExitCode.USAGE.failure(
                     target.configurationFile() + " has no messaging subsystem. Use standalone-full.xml.");
         }
         if (state.isSetUp()) {
-            requireSame(
-                    "database",
-                    state.databaseUrl().split("\\?", 2)[0],
-                    database.url().withoutOptions());
-            requireSame("database user", state.credential("user-name"), databaseUser);
             requireSame("mode", state.mode(), mode == null ? state.mode() : mode);
-            String stored = state.credential("password");
-            if (!stored.isEmpty() && !stored.contains("${") && !stored.equals(storedPassword(database))) {
-                throw conflict("another database password");
-            }
+            requireSameDatasource(state, database);
+            compareDriver(state, database);
         }
+    }
+
+    /** A second run does not change the datasource, so it must not seem to apply an option such as {@code sslMode}. */
+    private void requireSameDatasource(ServerState state, DatabaseSetup database) {
+        String url = state.databaseUrl();
+        requireSame("database", url.split("\\?", 2)[0], database.url().withoutOptions());
+        database.url()
+                .optionMissingFrom(url)
+                .filter(option -> !url.contains("${"))
+                .ifPresent(option -> {
+                    throw conflict("another value of the URL's option " + option);
+                });
+        requireSame("database user", state.credential("user-name"), databaseUser);
+        String stored = state.credential("password");
+        if (!stored.isEmpty() && !stored.contains("${") && !stored.equals(storedPassword(database))) {
+            throw conflict(
+                    passwordFromEnvironment
+                            ? "the database password in its configuration"
+                            : "another database password");
+        }
+    }
+
+    private void compareDriver(ServerState state, DatabaseSetup database) throws IOException {
+        if (state.driverDigest().equals(Distribution.digest(database.driverJar()))) {
+            return;
+        }
+        if (driver != null) {
+            throw conflict("another driver than " + driver);
+        }
+        target.report("Warning", "the server keeps its driver, which is not the bundled one");
     }
 
     /** An expression cannot be compared here. */
@@ -145,7 +173,9 @@ final class InstallCommand implements Runnable {
         if (state.hasBroker() && !deployed) {
             session.confirm("The deployed broker will be replaced, and may migrate its database. Take a backup first.");
         } else if (state.hasApplications() && target.runningAt().isEmpty()) {
-            session.confirm("The check starts the server for a moment, with its applications.");
+            if (!state.isClusterNode()) {
+                session.confirm("The check starts the server for a moment, with its applications.");
+            }
         } else if (state.hasApplications() && !deployed) {
             session.confirm("The server will be reloaded, and its applications will use Reprise.");
         }

@@ -15,10 +15,30 @@ record RoundTrip(BrokerHttp http, String vpn) {
     void run() throws InterruptedException {
         awaitReady();
         Semp semp = new Semp(http, vpn);
+        if (semp.list("/replayLogs").isEmpty()) {
+            useQueue(semp);
+        } else {
+            useOwnVpn();
+        }
+    }
+
+    /** A replay log would keep the message, and its export could not be published once the queue is gone. */
+    private void useOwnVpn() {
+        Semp own =
+                new Semp(http, "install-check-" + UUID.randomUUID().toString().substring(0, 8));
+        http.send("POST", "/SEMP/v2/config/msgVpns", Map.of("msgVpnName", own.vpn()));
+        try {
+            useQueue(own);
+        } finally {
+            own.delete("");
+        }
+    }
+
+    private void useQueue(Semp semp) {
         String queue = "reprise-install-check-" + UUID.randomUUID();
         semp.create("/queues", Map.of("queueName", queue, "ingressEnabled", true, "egressEnabled", true));
         try {
-            sendAndReceive("/rest/v1/" + BrokerHttp.encode(vpn) + "/QUEUE/" + queue, queue);
+            sendAndReceive("/rest/v1/" + BrokerHttp.encode(semp.vpn()) + "/QUEUE/" + queue, queue);
         } finally {
             semp.delete(Semp.queue(queue));
         }

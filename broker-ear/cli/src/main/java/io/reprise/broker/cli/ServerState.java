@@ -18,6 +18,7 @@ import org.xml.sax.helpers.DefaultHandler;
 /** What a server's configuration file says about Reprise. A running server keeps the file up to date. */
 record ServerState(Document file, List<String> scannedDeployments) {
     static final String EAR = "broker-ear.ear";
+    private static final String DRIVER = "reprise-mariadb-driver.jar";
     private static final String DATASOURCE = "//datasource[@pool-name='RepriseDS']";
     private static final String DEPLOYMENT = "/server/deployments/deployment";
 
@@ -86,9 +87,13 @@ record ServerState(Document file, List<String> scannedDeployments) {
         return text(DEPLOYMENT + "[@name='" + EAR + "' and not(@enabled='false')]/content/@sha1");
     }
 
+    /** Returns the SHA-1 of the driver that the setup script deployed; empty if there is none. */
+    String driverDigest() {
+        return text(DEPLOYMENT + "[@name='" + DRIVER + "']/content/@sha1");
+    }
+
     boolean hasApplications() {
-        return !scannedDeployments.isEmpty()
-                || has(DEPLOYMENT + "[@name!='" + EAR + "' and @name!='reprise-mariadb-driver.jar']");
+        return !scannedDeployments.isEmpty() || has(DEPLOYMENT + "[@name!='" + EAR + "' and @name!='" + DRIVER + "']");
     }
 
     private boolean has(String path) {

@@ -36,8 +36,8 @@ class ExistingMariaDbTest {
                                     .build(),
                             results);
             results.getSummary().getFailures().forEach(failure -> System.out.println(failure.getException()));
-            System.out.println(
-                    "used " + BrokerDatabase.embedded(SharedDatabase.newSchema()).url());
+            System.out.println("used "
+                    + BrokerDatabase.embedded(SharedDatabase.newSchema()).url());
             System.exit(results.getSummary().getTestsSucceededCount() == 1 ? 0 : 1);
         }
 
@@ -63,8 +63,8 @@ class ExistingMariaDbTest {
 
         assertThat(run.exitStatus()).as("%s", run.outputLines()).isZero();
         assertThat(run.outputLines())
-                .anyMatch(line ->
-                        line.contains("used " + SharedDatabase.server().jdbcUrl("reprise_test_")));
+                .anyMatch(
+                        line -> line.contains("used " + SharedDatabase.server().jdbcUrl("reprise_test_")));
         assertThat(theirs.column("SHOW DATABASES LIKE 'reprise_test%'")).isEmpty();
         assertThat(theirs.column("SHOW TABLES")).containsExactly("invoice");
     }

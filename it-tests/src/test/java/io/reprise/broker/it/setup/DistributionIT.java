@@ -59,6 +59,15 @@ class DistributionIT {
             assertThat(Installation.get("SEMP/v2/config/msgVpns/default/queues").body())
                     .doesNotContain("install-check");
 
+            Cli cli = new Cli()
+                    .with("REPRISE_URL", ShippedServer.HTTP_URI.toString())
+                    .with("REPRISE_USER", Installation.USER)
+                    .with("REPRISE_PASSWORD", Installation.PASSWORD);
+            cli.run("log create all").ok();
+            assertThat(succeeded(archive.install(server, missing))).contains("a message was stored");
+            assertThat(cli.run("log export").ok()).isEmpty();
+            assertThat(Installation.get("SEMP/v2/config/msgVpns").body()).doesNotContain("install-check");
+
             SetupScriptIT.manage(management -> management.deploy(Archives.annotations()));
             Installation.awaitSubscriber();
             SetupScriptIT.greet();
