@@ -17,14 +17,14 @@ final class EnlistedResources {
     private static final ClassValue<Optional<Method>> PROVIDER = method("getProviderInterface", Class.class);
     private static final ClassValue<Optional<Method>> RESOURCES = method("getResources");
     private static final ClassValue<Optional<Method>> JNDI_NAME = method("getJndiName");
+    private static final ClassValue<Optional<Method>> FAILURES = method("getDeferredThrowables");
 
     private EnlistedResources() {}
 
     /** Returns the JNDI names under which the server recovers the resources; none if it does not reveal them. */
     static List<String> names(Transaction transaction) {
-        Object provided = Objects.requireNonNullElse(call(PROVIDER, transaction, Transaction.class), transaction);
         List<String> names = new ArrayList<>(2);
-        if (call(RESOURCES, provided) instanceof Map<?, ?> resources) {
+        if (call(RESOURCES, provided(transaction)) instanceof Map<?, ?> resources) {
             for (Object resource : resources.keySet().toArray()) {
                 if (call(JNDI_NAME, resource) instanceof String name) {
                     names.add(name);
@@ -32,6 +32,21 @@ final class EnlistedResources {
             }
         }
         return names;
+    }
+
+    /** Returns Narayana's own object for a transaction, which WildFly wraps. */
+    static Object provided(Transaction transaction) {
+        return Objects.requireNonNullElse(call(PROVIDER, transaction, Transaction.class), transaction);
+    }
+
+    /** Counts unnamed resources too, but not those that joined the branch of another. */
+    static int count(Object provided) {
+        return call(RESOURCES, provided) instanceof Map<?, ?> resources ? resources.size() : 0;
+    }
+
+    /** Returns whether a resource threw an exception while the transaction completed. */
+    static boolean anyFailed(Object provided) {
+        return call(FAILURES, provided) instanceof List<?> failures && !failures.isEmpty();
     }
 
     private static @Nullable Object call(ClassValue<Optional<Method>> methods, Object target, Object... arguments) {

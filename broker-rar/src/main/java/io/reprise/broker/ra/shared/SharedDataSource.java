@@ -9,9 +9,11 @@ import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.work.Uninterruptibly;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.shared.SlotStatements.UnusableException;
+import io.reprise.broker.ra.xa.CommitRecord;
 import io.reprise.broker.ra.xa.SlotWriter;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
+import jakarta.transaction.Transaction;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
@@ -202,13 +204,19 @@ public final class SharedDataSource implements SlotWriter {
     @Override
     public boolean isEnlisted() {
         String current = proven;
+        return current != null
+                && environment.transactions().isActive()
+                && EnlistedResources.names(transaction()).contains(current);
+    }
+
+    @Override
+    public CommitRecord commitRecord() {
+        return new NarayanaRecord(transaction());
+    }
+
+    private Transaction transaction() {
         try {
-            return current != null
-                    && environment.transactions().isActive()
-                    && EnlistedResources.names(Objects.requireNonNull(
-                                            environment.transactions().manager())
-                                    .getTransaction())
-                            .contains(current);
+            return Objects.requireNonNull(environment.transactions().manager()).getTransaction();
         } catch (SystemException e) {
             throw new IllegalStateException("Cannot read the thread's transaction", e);
         }

@@ -26,6 +26,7 @@ final class SharedCommit implements Synchronization {
     private final SlotWriter writer;
     private int deferrals;
     private SlotLease.@Nullable Id lease;
+    private @Nullable CommitRecord record;
 
     private SharedCommit(Branch branch, VpnAccess access, SlotWriter writer) {
         this.branch = branch;
@@ -52,6 +53,7 @@ final class SharedCommit implements Synchronization {
         int size = branch.size();
         SlotLease granted = null;
         try {
+            record = writer.commitRecord();
             granted = access.vpn().leaseSlot(branch.unit());
             lease = granted.id();
         } finally {
@@ -70,7 +72,9 @@ final class SharedCommit implements Synchronization {
         }
         BranchState result = BranchState.OUTCOME_UNKNOWN;
         try {
-            result = complete(ended, status == Status.STATUS_COMMITTED);
+            result = record != null && record.awaitsSlot()
+                    ? completeInterrupted(ended, record)
+                    : complete(ended, status == Status.STATUS_COMMITTED);
         } catch (RuntimeException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
@@ -79,6 +83,28 @@ final class SharedCommit implements Synchronization {
         } finally {
             branch.settle(result);
         }
+    }
+
+    /**
+     * JTA reports an interrupted commit as committed, and logs it. A slot is decided only after the database has ended the transaction that
+     * wrote it, so the record then leaves nothing to recover.
+     */
+    private BranchState completeInterrupted(SlotLease.Id ended, CommitRecord interrupted) {
+        CommitOutcome outcome = branch.onePhaseCommits().awaitSlot(access, ended);
+        if (outcome instanceof CommitOutcome.Unknown unknown) {
+            branch.onePhaseCommits().reportRecord(access, branch, unknown.text());
+            return BranchState.OUTCOME_UNKNOWN;
+        }
+        if (interrupted.delete()) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "The slot of branch {0} decided its interrupted commit, whose log record is deleted: {1}",
+                    branch.id(),
+                    outcome);
+        } else {
+            branch.onePhaseCommits().reportRecord(access, branch, "its slot has decided it");
+        }
+        return outcome instanceof CommitOutcome.Stored ? BranchState.COMMITTED : BranchState.ROLLED_BACK;
     }
 
     /**

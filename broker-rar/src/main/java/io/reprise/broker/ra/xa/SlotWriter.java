@@ -14,6 +14,9 @@ public interface SlotWriter {
     /** Returns whether the calling thread's transaction can commit, and has a connection of this datasource. */
     boolean isEnlisted();
 
+    /** Returns the record that the calling thread's transaction may leave. Call it only if {@link #isEnlisted}. */
+    CommitRecord commitRecord();
+
     /** Updates the slot in the calling thread's transaction, or throws a {@code BrokerException}. */
     void write(SlotLease lease);
 }

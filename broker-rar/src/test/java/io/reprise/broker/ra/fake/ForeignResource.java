@@ -10,6 +10,12 @@ import javax.transaction.xa.Xid;
 public final class ForeignResource implements XAResource {
     public final List<String> calls = new ArrayList<>();
     private boolean refusesToPrepare;
+    private boolean failsToCommit;
+
+    public ForeignResource failingToCommit() {
+        failsToCommit = true;
+        return this;
+    }
 
     public ForeignResource refusingToPrepare() {
         refusesToPrepare = true;
@@ -36,8 +42,11 @@ public final class ForeignResource implements XAResource {
     }
 
     @Override
-    public void commit(Xid xid, boolean onePhase) {
+    public void commit(Xid xid, boolean onePhase) throws XAException {
         calls.add(onePhase ? "commit one-phase" : "commit");
+        if (failsToCommit) {
+            throw new XAException(XAException.XAER_RMFAIL);
+        }
     }
 
     @Override

@@ -3,27 +3,48 @@ package io.reprise.broker.ra.xa;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.arjuna.ats.arjuna.AtomicAction;
+import com.arjuna.ats.arjuna.exceptions.ObjectStoreException;
+import com.arjuna.ats.arjuna.objectstore.StateStatus;
+import com.arjuna.ats.arjuna.objectstore.StoreManager;
+import com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionImple;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.store.InMemorySlots;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.fake.FixedAccess;
 import io.reprise.broker.ra.fake.ForeignResource;
 import io.reprise.broker.ra.fake.TestTransactions;
+import io.reprise.broker.ra.shared.NarayanaRecord;
+import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionManager;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A branch that commits through a slot, with Narayana. The test decides whether the slot's row commits, whatever JTA reports. */
 class SharedCommitTest {
     private final TransactionManager manager = TestTransactions.manager();
     private final InMemoryBroker broker = InMemoryBroker.start();
-    private final BranchRegistry registry = new BranchRegistry();
+    private final OnePhaseCommits commits =
+            new OnePhaseCommits(() -> false, new OnePhaseCommits.Limits(Duration.ofSeconds(30), Duration.ZERO));
+    private final BranchRegistry registry = new BranchRegistry(commits);
+    private final List<String> reportedRecords = new ArrayList<>();
+
+    @SuppressWarnings("NullAway.Init")
+    private TransactionImple transaction;
+
+    private boolean stopping;
     private final RecordingParticipant bean = new RecordingParticipant();
     private final ForeignResource database = new ForeignResource();
     private boolean rowCommits = true;
@@ -41,6 +62,11 @@ class SharedCommitTest {
         }
 
         @Override
+        public CommitRecord commitRecord() {
+            return new NarayanaRecord(transaction);
+        }
+
+        @Override
         public void write(SlotLease lease) {
             if (rowCommits) {
                 InMemorySlots table = broker.store(Broker.DEFAULT_VPN).slotTable();
@@ -54,7 +80,19 @@ class SharedCommitTest {
     @BeforeEach
     void sendInATransaction() throws Exception {
         broker.administration().createEndpoint(EndpointKind.QUEUE, "q", TestVpn.queue(), TestVpn.filters("a/b"));
+        commits.setHostIfAbsent(new TransactionHost() {
+            @Override
+            public boolean isStopping() {
+                return stopping;
+            }
+
+            @Override
+            public void outcomeUnknown(String vpnName, BranchId branch, String cause) {
+                reportedRecords.add(cause);
+            }
+        });
         manager.begin();
+        transaction = (TransactionImple) manager.getTransaction();
         manager.getTransaction()
                 .enlistResource(VpnXaResource.of(
                         new FixedAccess(broker.broker().vpn(Broker.DEFAULT_VPN), registry), bean, writer));
@@ -101,6 +139,48 @@ class SharedCommitTest {
 
         assertThat(depth()).isOne();
         assertThat(bean.callbacks).endsWith("settled COMMITTED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anInterruptedCommitLeavesNoRecordOnceTheSlotHasDecided(boolean committed) throws Exception {
+        rowCommits = committed;
+        database.failingToCommit();
+
+        assertThatThrownBy(manager::commit).isInstanceOf(HeuristicMixedException.class);
+
+        assertThat(hasRecord()).isFalse();
+        assertThat(reportedRecords).isEmpty();
+        assertThat(depth()).isEqualTo(committed ? 1 : 0);
+        assertThat(bean.callbacks).endsWith(committed ? "settled COMMITTED" : "settled ROLLED_BACK");
+    }
+
+    @Test
+    void theRecordOfAnUndecidedSlotIsKeptAndReported() throws Exception {
+        database.failingToCommit();
+        afterWrite = broker.store(Broker.DEFAULT_VPN)::beginOutage;
+        stopping = true;
+
+        assertThatThrownBy(manager::commit).isInstanceOf(HeuristicMixedException.class);
+
+        broker.store(Broker.DEFAULT_VPN).endOutage();
+        assertThat(hasRecord()).isTrue();
+        assertThat(reportedRecords).hasSize(1);
+    }
+
+    @Test
+    void theRecordOfATransactionWithAThirdResourceIsLeftToRecovery() throws Exception {
+        transaction.enlistResource(new ForeignResource().failingToCommit());
+
+        manager.commit();
+
+        assertThat(hasRecord()).isTrue();
+        assertThat(depth()).isOne();
+    }
+
+    private boolean hasRecord() throws ObjectStoreException {
+        return StoreManager.getRecoveryStore().currentState(transaction.get_uid(), new AtomicAction().type())
+                != StateStatus.OS_UNKNOWN;
     }
 
     @Test

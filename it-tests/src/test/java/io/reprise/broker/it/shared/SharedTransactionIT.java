@@ -42,9 +42,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The {@link Shop} on the broker's database server, with the grant of docs/shared-transactions.md and snapshot isolation. */
-@Tag("campaign")
+@Tag("system")
 class SharedTransactionIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** Shorter than the period of WildFly's recovery, which also deletes some records. */
+    private static final Duration RECORD_TIMEOUT = Duration.ofSeconds(30);
+
     private static final Path FOLDER = Path.of("target", "it", "shared-transactions");
     private static final ApplicationUser ADMIN = ApplicationUser.withGeneratedPassword(
             "admin", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
@@ -59,6 +63,7 @@ class SharedTransactionIT {
 
     private static EmbeddedMariaDb database;
     private static FaultyProxy commits;
+    private static FaultyProxy xaCommits;
     private static WildFlyServer server;
 
     private long slotsBefore;
@@ -68,6 +73,7 @@ class SharedTransactionIT {
     static void start() throws Exception {
         database = EmbeddedMariaDb.startTemporary();
         commits = new FaultyProxy(database.port(), "\3COMMIT");
+        xaCommits = new FaultyProxy(database.port(), "ONE PHASE");
         execute(
                 "SET GLOBAL innodb_snapshot_isolation = ON",
                 "CREATE DATABASE shop",
@@ -83,7 +89,11 @@ class SharedTransactionIT {
                                 "shop",
                                 "secret"))
                         .with(new ApplicationDatasource(
-                                "Xa", Kind.XA, direct + "?useServerPrepStmts=true", "shop", "secret"))
+                                "Xa",
+                                Kind.XA,
+                                "jdbc:mariadb://127.0.0.1:" + xaCommits.port() + "/shop?useServerPrepStmts=true",
+                                "shop",
+                                "secret"))
                         .with(new ApplicationDatasource("Ungranted", Kind.XA, direct, "ungranted", "secret")))
                 .withJavaOptions(JavaProcess.serverOptions())
                 .withDatabase(database)
@@ -126,6 +136,7 @@ class SharedTransactionIT {
             server.close();
         }
         commits.close();
+        xaCommits.close();
         database.close();
     }
 
@@ -229,6 +240,35 @@ class SharedTransactionIT {
         assertThat(commits.markedCount()).isGreaterThan(marked);
         assertThat(rows()).containsExactly("interrupted");
         assertThat(client().depth(Shop.OUT)).isOne();
+        awaitEmptyTransactionLog();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CUT_BEFORE", "CUT_AFTER"})
+    void anInterruptedCommitOfAnXaDatasourceLeavesOneRowAndOneOutput(Fault fault) {
+        int marked = xaCommits.markedCount();
+        xaCommits.arm(fault);
+
+        process("shop-xa", "interrupted");
+
+        assertThat(xaCommits.markedCount()).isGreaterThan(marked);
+        assertThat(rows()).containsExactly("interrupted");
+        assertThat(client().depth(Shop.OUT)).isOne();
+        awaitEmptyTransactionLog();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CUT_BEFORE", "CUT_AFTER"})
+    void aSendersInterruptedCommitStoresBothOrNeither(Fault fault) throws IOException {
+        int stored = fault == Fault.CUT_AFTER ? 1 : 0;
+        xaCommits.arm(fault);
+
+        assertThat(order("interrupted"))
+                .as("the outcome that JTA reports [WILDFLY.md 49]")
+                .isEqualTo("committed");
+
+        assertThat(rows()).hasSize(stored);
+        assertThat(client().depth(Shop.OUT)).isEqualTo(stored);
     }
 
     /** One transaction has committed and is not folded. Another has written its slot, and its lock outlives the server. */
@@ -262,7 +302,7 @@ class SharedTransactionIT {
     }
 
     private static void awaitEmptyTransactionLog() {
-        await().atMost(TIMEOUT)
+        await().atMost(RECORD_TIMEOUT)
                 .until(() -> new TransactionDecisions(FOLDER.resolve("data/tx-object-store"))
                         .pending()
                         .isEmpty());
