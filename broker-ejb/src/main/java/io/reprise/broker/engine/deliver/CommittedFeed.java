@@ -136,6 +136,14 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
         }
     }
 
+    void offerIfInDoubt(long msgId) {
+        monitor.change(() -> {
+            if (monitor.messages().undeliverable().state(msgId) == DeliveryState.IN_DOUBT) {
+                failed(msgId, monitor.messages().attempts(msgId), 0);
+            }
+        });
+    }
+
     /** Applies a change to the endpoint's settings or subscriptions. */
     void reconfigured(EndpointConfig changed) {
         List<EngineFlow> selectorFlows = new ArrayList<>(0);

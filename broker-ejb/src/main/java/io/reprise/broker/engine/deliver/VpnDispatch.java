@@ -58,6 +58,8 @@ public final class VpnDispatch {
 
     private volatile LongConsumer changeListener = endpointId -> {};
 
+    private volatile Supplier<List<AckRef>> leasedAcks = List::of;
+
     private final Traffic traffic = new Traffic();
     private final ArrivalTimes arrivalTimes;
 
@@ -99,16 +101,24 @@ public final class VpnDispatch {
         }
     }
 
-    /** Returns the acknowledgements of prepared XA branches and locked slots on an endpoint. */
-    private static Set<AckRef> inDoubtAcks(long endpointId, VpnState vpn) {
-        Set<AckRef> acks = new HashSet<>();
-        for (Effect.PreparedWork work : vpn.undecidedWork()) {
-            for (AckRef ack : work.acknowledgements()) {
-                if (ack.endpointId() == endpointId) {
-                    acks.add(ack);
-                }
-            }
+    /** Sets the source of the deliveries that unresolved slots acknowledge. A replay that restores their messages withholds them. */
+    public void setLeasedAcks(Supplier<List<AckRef>> source) {
+        leasedAcks = source;
+    }
+
+    /** Offers a message again if it is still withheld for a slot that was rolled back. Called by the committer thread. */
+    public void leaseRolledBack(AckRef ack, VpnState vpn) {
+        EndpointDispatch dispatch = endpointIfCurrent(ack.endpointId(), ack.generation());
+        if (dispatch != null && !vpn.isInDoubt(ack)) {
+            dispatch.feed().offerIfInDoubt(ack.msgId());
         }
+    }
+
+    /** Returns the acknowledgements of prepared XA branches and unresolved slots on an endpoint. */
+    private Set<AckRef> inDoubtAcks(long endpointId, VpnState vpn) {
+        Set<AckRef> acks = new HashSet<>(leasedAcks.get());
+        vpn.undecidedWork().forEach(work -> acks.addAll(work.acknowledgements()));
+        acks.removeIf(ack -> ack.endpointId() != endpointId);
         return acks;
     }
 

@@ -24,7 +24,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Routes the messages of a work unit, reserves their quota in memory and opens the lease of a slot [LOG.md L34]. It writes nothing, so it
+ * Routes the messages of a work unit, reserves their quota in memory and opens the lease of a slot [LOG.md L34]. It need not be stored, so it
  * is answered without waiting for the entry being built.
  */
 final class SlotAdmission extends Operation {
@@ -112,6 +112,7 @@ final class SlotAdmission extends Operation {
                 Optional.ofNullable(accepted.publisher()).ifPresent(publishers::add);
             } else if (next instanceof RoutingDecision.Duplicate duplicate) {
                 draft.addDuplicate(duplicate);
+                draft.history().duplicate(duplicate, work.publisher());
             }
         }
         PreparedWork reserved = new PreparedWork(List.of(), messages, publishers);

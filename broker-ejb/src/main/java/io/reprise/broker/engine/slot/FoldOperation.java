@@ -3,6 +3,8 @@ package io.reprise.broker.engine.slot;
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.Outcomes;
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.VpnDispatch;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
 import io.reprise.broker.engine.log.PublisherName;
 import io.reprise.broker.engine.state.VpnState;
@@ -21,12 +23,16 @@ final class FoldOperation extends Operation {
     private final Lease lease;
     private final boolean committed;
     private final SlotDecisions decisions;
+    private final VpnDispatch dispatch;
 
-    /** The state whose reservation this has released, once it is in an entry. */
-    private @Nullable VpnState releasedIn;
+    /** Null until this is in an entry. */
+    private @Nullable VpnState state;
 
-    FoldOperation(Lease lease, boolean committed, SlotDecisions decisions, long timeoutMillis) {
-        super(timeoutMillis);
+    private boolean released;
+
+    FoldOperation(Lease lease, boolean committed, SlotDecisions decisions, VpnCore core) {
+        super(core.timeoutMillis());
+        this.dispatch = core.dispatch();
         this.lease = lease;
         this.committed = committed;
         this.decisions = decisions;
@@ -39,7 +45,8 @@ final class FoldOperation extends Operation {
 
     @Override
     protected boolean decide(Draft draft) {
-        releasedIn = draft.state().releaseLeased(lease.reserved) ? draft.state() : null;
+        state = draft.state();
+        released = state.releaseLeased(lease.reserved);
         CommitOutcome outcome = Outcomes.DONE;
         if (committed) {
             outcome = decisions.commit(lease.unit, draft);
@@ -55,8 +62,17 @@ final class FoldOperation extends Operation {
     /** Only the committer settles an operation that it has decided, and it does so before it begins the next entry. */
     @Override
     protected void onSettled(CommitOutcome outcome) {
-        if (releasedIn != null && !(outcome instanceof CommitOutcome.Stored)) {
-            releasedIn.holdLeased(lease.reserved);
+        VpnState decidedIn = state;
+        if (decidedIn == null) {
+            return;
+        }
+        if (outcome instanceof CommitOutcome.Stored) {
+            if (!committed) {
+                lease.unresolvedAcks().forEach(ack -> dispatch.leaseRolledBack(ack, decidedIn));
+            }
+            lease.folded = true;
+        } else if (released) {
+            decidedIn.holdLeased(lease.reserved);
         }
     }
 }

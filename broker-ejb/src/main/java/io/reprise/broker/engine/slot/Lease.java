@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.slot;
 
 import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.spi.SlotLease;
@@ -44,6 +45,9 @@ final class Lease {
     volatile Slot slot;
     State state = State.OPEN;
 
+    /** Whether the log has the outcome. Used only by the committer thread. */
+    boolean folded;
+
     /** When a lock first kept the slot from being fenced. */
     OptionalLong lockedSinceMillis = OptionalLong.empty();
 
@@ -55,5 +59,18 @@ final class Lease {
         this.reserved = reserved;
         this.deliveries = deliveries;
         this.openedMillis = nowMillis;
+    }
+
+    /** Returns the messages of the {@link #deliveries}, until the log has the outcome. Called by the committer thread. */
+    List<AckRef> unresolvedAcks() {
+        return folded ? List.of() : deliveries.stream().map(EngineDelivery::ref).toList();
+    }
+
+    /** Fails the deliveries, once the slot has been fenced and found uncommitted. */
+    void failDeliveries() {
+        for (EngineDelivery delivery : deliveries) {
+            delivery.settlingFailed();
+            delivery.fail();
+        }
     }
 }

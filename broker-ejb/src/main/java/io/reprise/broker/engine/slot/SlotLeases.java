@@ -2,6 +2,7 @@ package io.reprise.broker.engine.slot;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.store.FencedException;
@@ -76,6 +77,13 @@ public final class SlotLeases implements BackgroundTask {
             leases.put(lease.id.slot(), lease);
             fold(lease, true);
         }
+        core.dispatch().setLeasedAcks(this::unresolvedAcks);
+    }
+
+    private synchronized List<AckRef> unresolvedAcks() {
+        return leases.values().stream()
+                .flatMap(lease -> lease.unresolvedAcks().stream())
+                .toList();
     }
 
     /** Waits up to {@code publishTimeout} until the committer has folded the recovered units. */
@@ -219,25 +227,29 @@ public final class SlotLeases implements BackgroundTask {
     private void resolveFenced(SlotStore.Row row, Lease lease) {
         lease.slot = lease.slot.withEpoch(row.epoch());
         boolean committed = row.stamp() == lease.id.stamp();
-        fold(lease, committed);
         if (!committed) {
-            for (EngineDelivery delivery : lease.deliveries) {
-                delivery.settlingFailed();
-                delivery.fail();
+            if (row.sequence() > lease.slot.sequence()) {
+                LOG.log(
+                        System.Logger.Level.ERROR,
+                        "VPN '" + core.store().vpn() + "' found row " + row.id()
+                                + " of commit_slot overwritten. If its transaction committed, the messages that it sent are lost"
+                                + " and those that it received are delivered again");
             }
+            // Before the fold answers the consumer, whose next message must not overtake these.
+            lease.failDeliveries();
         }
+        fold(lease, committed);
     }
 
     private void fold(Lease lease, boolean committed) {
         SlotDecisions decisions = Objects.requireNonNullElse(lease.decisions, forRecovered);
-        core.offer(new FoldOperation(lease, committed, decisions, core.timeoutMillis()))
-                .whenDecided(Runnable::run, outcome -> {
-                    if (outcome instanceof CommitOutcome.Stored) {
-                        finish(lease, committed ? outcome : FoldOperation.ROLLED_BACK);
-                    } else {
-                        stall(lease, "the log did not store its outcome");
-                    }
-                });
+        core.offer(new FoldOperation(lease, committed, decisions, core)).whenDecided(Runnable::run, outcome -> {
+            if (outcome instanceof CommitOutcome.Stored) {
+                finish(lease, committed ? outcome : FoldOperation.ROLLED_BACK);
+            } else {
+                stall(lease, "the log did not store its outcome");
+            }
+        });
     }
 
     private void finish(Lease lease, CommitOutcome outcome) {

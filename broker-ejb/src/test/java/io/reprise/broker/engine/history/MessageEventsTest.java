@@ -102,6 +102,21 @@ class MessageEventsTest extends HistoryFixture {
     }
 
     @Test
+    void listsADuplicateThatASharedTransactionDropped() {
+        Message duplicate = order("a").property(KeyProperties.DUPLICATE_ID, "d").build();
+        broker.publish(duplicate).orThrow();
+
+        broker.spi()
+                .completeSlot(
+                        broker.spi().leaseSlot(WorkUnit.publishing(duplicate)).id(), true)
+                .await();
+
+        assertThat(find(MessageHistoryQuery.correlationId("a")))
+                .extracting(MessageHistory::summary)
+                .containsExactly("Dropped as a duplicate", "Published, queued");
+    }
+
+    @Test
     void recordsExpiryDeletionAndReplacement() {
         broker.createQueue("latest", TestVpn.queue().with(Map.of("maxMsgSpoolUsage", 0)), "t");
         publish(order("expires").ttlMillis(1_000));

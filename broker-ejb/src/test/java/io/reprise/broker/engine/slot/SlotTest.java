@@ -6,20 +6,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.LargeMessages;
 import io.reprise.broker.engine.fixture.ReceiverFixture;
+import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.store.InMemorySlots;
 import io.reprise.broker.engine.store.InMemoryVpnStore.Call;
 import io.reprise.broker.engine.store.InMemoryVpnStore.Fault;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Broker;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -165,6 +172,53 @@ class SlotTest extends ReceiverFixture {
         soon().until(() -> !broker.ownerAlarms().isActive(AlarmCode.SLOT_LOCKED, VPN, ""));
     }
 
+    @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+    void aReplayDoesNotRestoreTheMessageOfAnUnfencedSlot(boolean cancelled, boolean commits) {
+        SlotLease lease = leaseAndRestoreBacklog(cancelled);
+
+        if (commits) {
+            table().commit(lease);
+            complete(lease);
+            awaitCommitted();
+        } else {
+            table().rollBack(lease);
+            complete(lease);
+            assertThat(TestVpn.next(session).deliveryCount()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aRestoredMessageReturnsEvenIfItsFailedAttemptIsNotStored() {
+        SlotLease lease = leaseAndRestoreBacklog(true);
+        table().rollBack(lease);
+        broker.store(VPN).refuseNextAppend("refused by the test");
+
+        complete(lease);
+
+        assertThat(TestVpn.text(TestVpn.next(session))).isEqualTo("in");
+    }
+
+    /** Writes a slot, and then cancels a replay or runs one that keeps the backlog. A later message must be delivered first. */
+    private SlotLease leaseAndRestoreBacklog(boolean cancelled) {
+        ReplayLogs.enable(broker.administration());
+        SlotLease lease = lease();
+        table().write(lease);
+        Replays replays = broker.administration().replays();
+        ReplayRequest all = ReplayRequest.from(new ReplayStart.Beginning());
+        if (cancelled) {
+            replays.start(EndpointKind.QUEUE, "q", all);
+            replays.cancel(EndpointKind.QUEUE, "q");
+        } else {
+            replays.start(EndpointKind.QUEUE, "q", new ReplayRequest(all.from(), all.to(), 0, "unset = 1", true));
+        }
+        publish("q", "other");
+        Delivery other = TestVpn.next(session);
+        assertThat(TestVpn.text(other)).isEqualTo("other");
+        broker.vpn().commit(WorkUnit.acknowledging(other)).orThrow();
+        return lease;
+    }
+
     @Test
     void aLockWithoutAUnitKeepsTheNextOwnerFromServing() {
         SlotLease lease = lease();
@@ -204,6 +258,23 @@ class SlotTest extends ReceiverFixture {
         table().commit(lease);
 
         assertThat(TestVpn.next(bind("r").openSession()).message().body()).hasSize(LargeMessages.CHUNKED);
+    }
+
+    @Test
+    void anOverwrittenSlotIsReported() {
+        SlotLease lease = committed(lease());
+        committed(new SlotLease(lease.id(), lease.epoch(), lease.sequence(), new byte[Long.BYTES], lease.statement()));
+        List<String> logged = new CopyOnWriteArrayList<>();
+        Logger log = Logger.getLogger(SlotLeases.class.getName());
+        log.setFilter(entry -> !logged.add(entry.getMessage()));
+        try {
+            complete(lease);
+        } finally {
+            log.setFilter(null);
+        }
+
+        assertThat(logged).anyMatch(line -> line.contains("row " + lease.id().slot() + " of commit_slot"));
+        assertRedelivered();
     }
 
     @Test

@@ -68,6 +68,10 @@ final class SharedCommit implements Synchronization {
         SlotLease.Id ended = lease;
         lease = null;
         if (ended == null) {
+            if (branch.state() == BranchState.ROLLBACK_ONLY) {
+                // A timeout could not roll the branch back while it waited for a slot, and is not repeated.
+                branch.rollBackIfAbandoned();
+            }
             return;
         }
         BranchState result = BranchState.OUTCOME_UNKNOWN;

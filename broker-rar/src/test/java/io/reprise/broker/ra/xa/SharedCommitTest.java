@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.arjuna.ats.arjuna.AtomicAction;
+import com.arjuna.ats.arjuna.coordinator.BasicAction;
 import com.arjuna.ats.arjuna.exceptions.ObjectStoreException;
 import com.arjuna.ats.arjuna.objectstore.StateStatus;
 import com.arjuna.ats.arjuna.objectstore.StoreManager;
@@ -12,8 +13,11 @@ import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.store.InMemorySlots;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.SlotLease;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.fake.FixedAccess;
 import io.reprise.broker.ra.fake.ForeignResource;
@@ -23,9 +27,12 @@ import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionManager;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,6 +55,7 @@ class SharedCommitTest {
     private final RecordingParticipant bean = new RecordingParticipant();
     private final ForeignResource database = new ForeignResource();
     private boolean rowCommits = true;
+    private Runnable beforeLease = () -> {};
     private Runnable afterWrite = () -> {};
 
     private final SlotWriter writer = new SlotWriter() {
@@ -93,11 +101,20 @@ class SharedCommitTest {
         });
         manager.begin();
         transaction = (TransactionImple) manager.getTransaction();
-        manager.getTransaction()
-                .enlistResource(VpnXaResource.of(
-                        new FixedAccess(broker.broker().vpn(Broker.DEFAULT_VPN), registry), bean, writer));
+        manager.getTransaction().enlistResource(VpnXaResource.of(new FixedAccess(vpn(), registry), bean, writer));
         manager.getTransaction().enlistResource(database);
         bean.publish("x");
+    }
+
+    private VpnSpi vpn() {
+        VpnSpi real = broker.broker().vpn(Broker.DEFAULT_VPN);
+        return (VpnSpi) Proxy.newProxyInstance(
+                VpnSpi.class.getClassLoader(), new Class<?>[] {VpnSpi.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("leaseSlot")) {
+                        beforeLease.run();
+                    }
+                    return method.invoke(real, arguments);
+                });
     }
 
     @AfterEach
@@ -181,6 +198,22 @@ class SharedCommitTest {
     private boolean hasRecord() throws ObjectStoreException {
         return StoreManager.getRecoveryStore().currentState(transaction.get_uid(), new AtomicAction().type())
                 != StateStatus.OS_UNKNOWN;
+    }
+
+    @Test
+    void aTimeoutDuringARefusedAdmissionReturnsTheDeliveries() {
+        AtomicAction transaction = (AtomicAction) BasicAction.Current();
+        CompletableFuture<Integer> reaper = new CompletableFuture<>();
+        beforeLease = () -> {
+            reaper.completeAsync(transaction::cancel, task -> new Thread(task).start());
+            Awaitility.await().until(() -> database.calls.contains("rollback"));
+            throw new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, "refused by the test");
+        };
+
+        assertThatThrownBy(manager::commit).isInstanceOf(RollbackException.class);
+        reaper.join();
+
+        assertThat(bean.callbacks).containsOnlyOnce("returned ROLLED_BACK");
     }
 
     @Test
