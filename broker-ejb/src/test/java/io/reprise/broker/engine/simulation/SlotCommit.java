@@ -69,6 +69,8 @@ record SlotCommit(Ending ending, int slot, int acks, List<Send> sends) implement
                 work.prepared();
                 crash(world);
                 work.committedAfter(world, commitNo);
+                // The fold preceded the subscriptions that were renewed after the crash.
+                world.subscribers.values().forEach(each -> each.subscribedAfterMsgId = world.ledger.lastMsgId());
             }
             default -> {
                 if (ending == Ending.COMMIT_AFTER_CRASH) {

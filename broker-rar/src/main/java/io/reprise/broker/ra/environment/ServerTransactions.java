@@ -106,11 +106,6 @@ public record ServerTransactions(
         return false;
     }
 
-    /** Returns whether the server can be asked to prepare a pooled connection's branch first. */
-    public static boolean supportsOrdering() {
-        return SUPPORTS_RESOURCE_NAMES;
-    }
-
     private record AfterCompletion(Runnable action) implements Synchronization {
         @Override
         public void beforeCompletion() {}

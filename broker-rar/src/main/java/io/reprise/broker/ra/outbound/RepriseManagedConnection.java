@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * XA recovery, which takes no handle, holds no resources. Each handle has its own session, which closes with it. Used
  * by one application at a time, and also by container and transaction manager threads.
  */
-class RepriseManagedConnection implements ManagedConnection {
+final class RepriseManagedConnection implements ManagedConnection {
     private final AdapterEnvironmentProvider adapter;
     private final String vpnName;
     private final Login login;

@@ -5,7 +5,6 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironmentProvider;
 import io.reprise.broker.ra.environment.Login;
-import io.reprise.broker.ra.environment.ServerTransactions;
 import io.reprise.broker.ra.jms.ConnectionSettings;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
 import jakarta.resource.NotSupportedException;
@@ -82,9 +81,7 @@ public class RepriseManagedConnectionFactory
     public ManagedConnection createManagedConnection(Subject subject, ConnectionRequestInfo request)
             throws ResourceException {
         try {
-            return adapter().sharedDataSource() != null && ServerTransactions.supportsOrdering()
-                    ? SharingManagedConnection.create(adapter(), vpn, login(subject, request), settings())
-                    : new RepriseManagedConnection(adapter(), vpn, login(subject, request), settings());
+            return new RepriseManagedConnection(adapter(), vpn, login(subject, request), settings());
         } catch (BrokerException e) {
             throw new UnavailableException(e.getMessage(), e);
         }

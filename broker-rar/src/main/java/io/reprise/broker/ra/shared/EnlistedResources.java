@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.shared;
 
+import io.reprise.broker.ra.xa.NamedResource;
 import jakarta.transaction.Transaction;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,14 @@ final class EnlistedResources {
             }
         }
         return names;
+    }
+
+    /** Returns whether a transaction has a non-XA datasource of this name. */
+    static boolean isNonXa(Transaction transaction, String jndiName) {
+        return call(RESOURCES, provided(transaction)) instanceof Map<?, ?> resources
+                && Stream.of(resources.keySet().toArray())
+                        .anyMatch(resource ->
+                                jndiName.equals(call(JNDI_NAME, resource)) && NamedResource.isNonXa(resource));
     }
 
     /** Returns Narayana's own object for a transaction, which WildFly wraps. */

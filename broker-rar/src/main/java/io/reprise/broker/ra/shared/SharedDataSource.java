@@ -210,6 +210,12 @@ public final class SharedDataSource implements SlotWriter {
     }
 
     @Override
+    public boolean reportsInterruptedCommit() {
+        String current = proven;
+        return current != null && EnlistedResources.isNonXa(transaction(), current);
+    }
+
+    @Override
     public CommitRecord commitRecord() {
         return new NarayanaRecord(transaction());
     }

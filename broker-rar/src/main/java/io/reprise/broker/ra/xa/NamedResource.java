@@ -3,6 +3,7 @@ package io.reprise.broker.ra.xa;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
+import org.jboss.tm.LastResource;
 import org.jboss.tm.XAResourceWrapper;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,11 @@ public final class NamedResource implements XAResourceWrapper {
     public NamedResource(XAResource resource, String jndiName) {
         this.resource = resource;
         this.jndiName = jndiName;
+    }
+
+    /** Returns whether a resource that the server has named stands for a connection without XA. */
+    public static boolean isNonXa(Object named) {
+        return named instanceof LastResource;
     }
 
     @Override

@@ -47,6 +47,7 @@ final class SharedCommit implements Synchronization {
         }
         if (branch.unit().isEmpty()
                 || !writer.isEnlisted()
+                || couldBeMisinformed()
                 || branch.beginDecision(Set.of(BranchState.ACTIVE)) != BranchState.ACTIVE) {
             return;
         }
@@ -61,6 +62,11 @@ final class SharedCommit implements Synchronization {
         }
         writer.write(granted);
         branch.markWritten(size);
+    }
+
+    /** A bean's message is redelivered whatever JTA reports, but a sender relies on that report [WILDFLY.md 49]. */
+    private boolean couldBeMisinformed() {
+        return branch.unit().acknowledgements().isEmpty() && !writer.reportsInterruptedCommit();
     }
 
     @Override

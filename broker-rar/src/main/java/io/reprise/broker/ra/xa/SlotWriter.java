@@ -14,6 +14,9 @@ public interface SlotWriter {
     /** Returns whether the calling thread's transaction can commit, and has a connection of this datasource. */
     boolean isEnlisted();
 
+    /** Returns whether JTA reports an interrupted commit of this datasource as a failure. Call it only if {@link #isEnlisted}. */
+    boolean reportsInterruptedCommit();
+
     /** Returns the record that the calling thread's transaction may leave. Call it only if {@link #isEnlisted}. */
     CommitRecord commitRecord();
 

@@ -55,6 +55,7 @@ class SharedCommitTest {
     private final RecordingParticipant bean = new RecordingParticipant();
     private final ForeignResource database = new ForeignResource();
     private boolean rowCommits = true;
+    private boolean nonXa = true;
     private Runnable beforeLease = () -> {};
     private Runnable afterWrite = () -> {};
 
@@ -67,6 +68,11 @@ class SharedCommitTest {
         @Override
         public boolean isEnlisted() {
             return true;
+        }
+
+        @Override
+        public boolean reportsInterruptedCommit() {
+            return nonXa;
         }
 
         @Override
@@ -135,6 +141,16 @@ class SharedCommitTest {
 
         assertThat(depth()).isOne();
         assertThat(database.calls).doesNotContain("prepare");
+    }
+
+    @Test
+    void aSenderOnAnXaDatasourceKeepsItsTwoPhaseCommit() throws Exception {
+        nonXa = false;
+
+        manager.commit();
+
+        assertThat(depth()).isOne();
+        assertThat(database.calls).contains("prepare");
     }
 
     @Test

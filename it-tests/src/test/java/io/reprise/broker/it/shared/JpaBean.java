@@ -10,12 +10,11 @@ import jakarta.jms.MessageListener;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 
-/** Uses its non-XA datasource only when Hibernate flushes. */
+/** Shares the non-XA datasource that the server names, and uses it only when Hibernate flushes. */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destination", propertyValue = "shop-jpa"),
-            @ActivationConfigProperty(propertyName = "autoCreate", propertyValue = "true"),
-            @ActivationConfigProperty(propertyName = "sharedDataSource", propertyValue = Shop.LOCAL)
+            @ActivationConfigProperty(propertyName = "autoCreate", propertyValue = "true")
         })
 public class JpaBean implements MessageListener {
     @PersistenceContext

@@ -18,7 +18,7 @@ public class Sender extends HttpServlet {
     @Resource
     private transient UserTransaction transaction;
 
-    @Resource(lookup = Shop.XA)
+    @Resource(lookup = Shop.LOCAL)
     private transient DataSource database;
 
     @Resource(lookup = Shop.FACTORY)

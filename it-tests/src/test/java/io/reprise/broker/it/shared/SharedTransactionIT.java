@@ -97,7 +97,7 @@ class SharedTransactionIT {
                         .with(new ApplicationDatasource("Ungranted", Kind.XA, direct, "ungranted", "secret")))
                 .withJavaOptions(JavaProcess.serverOptions())
                 .withDatabase(database)
-                .withProperty("reprise.sharedDataSource", Shop.XA)
+                .withProperty("reprise.sharedDataSource", Shop.LOCAL)
                 .withUser(ADMIN));
         server.start();
         server.management().deploy(BrokerEar.file());
@@ -259,13 +259,11 @@ class SharedTransactionIT {
 
     @ParameterizedTest
     @EnumSource(names = {"CUT_BEFORE", "CUT_AFTER"})
-    void aSendersInterruptedCommitStoresBothOrNeither(Fault fault) throws IOException {
+    void aSendersInterruptedCommitThrowsAndStoresBothOrNeither(Fault fault) throws IOException {
         int stored = fault == Fault.CUT_AFTER ? 1 : 0;
-        xaCommits.arm(fault);
+        commits.arm(fault);
 
-        assertThat(order("interrupted"))
-                .as("the outcome that JTA reports [WILDFLY.md 49]")
-                .isEqualTo("committed");
+        assertThat(order("interrupted")).endsWith("Exception");
 
         assertThat(rows()).hasSize(stored);
         assertThat(client().depth(Shop.OUT)).isEqualTo(stored);

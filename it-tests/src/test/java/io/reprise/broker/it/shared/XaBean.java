@@ -10,11 +10,12 @@ import jakarta.jms.MessageListener;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
-/** Shares the datasource that the server names. */
+/** Shares an XA datasource. */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destination", propertyValue = "shop-xa"),
             @ActivationConfigProperty(propertyName = "autoCreate", propertyValue = "true"),
+            @ActivationConfigProperty(propertyName = "sharedDataSource", propertyValue = Shop.XA),
             @ActivationConfigProperty(propertyName = "maxMessagesPerTransaction", propertyValue = "5")
         })
 public class XaBean implements MessageListener {
