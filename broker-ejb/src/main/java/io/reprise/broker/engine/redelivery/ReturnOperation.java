@@ -10,6 +10,7 @@ import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.engine.log.HistoryNote.Outcome;
+import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
@@ -50,7 +51,7 @@ final class ReturnOperation extends Operation {
 
         AckRef ref = delivery.ref();
         // If the message returned after a replay and has been delivered again, only that newer attempt counts.
-        boolean current = !delivery.wasClaimedAgain();
+        boolean current = !delivery.wasClaimedAgain() && !hasLaterAttempt(draft);
         int deadLettered = 0;
         if (current && draft.isAcknowledgeable(ref)) {
             noteAttempt(draft.history());
@@ -99,6 +100,14 @@ final class ReturnOperation extends Operation {
                 && !delivery.hasPendingAction()
                 && deadLetters.deadLetter(
                         delivery.ref(), delivery.slot(), reason, deliveries, delivery.failures(), draft);
+    }
+
+    private boolean hasLaterAttempt(Draft draft) {
+        AckRef ref = delivery.ref();
+        EndpointState endpoint = draft.state().endpoint(ref.endpointId());
+        return delivery.isVoided()
+                && endpoint != null
+                && endpoint.attempts(ref.generation(), ref.msgId()) > delivery.deliveryCount();
     }
 
     private void countAttempt(Draft draft) {

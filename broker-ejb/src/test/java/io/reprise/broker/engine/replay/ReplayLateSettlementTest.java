@@ -91,6 +91,22 @@ class ReplayLateSettlementTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    void failingTheOldDeliveryLastKeepsTheHigherStoredCount(boolean marking) {
+        TestVpn broker = broker(marking);
+        DeliverySession session = broker.consume("q");
+        Delivery oldDelivery = next(session);
+        replayAndCancel(broker);
+        session.release(next(session));
+        broker.awaitCommitter();
+
+        session.release(oldDelivery);
+        replayAndCancel(broker);
+
+        assertThat(next(session).deliveryCount()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
     void failingTheOldDeliveryBeforeRedeliveryCountsAnAttempt(boolean marking) {
         TestVpn broker = broker(marking);
         DeliverySession session = broker.consume("q");
