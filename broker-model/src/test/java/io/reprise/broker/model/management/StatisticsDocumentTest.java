@@ -7,14 +7,9 @@ import org.junit.jupiter.api.Test;
 class StatisticsDocumentTest {
     @Test
     void thePageListsEveryStatistic() {
-        MarkdownTable table = new MarkdownTable("Field", "VPN", "Endpoint", "Reset by `clearStats`", "Meaning");
+        MarkdownTable table = new MarkdownTable("Field", "Of", "Reset by `clearStats`", "Meaning");
         for (Statistic each : Statistic.values()) {
-            table.row(
-                    "`" + each.attribute() + "`",
-                    mark(Statistic.ofVpns().contains(each)),
-                    mark(Statistic.ofEndpoints().contains(each)),
-                    mark(each.isResettable()),
-                    each.text());
+            table.row("`" + each.attribute() + "`", reportedBy(each), each.isResettable() ? "yes" : "no", each.text());
         }
 
         CheckedInDocument.named("reference/statistics.md").assertContentEquals("""
@@ -28,7 +23,10 @@ class StatisticsDocumentTest {
                 """ + table);
     }
 
-    private static String mark(boolean applies) {
-        return applies ? "yes" : "no";
+    private static String reportedBy(Statistic statistic) {
+        if (!Statistic.ofVpns().contains(statistic)) {
+            return "endpoint";
+        }
+        return Statistic.ofEndpoints().contains(statistic) ? "both" : "VPN";
     }
 }

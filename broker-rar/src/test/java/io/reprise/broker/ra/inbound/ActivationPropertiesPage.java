@@ -1,11 +1,30 @@
 package io.reprise.broker.ra.inbound;
 
+import static java.util.stream.Collectors.joining;
+
+import io.reprise.broker.model.documentation.MarkdownTable;
+import io.reprise.broker.ra.inbound.ActivationProperty.Support;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
 /** Generates docs/reference/activation-properties.md from {@link ActivationProperty}. */
 final class ActivationPropertiesPage {
     private ActivationPropertiesPage() {}
 
     static String text() {
-        StringBuilder page = new StringBuilder("""
+        MarkdownTable table = new MarkdownTable("Name and aliases", "Allowed", "Default", "Meaning");
+        List<String> ignored = new ArrayList<>();
+        for (ActivationProperty property : ActivationProperty.values()) {
+            String names = Stream.concat(Stream.of(property.key()), property.aliases().stream())
+                    .collect(joining("`, `", "`", "`"));
+            if (property.support() == Support.LEGACY) {
+                ignored.add(names);
+            } else {
+                table.row(names, property.allowed(), property.defaultText(), property.text());
+            }
+        }
+        return """
                 # Activation properties
 
                 Generated from `ActivationProperty`; do not edit. The effective values are in the server's log. WildFly drops unknown
@@ -15,22 +34,8 @@ final class ActivationPropertiesPage {
                 is logged, the `adapter` health check is down and the alarm `activation-invalid` names the properties. Mistakes that Artemis
                 tolerates, such as `subscriptionDurability=Durable` on a queue, only cause a warning.
 
-                | Name | Allowed | Default | Aliases | Meaning |
-                |---|---|---|---|---|
-                """);
-        for (ActivationProperty property : ActivationProperty.values()) {
-            page.append("| `")
-                    .append(property.key())
-                    .append("` | ")
-                    .append(property.allowed())
-                    .append(" | ")
-                    .append(property.defaultText())
-                    .append(" | ")
-                    .append(String.join(", ", property.aliases()))
-                    .append(" | ")
-                    .append(property.text())
-                    .append(" |\n");
-        }
-        return page.toString();
+                %s
+                These are accepted for compatibility, and have no effect on Reprise: %s.
+                """.formatted(table, String.join(", ", ignored));
     }
 }

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.documentation.CheckedInDocument;
 import io.reprise.broker.model.documentation.MarkdownTable;
+import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.spi.wire.ListenerView;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -50,14 +53,26 @@ final class WireSettingsTest {
     @Test
     void theReferencePageMatchesTheDeclarations() {
         MarkdownTable table = new MarkdownTable("Property", "Allowed", "Default", "Meaning");
-        WireKeys.ALL
-                .all()
-                .forEach(key -> table.row(
-                        "`" + key.name() + "`",
-                        key.allowed(),
-                        key.defaultValue().equals("") ? "empty" : "`" + key.defaultValue() + "`",
-                        key.text()));
+        MarkdownTable ports = new MarkdownTable("Opens a listener", "Its port", "Default port");
+        List<Attribute<?>> others = new ArrayList<>(WireKeys.ALL.all());
+        for (WireKeys.Port port : WireKeys.PORTS) {
+            ports.row(
+                    "`" + port.enabled().name() + "=true`",
+                    "`" + port.number().name() + "`",
+                    port.number().defaultValue().toString());
+            others.removeAll(List.of(port.enabled(), port.number()));
+        }
+        others.forEach(key -> table.row(
+                "`" + key.name() + "`",
+                key.allowed(),
+                key.defaultValue().equals("") ? "empty" : "`" + key.defaultValue() + "`",
+                key.text()));
 
-        CheckedInDocument.named("reference/system-properties.md").assertSectionEquals("Listeners", table);
+        CheckedInDocument.named("reference/system-properties.md")
+                .assertSectionEquals("Listeners", """
+                %s
+                `amqps`, `mqtts`, `wss` and `cores` use TLS. WildFly's port offset is added to each port, and 0 picks a free one.
+
+                %s""".formatted(ports, table));
     }
 }
