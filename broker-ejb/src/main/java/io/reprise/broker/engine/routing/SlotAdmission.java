@@ -42,7 +42,8 @@ final class SlotAdmission extends Operation {
         this.work = work;
         this.acceptor = acceptor;
         this.leases = leases;
-        this.claim = leases.claim();
+        this.claim = leases.claim(
+                work.messages().isEmpty() && work.acknowledgements().isEmpty());
         this.entryBytes = UnitOperation.entryBytes(
                 work.messages(), work.acknowledgements().size());
     }

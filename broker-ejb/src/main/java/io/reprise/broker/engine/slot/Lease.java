@@ -48,6 +48,9 @@ final class Lease {
     /** Whether the log has the outcome. Used only by the committer thread. */
     boolean folded;
 
+    /** Whether the slot's row no longer exists. */
+    volatile boolean deleted;
+
     /** When a lock first kept the slot from being fenced. */
     OptionalLong lockedSinceMillis = OptionalLong.empty();
 

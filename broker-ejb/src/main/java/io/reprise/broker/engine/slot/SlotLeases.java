@@ -18,11 +18,13 @@ import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -40,8 +42,8 @@ public final class SlotLeases implements BackgroundTask {
 
     private static final System.Logger LOG = SafeLogger.of(SlotLeases.class);
 
-    /** How long an ended lease that nobody awaits may wait for open ones, so that they share a read and a log entry. */
-    private static final long LINGER_MILLIS = 5;
+    /** How long an ended lease that nobody awaits may wait for others, so that they share a read and a log entry. */
+    private static final long LINGER_MILLIS = 10;
 
     private static final CommitOutcome RESOLVED_EARLIER =
             new CommitOutcome.Rejected(ErrorCode.XA_UNKNOWN_BRANCH, "The lease of the slot has already been resolved");
@@ -91,11 +93,18 @@ public final class SlotLeases implements BackgroundTask {
         Uninterruptibly.awaitDone(recovered, TimeUnit.MILLISECONDS.toNanos(core.timeoutMillis()));
     }
 
-    /** Sets a slot aside, for {@link #open} or {@link #abandon}. May block on the database, or until a slot is free. */
-    public SlotClaim claim() {
+    /**
+     * Sets a slot aside, for {@link #open} or {@link #abandon}. May block on the database, or until a slot is free.
+     *
+     * @param test whether the lease tests a datasource, before which the procedure is checked again
+     */
+    public SlotClaim claim(boolean test) {
+        if (test) {
+            pool.checkProcedure();
+        }
         // These read the database at their first call. Once a lease is open, nothing may fail.
         pool.cipher();
-        pool.statement();
+        pool.procedure();
         return new SlotClaim(pool.take(core.timeoutMillis()), pool.randomId());
     }
 
@@ -127,14 +136,14 @@ public final class SlotLeases implements BackgroundTask {
     /** Returns what the application needs to write the slot of an open lease. */
     public SlotLease grant(SlotClaim claim, SlotUnit unit) {
         long sequence = claim.slot.resolved().sequence();
-        return new SlotLease(
-                claim.id, claim.slot.epoch(), sequence, pool.cipher().seal(claim.id, sequence, unit), pool.statement());
+        return pool.procedure()
+                .lease(claim.id, claim.slot.epoch(), sequence, pool.cipher().seal(claim.id, sequence, unit));
     }
 
     /** Implements {@code VpnSpi.completeSlot}. */
     public PendingOutcome complete(SlotLease.Id id, boolean awaited) {
         CompletableFuture<CommitOutcome> attempt;
-        boolean now;
+        List<EngineDelivery> lastDeliveries;
         boolean later;
         synchronized (this) {
             Lease lease = leases.get(id.slot());
@@ -143,11 +152,11 @@ public final class SlotLeases implements BackgroundTask {
             }
             end(lease);
             attempt = lease.attempt;
-            now = awaited || openLeases == 0;
-            later = !now && !lingering;
+            lastDeliveries = openLeases == 0 ? lease.deliveries : List.of();
+            later = !awaited && !lingering;
             lingering |= later;
         }
-        if (now) {
+        if (awaited || lastDeliveries.stream().anyMatch(EngineDelivery::holdsBackOthers)) {
             resolver.signal();
         } else if (later) {
             core.timer().schedule(LINGER_MILLIS, resolver::signal);
@@ -196,7 +205,7 @@ public final class SlotLeases implements BackgroundTask {
         String cause = "the broker failed";
         try {
             if (!unresolved.isEmpty()) {
-                store.read(unresolved.keySet()).forEach(row -> foldIfCommitted(row, unresolved));
+                resolveByReading(unresolved);
             }
             if (!unresolved.isEmpty()) {
                 store.fence(unresolved.keySet())
@@ -214,6 +223,34 @@ public final class SlotLeases implements BackgroundTask {
         }
     }
 
+    private void resolveByReading(Map<Long, Lease> unresolved) {
+        Set<Long> deleted = new HashSet<>(unresolved.keySet());
+        for (SlotStore.Row row : store.read(unresolved.keySet())) {
+            deleted.remove(row.id());
+            foldIfCommitted(row, unresolved);
+        }
+        if (!deleted.isEmpty()) {
+            pool.forgetDeleted();
+            deleted.forEach(id -> resolveDeleted(Objects.requireNonNull(unresolved.remove(id))));
+        }
+    }
+
+    /** Nobody can write a deleted slot, so it needs no fence. */
+    private void resolveDeleted(Lease lease) {
+        lease.deleted = true;
+        reportDamage(lease, "deleted");
+        lease.failDeliveries();
+        fold(lease, false);
+    }
+
+    private void reportDamage(Lease lease, String damage) {
+        LOG.log(
+                System.Logger.Level.ERROR,
+                "VPN '" + core.store().vpn() + "' found row " + lease.id.slot() + " of commit_slot " + damage
+                        + ". If its transaction committed, the messages that it sent are lost"
+                        + " and those that it received are delivered again");
+    }
+
     private void foldIfCommitted(SlotStore.Row row, Map<Long, Lease> unresolved) {
         Lease lease = Objects.requireNonNull(unresolved.get(row.id()));
         if (row.stamp() == lease.id.stamp()) {
@@ -229,11 +266,7 @@ public final class SlotLeases implements BackgroundTask {
         boolean committed = row.stamp() == lease.id.stamp();
         if (!committed) {
             if (row.sequence() > lease.slot.sequence()) {
-                LOG.log(
-                        System.Logger.Level.ERROR,
-                        "VPN '" + core.store().vpn() + "' found row " + row.id()
-                                + " of commit_slot overwritten. If its transaction committed, the messages that it sent are lost"
-                                + " and those that it received are delivered again");
+                reportDamage(lease, "overwritten");
             }
             // Before the fold answers the consumer, whose next message must not overtake these.
             lease.failDeliveries();
@@ -258,7 +291,11 @@ public final class SlotLeases implements BackgroundTask {
             leases.remove(lease.id.slot(), lease);
             attempt = lease.attempt;
         }
-        pool.put(lease.slot.resolved(), true);
+        if (lease.deleted) {
+            pool.forgetLeased();
+        } else {
+            pool.put(lease.slot.resolved(), true);
+        }
         lease.outcome.complete(outcome);
         attempt.complete(outcome);
     }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.slot;
 
+import io.reprise.broker.engine.store.SlotProcedure;
 import io.reprise.broker.engine.store.SlotStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -9,15 +10,17 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A VPN's free slots, which it creates on demand. The longest idle is leased first, so that a Galera member has had time to apply its last
- * change. Thread-safe; the monitor is never held during I/O.
+ * A VPN's free slots, which it creates on demand. The longest idle is leased first, and the pool keeps a reserve, so that a Galera member
+ * has applied a slot's last change before its next lease. Otherwise that change would abort the transaction. Thread-safe; the monitor is never held during I/O.
  */
 final class SlotPool {
     static final int MAX_SLOTS = 1_024;
@@ -30,12 +33,13 @@ final class SlotPool {
 
     private final SlotStore store;
     private final InstantSource clock;
+    private final int reserve;
     private final SecureRandom random = new SecureRandom();
     private final Deque<Idle> free = new ArrayDeque<>();
     private int size;
     private boolean growing;
     private volatile @Nullable SlotCipher cipher;
-    private volatile @Nullable String statement;
+    private volatile @Nullable SlotProcedure procedure;
 
     private record Idle(Slot slot, boolean hasUnit, long sinceMillis) {}
 
@@ -44,27 +48,36 @@ final class SlotPool {
         this.store = store;
         this.clock = clock;
         this.size = size;
+        this.reserve = LOW_WATER + store.reuseDistance();
     }
 
     /** Reads or creates the VPN's key at the first call. */
     SlotCipher cipher() {
         SlotCipher known = cipher;
         if (known == null) {
-            byte[] candidate = new byte[SlotCipher.KEY_BYTES];
-            random.nextBytes(candidate);
-            known = new SlotCipher(store.key(candidate));
+            known = new SlotCipher(store.key(randomKey()));
             cipher = known;
         }
         return known;
     }
 
-    String statement() {
-        String known = statement;
-        if (known == null) {
-            known = store.updateStatement();
-            statement = known;
-        }
-        return known;
+    /** Checks the procedure at the first call. */
+    SlotProcedure procedure() {
+        SlotProcedure known = procedure;
+        return known == null ? checkProcedure() : known;
+    }
+
+    /** Creates or repairs the procedure if it does not work. */
+    SlotProcedure checkProcedure() {
+        SlotProcedure checked = store.procedure(randomKey());
+        procedure = checked;
+        return checked;
+    }
+
+    private byte[] randomKey() {
+        byte[] key = new byte[SlotCipher.KEY_BYTES];
+        random.nextBytes(key);
+        return key;
     }
 
     /** Returns an unpredictable number above 0. */
@@ -74,7 +87,7 @@ final class SlotPool {
 
     /** Takes a slot, or throws {@code BACK_PRESSURE} if none becomes free in time. */
     Slot take(long timeoutMillis) {
-        if (beginGrowth()) {
+        while (beginGrowth()) {
             grow();
         }
         synchronized (this) {
@@ -90,7 +103,7 @@ final class SlotPool {
     }
 
     private synchronized boolean beginGrowth() {
-        boolean needed = !growing && free.size() < LOW_WATER && size + GROWTH <= MAX_SLOTS;
+        boolean needed = !growing && free.size() < reserve && size + GROWTH <= MAX_SLOTS;
         growing |= needed;
         return needed;
     }
@@ -118,6 +131,30 @@ final class SlotPool {
         notifyAll();
     }
 
+    /** Gives up a leased slot whose row was deleted. */
+    synchronized void forgetLeased() {
+        size--;
+    }
+
+    /** Gives up the free slots whose rows were deleted, each of which would fail a transaction. */
+    void forgetDeleted() {
+        Set<Long> deleted = freeIds();
+        if (!deleted.isEmpty()) {
+            store.read(deleted).forEach(row -> deleted.remove(row.id()));
+            forget(deleted);
+        }
+    }
+
+    private synchronized Set<Long> freeIds() {
+        return free.stream().map(idle -> idle.slot().id()).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private synchronized void forget(Set<Long> ids) {
+        size -= free.size();
+        free.removeIf(idle -> ids.contains(idle.slot().id()));
+        size += free.size();
+    }
+
     /** Removes the units of idle slots, so that the table keeps no message content. */
     void clearIdle() {
         List<Idle> idle = takeIdleWithUnits();
@@ -139,7 +176,7 @@ final class SlotPool {
         long latestMillis = clock.millis() - CLEAR_AFTER.toMillis();
         List<Idle> idle = free.stream()
                 .filter(each -> each.hasUnit() && each.sinceMillis() <= latestMillis)
-                .limit(Math.max(0, free.size() - LOW_WATER))
+                .limit(Math.max(1, free.size() - reserve))
                 .toList();
         idle.forEach(free::remove);
         return idle;

@@ -9,6 +9,7 @@ import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.publish.CommitOutcome;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -87,7 +88,8 @@ public final class SlotRecovery {
                     "VPN '" + store.vpn() + "' ignores row " + row.id()
                             + " of commit_slot: the broker did not issue its content");
         }
-        pool.put(slot, row.stamp() != 0);
+        // The procedure accepts only a sequence above the row's.
+        pool.put(new Slot(row.id(), row.epoch(), Math.max(slot.sequence(), row.sequence())), row.stamp() != 0);
     }
 
     /** Adds the lease of the slot's unit to the list. Returns false if the slot has no authentic, unresolved unit. */
@@ -105,6 +107,12 @@ public final class SlotRecovery {
                     .filter(ack -> !state.isInDoubt(ack))
                     .toList());
             state.holdLeased(reserved);
+            Runnable decided = state.uploads().inherit(reserved.messages());
+            claim.outcome().whenDecided(Runnable::run, outcome -> {
+                if (!(outcome instanceof CommitOutcome.Unknown)) {
+                    decided.run();
+                }
+            });
             leases.add(new Lease(claim, unit, reserved, List.of(), clock.millis()));
         }
         return unit != null;

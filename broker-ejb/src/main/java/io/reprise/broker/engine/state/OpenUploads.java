@@ -78,6 +78,11 @@ public final class OpenUploads {
         return true;
     }
 
+    /** Records uploads that were submitted to a former owner. */
+    synchronized void inherit(List<UploadRef> uploads) {
+        submitted.addAll(uploads);
+    }
+
     /** Records that an entry refers to the upload. */
     synchronized void adopt(UploadRef upload) {
         submitted.remove(upload);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -37,6 +38,25 @@ public final class UnusedUploads {
     /** Records that an upload's transaction was rejected or added to an entry, which may not be stored yet. */
     public synchronized void decided(UploadRef upload) {
         decided.add(upload);
+    }
+
+    /**
+     * Takes over a former owner's uploads for the messages of an undecided transaction.
+     *
+     * @return the action that records them as {@linkplain #decided(UploadRef) decided}
+     */
+    public Runnable inherit(List<MessageSlot> messages) {
+        Set<UploadRef> contents = new HashSet<>();
+        List<UploadRef> largeBodies = new ArrayList<>();
+        for (MessageSlot message : messages) {
+            Optional.ofNullable(message.body().upload()).ifPresent(contents::add);
+            Optional.ofNullable(message.body().chunks()).ifPresent(chunks -> largeBodies.add(chunks.upload()));
+        }
+        open.inherit(largeBodies);
+        return () -> {
+            contents.forEach(this::decided);
+            open.decided(largeBodies);
+        };
     }
 
     public synchronized List<UploadRef> decided() {

@@ -23,37 +23,45 @@ record JpaSlotStore(SessionRunner sessions, OwnerWrites writes) implements SlotS
     /** Without the index, MariaDB may scan so small a table, and lock the slots of other transactions on the way. */
     private static final String TABLE = "commit_slot FORCE INDEX (PRIMARY)";
 
+    /** The procedure serves all VPNs, so its key is stored under a name that no VPN has. */
+    private static final String PROCEDURE_KEY = "";
+
+    /** Galera's flow control lets a member fall behind by a few dozen transactions. */
+    private static final int GALERA_REUSE_DISTANCE = 128;
+
     @Override
-    public String updateStatement() {
-        return query(connection -> {
-            // Snapshot isolation refuses to update a row that has changed since the transaction's first read, as a
-            // reused slot has. The epoch makes that check unnecessary.
-            boolean isolates = !select(connection, "SHOW VARIABLES LIKE 'innodb_snapshot_isolation'", row -> true)
-                    .isEmpty();
-            return (isolates ? "SET STATEMENT innodb_snapshot_isolation = OFF FOR " : "") + "UPDATE `"
-                    + connection.getCatalog().replace("`", "``")
-                    + "`.commit_slot SET seq = ?, unit = ? WHERE id = ? AND epoch = ?";
-        });
+    public SlotProcedure procedure(byte[] candidateKey) {
+        byte[] key = key(PROCEDURE_KEY, candidateKey);
+        return query(connection -> SlotProcedure.install(connection, key));
+    }
+
+    @Override
+    public int reuseDistance() {
+        return writes.status().isGalera() ? GALERA_REUSE_DISTANCE : 0;
     }
 
     @Override
     public byte[] key(byte[] candidate) {
-        byte[] stored = readKey();
+        return key(writes.vpn(), candidate);
+    }
+
+    private byte[] key(String name, byte[] candidate) {
+        byte[] stored = readKey(name);
         if (stored != null) {
             return stored;
         }
         writes.inTransaction(session -> session.createNativeMutationQuery(
                         "INSERT IGNORE INTO commit_slot_key (vpn, secret) VALUES (:vpn, :secret)")
-                .setParameter("vpn", writes.vpn())
+                .setParameter("vpn", name)
                 .setParameter("secret", candidate)
                 .executeUpdate());
-        return Objects.requireNonNull(readKey());
+        return Objects.requireNonNull(readKey(name));
     }
 
-    private byte @Nullable [] readKey() {
+    private byte @Nullable [] readKey(String name) {
         return sessions.call(session -> session.createNativeQuery(
                                 "SELECT secret FROM commit_slot_key WHERE vpn = :vpn", byte[].class)
-                        .setParameter("vpn", writes.vpn())
+                        .setParameter("vpn", name)
                         .uniqueResultOptional())
                 .orElse(null);
     }

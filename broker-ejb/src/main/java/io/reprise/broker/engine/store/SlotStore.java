@@ -16,8 +16,15 @@ public interface SlotStore {
     /** @param stamp the first eight bytes of the unit; 0 if there is none */
     record Row(long id, long epoch, long sequence, long stamp) {}
 
-    /** Returns the update that an application runs; see {@code SlotLease}. */
-    String updateStatement();
+    /**
+     * Returns the procedure through which applications write slots. Creates or repairs it, and stores the candidate if it has no key yet.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_SUPPORTED} if the database refuses that
+     */
+    SlotProcedure procedure(byte[] candidateKey);
+
+    /** Returns how many other leases should pass after a slot has changed, so that every database server has the change at its next lease. */
+    int reuseDistance();
 
     /** Returns the key of the VPN's units. Stores the candidate if there is none yet. */
     byte[] key(byte[] candidate);
@@ -27,7 +34,7 @@ public interface SlotStore {
     /** Adds empty slots. Checks the owner's epoch. */
     void create(List<Long> ids);
 
-    /** Reads what has been committed. */
+    /** Reads what has been committed. Omits the slots that do not exist. */
     List<Row> read(Collection<Long> ids);
 
     /**

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leases, folds and fences on the in-memory store. Each transaction acknowledges a message of {@code q} and sends one to {@code r}. */
 class SlotTest extends ReceiverFixture {
@@ -260,10 +261,43 @@ class SlotTest extends ReceiverFixture {
         assertThat(TestVpn.next(bind("r").openSession()).message().body()).hasSize(LargeMessages.CHUNKED);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {LargeMessages.CHUNKED, 600_000})
+    void theUploadOfARecoveredSlotIsDeletedWhenItRollsBack(int bytes) {
+        SlotLease lease = lease(
+                bytes == LargeMessages.CHUNKED
+                        ? LargeMessages.upload(vpn(), "r", bytes)
+                        : TestVpn.message("r", "x".repeat(bytes)));
+        table().write(lease);
+        long uploaded = broker.store(VPN).uploadedBytes();
+        vpn().leaseSlot(WorkUnit.publishing(LargeMessages.upload(vpn(), "r", LargeMessages.CHUNKED)));
+        broker.reopen(VPN);
+        soon().until(() -> broker.store(VPN).uploadedBytes() == uploaded);
+
+        table().rollBack(lease);
+
+        assertThat(uploaded).isGreaterThanOrEqualTo(bytes);
+        soon().until(() -> broker.store(VPN).uploadedBytes() == 0);
+    }
+
+    @Test
+    void deletedSlotsFailOneTransactionAndAreReplaced() {
+        SlotLease lease = lease();
+        table().deleteAll();
+
+        assertThat(table().write(lease)).isFalse();
+        assertThat(complete(lease)).isEqualTo(FoldOperation.ROLLED_BACK);
+
+        complete(committed(
+                vpn().leaseSlot(WorkUnit.acknowledging(TestVpn.next(session)).publish(TestVpn.message("r", "out")))));
+        awaitCommitted();
+    }
+
     @Test
     void anOverwrittenSlotIsReported() {
         SlotLease lease = committed(lease());
-        committed(new SlotLease(lease.id(), lease.epoch(), lease.sequence(), new byte[Long.BYTES], lease.statement()));
+        committed(new SlotLease(
+                lease.id(), lease.epoch(), lease.sequence(), new byte[Long.BYTES], lease.statement(), lease.token()));
         List<String> logged = new CopyOnWriteArrayList<>();
         Logger log = Logger.getLogger(SlotLeases.class.getName());
         log.setFilter(entry -> !logged.add(entry.getMessage()));
@@ -282,7 +316,8 @@ class SlotTest extends ReceiverFixture {
         SlotLease lease = lease();
         byte[] altered = lease.unit().clone();
         altered[altered.length / 2] ^= 1;
-        committed(new SlotLease(lease.id(), lease.epoch(), lease.sequence(), altered, lease.statement()));
+        committed(
+                new SlotLease(lease.id(), lease.epoch(), lease.sequence(), altered, lease.statement(), lease.token()));
 
         broker.reopen(VPN);
 

@@ -187,15 +187,16 @@ class GaleraStoreTest {
                         GALERA.user(),
                         GALERA.password())) {
             SlotStore slots = store.slots();
+            SlotProcedure procedure = slots.procedure(new byte[16]);
             slots.create(List.of(1L));
             application.setAutoCommit(false);
             long epoch = SlotStore.FIRST_EPOCH;
             Set<Boolean> outcomes = new HashSet<>();
             for (long race = 1; race <= 500; race++) {
                 byte[] unit = ByteBuffer.allocate(Long.BYTES).putLong(race).array();
-                assertThat(L34SlotTest.write(
-                                application,
-                                new SlotLease(new SlotLease.Id(1, race), epoch, race, unit, slots.updateStatement())))
+                assertThat(procedure
+                                .lease(new SlotLease.Id(1, race), epoch, race, unit)
+                                .write(application))
                         .isTrue();
                 CompletableFuture<List<SlotStore.Row>> fence =
                         CompletableFuture.supplyAsync(() -> fenceUnlocked(slots), threads);

@@ -24,7 +24,7 @@ public final class InMemorySlots {
         if (uncommitted.containsKey(id)) {
             throw new AssertionError("Slot " + id + " was leased while another transaction had locked it");
         }
-        boolean current = row(id).epoch() == lease.epoch();
+        boolean current = committed.containsKey(id) && row(id).epoch() == lease.epoch();
         if (current) {
             long stamp = ByteBuffer.wrap(lease.unit()).getLong();
             uncommitted.put(
@@ -49,6 +49,10 @@ public final class InMemorySlots {
 
     public synchronized void rollBack(SlotLease lease) {
         uncommitted.remove(lease.id().slot());
+    }
+
+    public synchronized void deleteAll() {
+        committed.clear();
     }
 
     public synchronized int size() {
@@ -93,8 +97,13 @@ public final class InMemorySlots {
         }
 
         @Override
-        public String updateStatement() {
-            return "UPDATE commit_slot SET seq = ?, unit = ? WHERE id = ? AND epoch = ?";
+        public SlotProcedure procedure(byte[] candidateKey) {
+            return new SlotProcedure("reprise", "secret");
+        }
+
+        @Override
+        public int reuseDistance() {
+            return 0;
         }
 
         @Override
@@ -120,16 +129,20 @@ public final class InMemorySlots {
 
         @Override
         public List<Row> read(Collection<Long> ids) {
-            return owner.read(
-                    atomically(() -> ids.stream().map(InMemorySlots.this::row).toList()));
+            return owner.read(atomically(() -> ids.stream()
+                    .filter(committed::containsKey)
+                    .map(InMemorySlots.this::row)
+                    .toList()));
         }
 
         @Override
         public List<Row> fence(Collection<Long> ids) {
-            return owner.write(atomically(() -> ids.stream()
-                    .filter(id -> !uncommitted.containsKey(id))
-                    .map(this::raiseEpoch)
-                    .toList()));
+            return owner.write(atomically(() ->
+                    ids.stream().filter(this::isAvailable).map(this::raiseEpoch).toList()));
+        }
+
+        private boolean isAvailable(long id) {
+            return committed.containsKey(id) && !uncommitted.containsKey(id);
         }
 
         private Row raiseEpoch(long id) {
@@ -149,8 +162,8 @@ public final class InMemorySlots {
         public void clear(Map<Long, Long> sequencesById) {
             owner.write(atomically(() -> {
                 sequencesById.forEach((id, sequence) -> {
-                    Row row = row(id);
-                    if (!uncommitted.containsKey(id) && row.sequence() <= sequence) {
+                    if (isAvailable(id) && row(id).sequence() <= sequence) {
+                        Row row = row(id);
                         committed.put(id, new SlotStore.Content(new Row(id, row.epoch(), row.sequence(), 0), null));
                     }
                 });

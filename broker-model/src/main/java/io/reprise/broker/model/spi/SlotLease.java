@@ -1,14 +1,31 @@
 package io.reprise.broker.model.spi;
 
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+
 /**
  * The right to commit one work unit by updating a slot, a row in the broker's schema, in an application's own database
  * transaction [LOG.md L34].
  *
- * @param statement an update that must change one row. Its parameters are the sequence, the unit, the slot and the epoch
  * @param unit the encrypted work
+ * @param statement the call of the procedure that updates slots
+ * @param token proves to that procedure that the broker has granted this slot, epoch and sequence [LOG.md L36]
  */
 @SuppressWarnings("ArrayRecordComponent")
-public record SlotLease(Id id, long epoch, long sequence, byte[] unit, String statement) {
+public record SlotLease(Id id, long epoch, long sequence, byte[] unit, String statement, String token) {
     /** @param stamp a random number with which the unit begins, and which tells this lease from the slot's others */
     public record Id(long slot, long stamp) {}
+
+    /** Writes the slot in the connection's transaction. Returns false if the slot has been fenced, written or deleted. */
+    public boolean write(Connection connection) throws SQLException {
+        try (PreparedStatement call = connection.prepareStatement(statement)) {
+            call.setLong(1, id.slot());
+            call.setLong(2, epoch);
+            call.setLong(3, sequence);
+            call.setString(4, token);
+            call.setBytes(5, unit);
+            return call.executeUpdate() > 0;
+        }
+    }
 }

@@ -41,8 +41,9 @@ public interface VpnSpi extends DeliverySettler {
     /**
      * Admits a work unit, reserves what it needs, and leases a slot through which the caller commits it [LOG.md L34]. The engine is then
      * responsible for the unit's deliveries. The caller must write the slot at most once, and then call {@link #completeSlot}.
+     * An empty unit is a test, before which the engine repairs the procedure that writes slots.
      *
-     * @throws BrokerException if the unit is rejected; it cannot take effect then
+     * @throws BrokerException if the unit is rejected; it cannot take effect then. {@code NOT_SUPPORTED} if that procedure cannot be created
      */
     SlotLease leaseSlot(WorkUnit unit);
 

@@ -14,6 +14,7 @@ import io.reprise.broker.ra.xa.SlotWriter;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
@@ -42,6 +43,9 @@ public final class SharedDataSource implements SlotWriter {
     /** A failover or a conflict on Galera can fail one attempt. */
     private static final int ATTEMPTS = 3;
 
+    /** ER_NO_SUCH_USER */
+    private static final int NO_SUCH_DEFINER = 1449;
+
     private final String jndiName;
     private final Callable<Object> lookup;
     private final String vpnName;
@@ -52,6 +56,7 @@ public final class SharedDataSource implements SlotWriter {
     /** The name of the datasource among a transaction's resources; null unless the latest test has passed. */
     private volatile @Nullable String proven;
 
+    private volatile @Nullable DataSource lastFound;
     private @Nullable Alarms alarms;
     private boolean testing;
     private boolean stopped;
@@ -124,7 +129,7 @@ public final class SharedDataSource implements SlotWriter {
 
     private String proveRepeatedly() throws UnusableException {
         DataSource dataSource = lookUp();
-        for (int attempt = tested.getCount() == 0 ? ATTEMPTS : 1; ; attempt++) {
+        for (int attempt = tested.getCount() == 0 && proven == null ? ATTEMPTS : 1; ; attempt++) {
             try {
                 return SlotStatements.prove(
                         dataSource, environment.engine().vpn(vpnName).vpn(), environment.transactions());
@@ -144,6 +149,7 @@ public final class SharedDataSource implements SlotWriter {
             throw new UnusableException("nothing is bound to that name", e);
         }
         if (bound instanceof DataSource dataSource) {
+            lastFound = dataSource;
             return dataSource;
         }
         throw new UnusableException(
@@ -228,11 +234,17 @@ public final class SharedDataSource implements SlotWriter {
         }
     }
 
-    /** Looks the datasource up again, because the server may have restarted it. */
+    @Override
+    public void leaseRefused(BrokerException refusal) {
+        if (refusal.code() == ErrorCode.NOT_SUPPORTED) {
+            beginTest();
+        }
+    }
+
     @Override
     public void write(SlotLease lease) {
-        try {
-            if (!SlotStatements.write(lookUp(), lease)) {
+        try (Connection connection = connect()) {
+            if (!SlotStatements.write(connection, lease)) {
                 throw new BrokerException(
                         ErrorCode.NOT_STORED,
                         "Nothing was committed: the slot was withdrawn after a failover or a long pause");
@@ -248,9 +260,23 @@ public final class SharedDataSource implements SlotWriter {
         }
     }
 
-    /** Whether a right or the table is missing. An outage or a conflict must not give up the guarantee. */
+    /** Looks the datasource up again only after a failure, because the server may have restarted it. */
+    private Connection connect() throws SQLException, UnusableException {
+        DataSource known = Objects.requireNonNull(lastFound);
+        try {
+            return known.getConnection();
+        } catch (SQLException e) {
+            DataSource current = lookUp();
+            if (current.equals(known)) {
+                throw e;
+            }
+            return current.getConnection();
+        }
+    }
+
+    /** Whether a right, the procedure or its definer is missing. An outage or a conflict must not give up the guarantee. */
     private static boolean isRefusal(SQLException failure) {
         String state = failure.getSQLState();
-        return state != null && state.startsWith("42");
+        return (state != null && state.startsWith("42")) || failure.getErrorCode() == NO_SUCH_DEFINER;
     }
 }

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.shared;
 
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -14,7 +15,6 @@ import jakarta.transaction.RollbackException;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionManager;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
@@ -44,7 +44,7 @@ final class SlotStatements {
         if (manager == null || transactions.registry() == null) {
             throw new UnusableException("this server provides no transaction manager", null);
         }
-        SlotLease lease = vpn.leaseSlot(new WorkUnit());
+        SlotLease lease = leaseForTest(vpn);
         String resourceName;
         PendingOutcome pending;
         try {
@@ -69,6 +69,17 @@ final class SlotStatements {
         return resourceName;
     }
 
+    private static SlotLease leaseForTest(VpnSpi vpn) throws UnusableException {
+        try {
+            return vpn.leaseSlot(new WorkUnit());
+        } catch (BrokerException e) {
+            if (e.code() == ErrorCode.NOT_SUPPORTED) {
+                throw new UnusableException(String.valueOf(e.getMessage()), e);
+            }
+            throw e;
+        }
+    }
+
     private static String writeOrRollBack(DataSource dataSource, SlotLease lease, TransactionManager manager)
             throws UnusableException, SystemException {
         String resourceName = null;
@@ -77,7 +88,7 @@ final class SlotStatements {
             if (connection.getAutoCommit() || names.size() != 1) {
                 throw new UnusableException("its connections do not take part in JTA transactions; set jta=true", null);
             }
-            if (!update(connection, lease)) {
+            if (!lease.write(connection)) {
                 throw new UnusableException(
                         "it does not find the broker's slot, so it reaches another database server", null);
             }
@@ -85,7 +96,7 @@ final class SlotStatements {
             return resourceName;
         } catch (SQLException e) {
             throw new UnusableException(
-                    "it must reach the broker's database server, with the right to update commit_slot: "
+                    "it must reach the broker's database server, with the right to execute write_commit_slot: "
                             + String.valueOf(e.getMessage()).replaceAll("\\(conn=-?\\d+\\) ?", ""),
                     e);
         } finally {
@@ -95,23 +106,11 @@ final class SlotStatements {
         }
     }
 
-    /** Writes a slot in the calling thread's transaction. Returns false if the slot has been fenced. */
-    static boolean write(DataSource dataSource, SlotLease lease) throws SQLException {
-        try (Connection connection = dataSource.getConnection()) {
-            if (connection.getAutoCommit()) {
-                throw new SQLException("The connection is not part of the transaction");
-            }
-            return update(connection, lease);
+    /** Writes a slot in the connection's transaction. Returns false if the slot has been fenced. */
+    static boolean write(Connection connection, SlotLease lease) throws SQLException {
+        if (connection.getAutoCommit()) {
+            throw new SQLException("The connection is not part of the transaction");
         }
-    }
-
-    private static boolean update(Connection connection, SlotLease lease) throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement(lease.statement())) {
-            update.setLong(1, lease.sequence());
-            update.setBytes(2, lease.unit());
-            update.setLong(3, lease.id().slot());
-            update.setLong(4, lease.epoch());
-            return update.executeUpdate() == 1;
-        }
+        return lease.write(connection);
     }
 }

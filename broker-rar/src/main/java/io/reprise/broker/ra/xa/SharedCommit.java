@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.xa;
 
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.spi.SlotLease;
@@ -57,6 +58,9 @@ final class SharedCommit implements Synchronization {
             record = writer.commitRecord();
             granted = access.vpn().leaseSlot(branch.unit());
             lease = granted.id();
+        } catch (BrokerException refusal) {
+            writer.leaseRefused(refusal);
+            throw refusal;
         } finally {
             branch.leaveInDoubt(granted == null ? BranchState.ROLLBACK_ONLY : BranchState.LEASED);
         }

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.xa;
 
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.spi.SlotLease;
 import jakarta.transaction.Synchronization;
 
@@ -19,6 +20,9 @@ public interface SlotWriter {
 
     /** Returns the record that the calling thread's transaction may leave. Call it only if {@link #isEnlisted}. */
     CommitRecord commitRecord();
+
+    /** Reports that the broker has refused a lease, which may mean that no transaction can be shared any longer. */
+    void leaseRefused(BrokerException refusal);
 
     /** Updates the slot in the calling thread's transaction, or throws a {@code BrokerException}. */
     void write(SlotLease lease);

@@ -59,6 +59,7 @@ class SharedCommitTest {
     private Runnable beforeLease = () -> {};
     private Runnable afterWrite = () -> {};
 
+    private final List<ErrorCode> refusals = new ArrayList<>();
     private final SlotWriter writer = new SlotWriter() {
         @Override
         public boolean register(Synchronization synchronization) {
@@ -78,6 +79,11 @@ class SharedCommitTest {
         @Override
         public CommitRecord commitRecord() {
             return new NarayanaRecord(transaction);
+        }
+
+        @Override
+        public void leaseRefused(BrokerException refusal) {
+            refusals.add(refusal.code());
         }
 
         @Override
@@ -230,6 +236,7 @@ class SharedCommitTest {
         reaper.join();
 
         assertThat(bean.callbacks).containsOnlyOnce("returned ROLLED_BACK");
+        assertThat(refusals).containsExactly(ErrorCode.DATABASE_UNAVAILABLE);
     }
 
     @Test

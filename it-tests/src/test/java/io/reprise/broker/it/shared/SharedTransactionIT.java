@@ -28,6 +28,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.jboss.as.controller.client.helpers.Operations;
+import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -49,6 +51,9 @@ class SharedTransactionIT {
     /** Shorter than the period of WildFly's recovery, which also deletes some records. */
     private static final Duration RECORD_TIMEOUT = Duration.ofSeconds(30);
 
+    /** The body of the order whose log entries pass {@link #entries}. */
+    private static final String FOLDING = "killed in its fold";
+
     private static final Path FOLDER = Path.of("target", "it", "shared-transactions");
     private static final ApplicationUser ADMIN = ApplicationUser.withGeneratedPassword(
             "admin", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
@@ -62,7 +67,9 @@ class SharedTransactionIT {
             </persistence>""".formatted(Shop.LOCAL);
 
     private static EmbeddedMariaDb database;
+    private static FaultyProxy writes;
     private static FaultyProxy commits;
+    private static FaultyProxy entries;
     private static FaultyProxy xaCommits;
     private static WildFlyServer server;
 
@@ -72,7 +79,9 @@ class SharedTransactionIT {
     @BeforeAll
     static void start() throws Exception {
         database = EmbeddedMariaDb.startTemporary();
-        commits = new FaultyProxy(database.port(), "\3COMMIT");
+        writes = new FaultyProxy(database.port(), "write_commit_slot");
+        commits = new FaultyProxy(writes.port(), "\3COMMIT");
+        entries = new FaultyProxy(database.port(), FOLDING);
         xaCommits = new FaultyProxy(database.port(), "ONE PHASE");
         execute(
                 "SET GLOBAL innodb_snapshot_isolation = ON",
@@ -96,7 +105,11 @@ class SharedTransactionIT {
                                 "secret"))
                         .with(new ApplicationDatasource("Ungranted", Kind.XA, direct, "ungranted", "secret")))
                 .withJavaOptions(JavaProcess.serverOptions())
-                .withDatabase(database)
+                .withDatabase(
+                        "jdbc:mariadb://127.0.0.1:" + entries.port() + "/" + EmbeddedMariaDb.DATABASE + "?"
+                                + ServerSettings.JDBC_OPTIONS,
+                        database.user(),
+                        database.password())
                 .withProperty("reprise.sharedDataSource", Shop.LOCAL)
                 .withUser(ADMIN));
         server.start();
@@ -108,7 +121,7 @@ class SharedTransactionIT {
                 "CREATE TABLE shop.slot_write (id BIGINT AUTO_INCREMENT PRIMARY KEY)",
                 "CREATE TRIGGER reprise.count_writes AFTER UPDATE ON reprise.commit_slot FOR EACH ROW"
                         + " IF NEW.seq <> OLD.seq THEN INSERT INTO shop.slot_write VALUES (); END IF",
-                "GRANT SELECT (id, epoch), UPDATE (seq, unit) ON reprise.commit_slot TO shop");
+                "GRANT EXECUTE ON reprise.* TO shop");
         await().atMost(TIMEOUT)
                 .until(() -> client().alarms("shared-datasource-unusable").isEmpty());
         client().createQueue(Shop.OUT, Map.of());
@@ -136,6 +149,8 @@ class SharedTransactionIT {
             server.close();
         }
         commits.close();
+        writes.close();
+        entries.close();
         xaCommits.close();
         database.close();
     }
@@ -299,11 +314,61 @@ class SharedTransactionIT {
         await().atMost(TIMEOUT).until(() -> client().alarms("slot-locked").isEmpty());
     }
 
+    /**
+     * One transaction is about to write its slot, one has an interrupted commit in WildFly's log, and one is being folded.
+     *
+     * @param stored whether the fold reaches the database
+     */
+    @Tag("campaign")
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aKillAtTheOtherStepsLeavesOneRowAndOneOutput(boolean stored) throws Exception {
+        commits.arm(Fault.CUT_DELIVER_LATE);
+        client().sendToQueue("shop-jpa", "logged");
+        await().atMost(TIMEOUT).until(() -> loggedTransactions() == 1);
+        writes.arm(Fault.HOLD_REQUEST);
+        client().sendToQueue("shop-jpa", "unwritten");
+        writes.awaitHeld();
+        entries.arm(Fault.NONE, stored ? Fault.HOLD_ANSWER : Fault.HOLD_REQUEST);
+        client().sendToQueue("shop-jpa", FOLDING);
+        entries.awaitHeld();
+
+        server.kill();
+        assertThat(rows()).containsExactly(FOLDING);
+        assertThat(loggedTransactions()).isOne();
+        entries.cutAll();
+        entries.resume();
+        commits.deliverLate();
+        server.start();
+        client().awaitReady(TIMEOUT);
+        writes.resume();
+
+        client().awaitDrained("shop-jpa", TIMEOUT);
+        assertThat(rows()).containsExactlyInAnyOrder("logged", "unwritten", FOLDING);
+        assertThat(client().depth(Shop.OUT)).isEqualTo(3);
+        deleteLoggedTransactions();
+    }
+
+    /** A record that the killed server has left is deleted as docs/shared-transactions.md says. */
+    private static void deleteLoggedTransactions() {
+        ModelNode store = Operations.createAddress("subsystem", "transactions", "log-store", "log-store");
+        server.management().call(Operations.createOperation("probe", store));
+        ModelNode list = Operations.createOperation("read-children-names", store);
+        list.get("child-type").set("transactions");
+        for (ModelNode id : server.management().call(list).asList()) {
+            server.management()
+                    .call(Operations.createOperation("delete", store.clone().add("transactions", id.asString())));
+        }
+    }
+
+    private static int loggedTransactions() throws IOException {
+        return new TransactionDecisions(FOLDER.resolve("data/tx-object-store"))
+                .pending()
+                .size();
+    }
+
     private static void awaitEmptyTransactionLog() {
-        await().atMost(RECORD_TIMEOUT)
-                .until(() -> new TransactionDecisions(FOLDER.resolve("data/tx-object-store"))
-                        .pending()
-                        .isEmpty());
+        await().atMost(RECORD_TIMEOUT).until(() -> loggedTransactions() == 0);
     }
 
     private static void process(String queue, String name) {

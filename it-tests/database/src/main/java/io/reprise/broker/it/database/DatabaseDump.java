@@ -24,9 +24,20 @@ public final class DatabaseDump {
 
     /** Dumps a database to a file while the server keeps running. */
     public static void write(EmbeddedMariaDb server, String database, Path file) {
+        dump(server, List.of(database), file);
+    }
+
+    /** Dumps several databases in one snapshot. Loading the file creates them under the same names. */
+    public static void writeTogether(EmbeddedMariaDb server, List<String> databases, Path file) {
+        List<String> selection = new ArrayList<>(List.of("--databases"));
+        selection.addAll(databases);
+        dump(server, selection, file);
+    }
+
+    private static void dump(EmbeddedMariaDb server, List<String> selection, Path file) {
         List<String> arguments = new ArrayList<>(OPTIONS);
         arguments.add("--result-file=" + file.toAbsolutePath());
-        arguments.add(database);
+        arguments.addAll(selection);
         run("mariadb-dump", server, file, arguments);
     }
 
