@@ -30,7 +30,7 @@ class ManualQuotesTest {
     private static final Pattern JSON_TEXT = Pattern.compile("\"(?:title|detail|description)\": ?\"([^\"]+)\"");
     private static final Pattern MESSAGE =
             Pattern.compile("\\[(alarm|event).*|[A-Z][a-z]+:|(?=.*\\b[a-z]{2})[A-Za-z]+( [A-Za-z'…][\\w'…:,.]*){2,}");
-    private static final Pattern NOT_A_MESSAGE = Pattern.compile("(reprise|mvn|npm|DROP) .*");
+    private static final Pattern NOT_A_MESSAGE = Pattern.compile("(reprise|mvn|npm|DROP|EXECUTE) .*");
 
     /** Splits a quotation at each value, and where the code appends a VPN's name to a label. */
     private static final Pattern VARIABLE = Pattern.compile("'[^']*'|<\\w+>]?|…|(?= of VPN)");
