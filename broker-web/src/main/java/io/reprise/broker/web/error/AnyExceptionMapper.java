@@ -18,8 +18,11 @@ public final class AnyExceptionMapper extends ErrorMapper implements ExceptionMa
         return errorResponse(error.code(), String.valueOf(error.getMessage()));
     }
 
-    /** Logs an unexpected failure of a request, and returns what the client may learn of it. */
+    /** Returns what the client may learn of a request's failure, and logs an unexpected one. */
     public static BrokerException describe(Throwable fault, String request) {
+        if (fault instanceof BrokerException refusal) {
+            return refusal;
+        }
         String incident = UUID.randomUUID().toString();
         if (EngineResource.isUnavailable(fault)) {
             return new BrokerException(ErrorCode.VPN_DOWN, "The broker is not running in this server");

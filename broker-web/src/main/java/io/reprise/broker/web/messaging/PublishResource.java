@@ -88,24 +88,23 @@ public final class PublishResource extends EngineResource {
     }
 
     static Response publish(VpnSpi vpn, Message message) {
-        return Response.ok(publishForResult(vpn, message), MediaType.APPLICATION_JSON_TYPE)
-                .build();
+        byte[] result = message.deliveryMode().isGuaranteed()
+                ? result(vpn.commit(WorkUnit.publishing(message)))
+                : publishDirect(vpn, message);
+        return Response.ok(result, MediaType.APPLICATION_JSON_TYPE).build();
     }
 
-    /** Publishes a message, and returns the body of the response. */
-    static byte[] publishForResult(VpnSpi vpn, Message message) {
+    /** Returns the body of the response for a guaranteed message, or throws why it was not confirmed. */
+    static byte[] result(CommitOutcome outcome) {
+        CommitOutcome.Stored stored = outcome.orThrow();
         return JsonText.writeObject(
-                message.deliveryMode().isGuaranteed() ? publishGuaranteed(vpn, message) : publishDirect(vpn, message));
+                stored.messages() == 0 ? Map.of("duplicate", true) : Map.of("msgId", stored.firstMsgId()));
     }
 
-    private static Map<String, Object> publishGuaranteed(VpnSpi vpn, Message message) {
-        CommitOutcome.Stored stored = vpn.commit(WorkUnit.publishing(message)).orThrow();
-        return stored.messages() == 0 ? Map.of("duplicate", true) : Map.of("msgId", stored.firstMsgId());
-    }
-
-    private static Map<String, Object> publishDirect(VpnSpi vpn, Message direct) {
+    /** Publishes a direct message, and returns the body of the response. */
+    static byte[] publishDirect(VpnSpi vpn, Message direct) {
         vpn.live().publish(direct);
-        return Map.of("direct", true);
+        return JsonText.writeObject(Map.of("direct", true));
     }
 
     /** Reads a request's message, or throws its errors together with those already in {@code problems}. */

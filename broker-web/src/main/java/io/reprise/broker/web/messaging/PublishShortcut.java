@@ -1,7 +1,8 @@
 package io.reprise.broker.web.messaging;
 
-import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
@@ -15,6 +16,8 @@ import io.reprise.broker.web.push.ForwardedHeaders;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.undertow.ChargedBody;
+import io.reprise.broker.web.undertow.ClientConnection;
+import io.reprise.broker.web.undertow.DeferredResponse;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
@@ -22,7 +25,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.ws.rs.core.AbstractMultivaluedMap;
 import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -76,6 +78,7 @@ public final class PublishShortcut extends HttpFilter {
 
     private static boolean isPlain(HttpServletRequest request) {
         return request.getQueryString() == null
+                && request.getRequestedSessionId() == null
                 && request.getHeader(HttpHeaders.IF_MATCH) == null
                 && request.getHeader(HttpHeaders.IF_NONE_MATCH) == null
                 && request.getHeader(HttpHeaders.CONTENT_ENCODING) == null
@@ -90,33 +93,30 @@ public final class PublishShortcut extends HttpFilter {
     }
 
     private void serve(Matcher path, HttpServletRequest request, HttpServletResponse response) throws IOException {
-        byte[] result;
         try {
-            result = publish(path, request);
+            publish(path, request);
         } catch (RuntimeException fault) {
-            ServletErrors.writeProblem(
-                    response,
-                    fault instanceof BrokerException refusal
-                            ? refusal
-                            : AnyExceptionMapper.describe(fault, "POST " + path.group()));
-            return;
+            ServletErrors.writeProblem(response, AnyExceptionMapper.describe(fault, "POST " + path.group()));
         }
-        response.setContentType(MediaType.APPLICATION_JSON);
-        response.setContentLength(result.length);
-        response.getOutputStream().write(result);
     }
 
-    private byte[] publish(Matcher path, HttpServletRequest request) throws IOException {
+    private void publish(Matcher path, HttpServletRequest request) throws IOException {
         BrokerSpi broker = source.broker();
         VpnSpi vpn = Callers.vpn(broker, path.group(1), request);
         Supplier<TopicName> destination = () -> path.group(2) == null
                 ? TopicName.queueTopic(path.group(3).replace("%2F", "/"))
                 : TopicName.of(path.group(2));
-        try (ChargedBody body = new ChargedBody(request.getInputStream(), MemoryBudget.of(broker))) {
-            MultivaluedMap<String, String> headers = headers(request);
-            Message message = PublishResource.message(destination, headers, body, new Problems(), clock);
-            return PublishResource.publishForResult(
-                    vpn, ForwardedHeaders.addTo(message, headers, broker, vpn.name(), clock.instant()));
+        ChargedBody body = new ChargedBody(request.getInputStream(), MemoryBudget.of(broker));
+        ClientConnection.afterResponse(body::close);
+        MultivaluedMap<String, String> headers = headers(request);
+        Message read = PublishResource.message(destination, headers, body, new Problems(), clock);
+        request.getInputStream().close();
+        Message message = ForwardedHeaders.addTo(read, headers, broker, vpn.name(), clock.instant());
+        if (message.deliveryMode().isGuaranteed()) {
+            DeferredResponse.sendAfter(vpn.submit(WorkUnit.publishing(message)), PublishResource::result);
+        } else {
+            byte[] result = PublishResource.publishDirect(vpn, message);
+            DeferredResponse.sendAfter(PendingOutcome.done(), done -> result);
         }
     }
 

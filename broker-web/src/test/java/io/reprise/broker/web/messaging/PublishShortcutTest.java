@@ -1,14 +1,24 @@
 package io.reprise.broker.web.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.json.MessageDocument;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.RoutingSpi;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
+import io.reprise.broker.model.spi.memory.MemoryUse;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +55,52 @@ class PublishShortcutTest {
         published.addAll(server.engine().publishedDirect());
         assertThat(published).hasSizeGreaterThanOrEqualTo(status == 200 ? 2 : 0);
         assertThat(published.stream().map(MessageDocument::write).distinct()).hasSizeLessThan(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BACK_PRESSURE, 503", "NOT_FOUND, 404", "OUTCOME_UNKNOWN, 504"})
+    void reportsAFailedCommitAsTheResourceDoes(ErrorCode code, int status) {
+        server.engine()
+                .failCommits(
+                        code == ErrorCode.OUTCOME_UNKNOWN
+                                ? new CommitOutcome.Unknown("the cause")
+                                : new CommitOutcome.Rejected(code, "the cause"));
+
+        TestResponse shortcut = post("client", "default/QUEUE/q", "Solace-Priority", "7", "*/*");
+        TestResponse resource = post("client", "default/QUEUE/q", "Solace-Priority", "7", "*/*;q=0.5");
+
+        assertThat(shortcut.status()).isEqualTo(status);
+        assertThat(shortcut.text()).contains("the cause").isEqualTo(resource.text());
+        for (String header : List.of("Content-Type", "Cache-Control", "Retry-After")) {
+            assertThat(shortcut.header(header)).as(header).isEqualTo(resource.header(header));
+        }
+    }
+
+    @Test
+    void noThreadWaitsForTheCommitAndTheBodyIsChargedUntilTheAnswer() {
+        CompletableFuture<CommitOutcome> outcome = new CompletableFuture<>();
+        server.spy().intercept(VpnSpi.class, "submit", call -> new PendingOutcome() {
+            @Override
+            public CommitOutcome await() {
+                throw new IllegalStateException("A thread waits for the commit");
+            }
+
+            @Override
+            public void whenSettled(Executor executor, Consumer<CommitOutcome> listener) {
+                var unused = outcome.thenAcceptAsync(listener, executor);
+            }
+        });
+        MemoryBudget memory = MemoryBudget.of(server.broker());
+
+        CompletableFuture<TestResponse> response =
+                CompletableFuture.supplyAsync(() -> post("client", "default/QUEUE/q", "Solace-Priority", "7", "*/*"));
+        await().until(() -> outcome.getNumberOfDependents() == 1 || response.isDone());
+        assertThat(response).isNotDone();
+        assertThat(memory.usedBytes(MemoryUse.INBOUND)).isPositive();
+
+        outcome.complete(new CommitOutcome.Stored(42, 1));
+        assertThat(response.join().text()).isEqualTo("{\"msgId\":42}");
+        await().until(() -> memory.usedBytes(MemoryUse.INBOUND) == 0);
     }
 
     @Test
