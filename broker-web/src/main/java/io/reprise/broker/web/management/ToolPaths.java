@@ -24,19 +24,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Accepts two habits of SEMP tools at the server's root: Ansible's private API prefixes, and the {@code +} that Ansible and KEDA send for
- * a space. A {@code +} means a space only if the name does not exist as written and does exist with spaces. Stateless.
+ * a space. A {@code +} means a space only if the name does not exist as written and does exist with spaces. If both exist, a
+ * request that changes something is refused, because its repetition would reach the other object. Stateless.
  */
 @PreMatching
 @Priority(Priorities.USER + 1)
 public final class ToolPaths implements ContainerRequestFilter {
     private static final Pattern PRIVATE_API = Pattern.compile("^/SEMP/v2/__private_(config|monitor|action)__/");
     private static final Pattern IN_VPN = Pattern.compile("(/SEMP/v2/(config|monitor|action)/msgVpns/)(.*\\+.*)");
+    private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
 
     private final BrokerSource source;
 
@@ -76,7 +79,18 @@ public final class ToolPaths implements ContainerRequestFilter {
             return path; // This creates the object under the name as written.
         }
         String first = end < 0 ? names : names.substring(0, end);
-        return !exists(first) && exists(first.replace("+", "%20")) ? parts.group(1) + names.replace("+", "%20") : path;
+        String spaced = first.replace("+", "%20");
+        if (!exists(first)) {
+            return exists(spaced) ? parts.group(1) + names.replace("+", "%20") : path;
+        }
+        if (!READS.contains(method) && exists(spaced)) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER,
+                    "the path " + first,
+                    "ambiguous, because the name exists both with a plus and with a space",
+                    "%2B for a plus, or %20 for a space");
+        }
+        return path;
     }
 
     private boolean exists(String path) {

@@ -83,11 +83,34 @@ class AnsibleRequestsTest {
                 .containsOnly("6 NOT_FOUND");
         assertThat(ok("PUT", QUEUES + "/a+b", "{}").data().getString("queueName"))
                 .isEqualTo("a+b");
-        assertThat(ansible().delete(QUEUES + "/a+b/subscriptions/t").sempError())
-                .isEqualTo("6 NOT_FOUND");
-        ok("DELETE", QUEUES + "/a+b", "");
+        assertThat(ok("GET", QUEUES + "/a+b", "").data().getString("queueName")).isEqualTo("a+b");
+        ok("DELETE", QUEUES + "/a%2Bb", "");
         assertThat(ok("GET", QUEUES + "?where=queueName==a*", "").column("queueName"))
                 .containsExactly("a b", "a b c");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /default/queues                 | queueName         | DELETE
+            /default/queues                 | queueName         | PATCH
+            /default/queues/q/subscriptions | subscriptionTopic | DELETE
+            /default/clientUsernames        | clientUsername    | DELETE
+            ''                              | msgVpnName        | DELETE
+            """)
+    void aChangeThatCouldMeanTwoObjectsIsRefusedHoweverOftenItIsSent(String collection, String key, String method) {
+        ok("POST", QUEUES, "{'queueName':'q'}");
+        ok("POST", VPNS + collection, "{'" + key + "':'a b'}");
+        ok("POST", VPNS + collection, "{'" + key + "':'a+b'}");
+
+        for (int i = 0; i < 2; i++) {
+            TestResponse answer =
+                    ansible().json(method, VPNS + collection + "/a+b", method.equals("DELETE") ? "" : "{}");
+            assertThat(answer.status()).isEqualTo(400);
+            assertThat(answer.text()).contains("%2B", "%20");
+        }
+
+        ok("GET", VPNS + collection + "/a%20b", "");
+        ok("GET", VPNS + collection + "/a%2Bb", "");
     }
 
     @ParameterizedTest
