@@ -16,9 +16,14 @@ public final class MemoryShortage implements AutoCloseable {
     private final SharedBytes everything;
 
     public MemoryShortage(BrokerSpi broker) {
+        this(broker, -MemoryBudget.of(broker).limitBytes());
+    }
+
+    /** Leaves part of the budget, so that only a client that needs more is disconnected. */
+    public MemoryShortage(BrokerSpi broker, long freeBytes) {
         MemoryBudget budget = MemoryBudget.of(broker);
         account = budget.open(MemoryUse.LIVE, reason -> {});
-        everything = new SharedBytes(2 * budget.limitBytes());
+        everything = new SharedBytes(budget.limitBytes() - freeBytes);
         account.hold(everything);
     }
 

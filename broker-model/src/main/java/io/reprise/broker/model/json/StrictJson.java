@@ -10,9 +10,6 @@ import jakarta.json.JsonReader;
 import jakarta.json.JsonReaderFactory;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
-import jakarta.json.stream.JsonParser;
-import jakarta.json.stream.JsonParserFactory;
-import jakarta.json.stream.JsonParsingException;
 import java.io.StringReader;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
@@ -23,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -33,13 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StrictJson {
     /** Parsson's default of 15,000,000 characters is less than a message may have. Callers bound their input. */
-    private static final String SIZE_LIMIT = "org.eclipse.parsson.maxParsingLimit";
+    static final String SIZE_LIMIT = "org.eclipse.parsson.maxParsingLimit";
 
-    /** Parsson's parsers do not take the standard key strategy. */
-    private static final String REJECT_DUPLICATE_KEYS = "org.eclipse.parsson.rejectDuplicateKeys";
-
-    private static final JsonParserFactory PARSERS =
-            Json.createParserFactory(Map.of(REJECT_DUPLICATE_KEYS, true, SIZE_LIMIT, Integer.MAX_VALUE));
     private static final JsonReaderFactory READERS = Json.createReaderFactory(
             Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE, SIZE_LIMIT, Integer.MAX_VALUE));
 
@@ -68,7 +61,14 @@ public final class StrictJson {
 
     /** Parses one JSON object from UTF-8, or throws a {@code PARSE_ERROR} that names {@code source}. */
     public static JsonObject parse(byte[] utf8, String source) {
-        return parse(decode(utf8, source), source);
+        return parse(utf8, source, bytes -> {});
+    }
+
+    /** Like {@link #parse(byte[], String)}, but reports the heap that the values take, as a {@link JsonCursor} does. */
+    public static JsonObject parse(byte[] utf8, String source, IntConsumer heapBytes) {
+        try (JsonCursor json = new JsonCursor(utf8, source, heapBytes)) {
+            return json.readObject();
+        }
     }
 
     /** @throws BrokerException PARSE_ERROR if the bytes are not UTF-8 */
@@ -85,8 +85,7 @@ public final class StrictJson {
 
     /** Parses one JSON object from UTF-8 to plain values, as {@link #toMap} does. Blank input is an empty object. */
     public static Map<String, @Nullable Object> parseOrEmpty(byte[] utf8, String source) {
-        String text = decode(utf8, source);
-        return text.isBlank() ? new LinkedHashMap<>() : toMap(parse(text, source));
+        return decode(utf8, source).isBlank() ? new LinkedHashMap<>() : toMap(parse(utf8, source));
     }
 
     /** Parses one JSON value of any type. Returns empty if the bytes are not valid JSON or are nested too deeply. */
@@ -101,21 +100,11 @@ public final class StrictJson {
 
     /** Parses a single JSON object. */
     public static JsonObject parse(String text, String source) {
-        // A parser may ignore a byte order mark [RFC 8259 §8.1].
-        String json = text.startsWith("\uFEFF") ? text.substring(1) : text;
-        try {
-            return parseOneObject(json, source);
-        } catch (BrokerException refusal) {
-            throw refusal;
-        } catch (JsonParsingException malformed) {
-            throw unreadable(source, json.isBlank() ? "it is empty" : describe(String.valueOf(malformed.getMessage())));
-        } catch (RuntimeException malformed) { // The reader throws a plain RuntimeException if the nesting is too deep.
-            throw unreadable(source, malformed.getMessage());
-        }
+        return parse(text.getBytes(StandardCharsets.UTF_8), source);
     }
 
     /** Replaces the parser's character codes and token names. The input is not quoted, because it may hold a secret. */
-    private static String describe(String message) {
+    static String describe(String message) {
         String text = CHARACTER_CODE.matcher(message).replaceFirst(match -> {
             int code = Integer.parseInt(match.group(1));
             return Matcher.quoteReplacement(
@@ -144,20 +133,6 @@ public final class StrictJson {
     public static BrokerException unreadable(String source, @Nullable String reason) {
         return BrokerException.refused(
                 ErrorCode.PARSE_ERROR, source, String.valueOf(reason), "one JSON object in UTF-8");
-    }
-
-    /** Unlike JsonReader, rejects trailing content. */
-    private static JsonObject parseOneObject(String text, String source) {
-        try (JsonParser parser = PARSERS.createParser(new StringReader(text))) {
-            if (parser.next() != JsonParser.Event.START_OBJECT) {
-                throw unreadable(source, "it does not begin with {");
-            }
-            JsonObject object = parser.getObject();
-            while (parser.hasNext()) {
-                parser.next();
-            }
-            return object;
-        }
     }
 
     /** Parses an object that the broker wrote itself, in one pass. Failures are the parser's own exceptions. */

@@ -5,7 +5,6 @@ import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.Utf8Text;
-import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.PayloadType;
 import io.reprise.broker.web.request.Problems;
 import jakarta.json.JsonNumber;
@@ -32,9 +31,8 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
     private static final String DATA_BASE64 = "data_base64";
     private static final String JSON = "application/json";
 
-    /** Adds validation errors to {@code problems}, and throws PARSE_ERROR if the body is not a JSON object. */
-    public static StructuredEvent read(byte[] body, Problems problems) {
-        JsonObject json = StrictJson.parse(body, JsonFields.BODY);
+    /** Adds validation errors to {@code problems}. */
+    public static StructuredEvent read(JsonObject json, Problems problems) {
         CloudEventBuilder event = new CloudEventBuilder(name -> "attribute " + name, problems);
         json.forEach((name, value) -> readMember(name, value, event));
         JsonValue data = json.get(DATA);

@@ -2,8 +2,8 @@ package io.reprise.broker.web.messaging;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.json.JsonCursor;
 import io.reprise.broker.model.json.MessageDocument;
-import io.reprise.broker.model.json.StrictJson;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -21,7 +21,6 @@ import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.undertow.ChargedBody;
 import jakarta.annotation.security.RolesAllowed;
-import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import jakarta.servlet.http.HttpServletRequest;
@@ -51,7 +50,7 @@ public final class BatchResource extends EngineResource {
     private static final String MESSAGES = "messages";
     private static final Pattern MESSAGE_HEADER = Pattern.compile("(?i)solace-|reprise-|ce-");
 
-    /** The body is held as bytes, as text, as parsed JSON and as messages. */
+    /** The body is held as bytes, in the parser's characters, as one message's text and as messages. */
     private static final int COPIES = 5;
 
     private final InstantSource clock;
@@ -73,9 +72,7 @@ public final class BatchResource extends EngineResource {
         BrokerSpi broker = broker();
         VpnSpi vpn = Callers.vpn(broker, name, request);
         try (ChargedBody charged = new ChargedBody(body, MemoryBudget.of(broker), COPIES)) {
-            WorkUnit unit = read(
-                    documents(PayloadType.readBytes(charged, headers.getHeaderString(HttpHeaders.CONTENT_LENGTH))),
-                    headers.getRequestHeaders());
+            WorkUnit unit = read(charged, headers);
             unit.publishes().forEach(message -> UploadResource.requireRightToRestore(message, request));
             return response(vpn.commit(unit).orThrow(), unit.publishes().size());
         }
@@ -91,35 +88,51 @@ public final class BatchResource extends EngineResource {
         problems.throwIfAny();
     }
 
-    private static JsonArray documents(byte[] body) {
-        JsonObject json = StrictJson.parse(body, JsonFields.BODY);
-        for (String field : json.keySet()) {
-            if (!field.equals(MESSAGES)) {
-                throw BrokerException.refused(ErrorCode.INVALID_PARAMETER, field, "unknown", "only " + MESSAGES);
+    /** Holds one message at a time as JSON, and stops at the first error. */
+    private WorkUnit read(ChargedBody body, HttpHeaders headers) {
+        byte[] bytes = PayloadType.readBytes(body, headers.getHeaderString(HttpHeaders.CONTENT_LENGTH));
+        try (JsonCursor json = new JsonCursor(bytes, JsonFields.BODY, body::charge)) {
+            if (!hasMessagesField(json) || !json.enterArray()) {
+                throw wrongList("missing or not a list");
             }
+            WorkUnit unit = readMessages(json, headers.getRequestHeaders());
+            hasMessagesField(json); // Refuses whatever follows the list.
+            return unit;
         }
-        JsonArray documents = json.get(MESSAGES) instanceof JsonArray list ? list : null;
-        if (documents == null || documents.isEmpty() || documents.size() > MAX_MESSAGES) {
-            throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER,
-                    MESSAGES,
-                    documents == null ? "missing or not a list" : documents.size() + " messages",
-                    "a list of 1–" + MAX_MESSAGES + " messages");
-        }
-        return documents;
     }
 
-    private WorkUnit read(JsonArray documents, MultivaluedMap<String, String> headers) {
+    private static boolean hasMessagesField(JsonCursor json) {
+        String field = json.nextField();
+        if (field != null && !field.equals(MESSAGES)) {
+            throw BrokerException.refused(ErrorCode.INVALID_PARAMETER, field, "unknown", "only " + MESSAGES);
+        }
+        return field != null;
+    }
+
+    private WorkUnit readMessages(JsonCursor json, MultivaluedMap<String, String> headers) {
         WorkUnit unit = new WorkUnit();
         long nowMillis = clock.millis();
-        for (int i = 0; i < documents.size(); i++) {
-            try {
-                unit.publish(TraceHeaders.addTo(message(documents.get(i), nowMillis), headers));
-            } catch (BrokerException e) {
-                throw new BrokerException(e.code(), MESSAGES + "[" + i + "]: " + e.getMessage(), e);
+        int count = 0;
+        for (JsonValue document = json.nextItem(); document != null; document = json.nextItem()) {
+            if (count == MAX_MESSAGES) {
+                throw wrongList("more than " + MAX_MESSAGES + " messages");
             }
+            try {
+                unit.publish(TraceHeaders.addTo(message(document, nowMillis), headers));
+            } catch (BrokerException e) {
+                throw new BrokerException(e.code(), MESSAGES + "[" + count + "]: " + e.getMessage(), e);
+            }
+            count++;
+        }
+        if (count == 0) {
+            throw wrongList("0 messages");
         }
         return unit;
+    }
+
+    private static BrokerException wrongList(String actual) {
+        return BrokerException.refused(
+                ErrorCode.INVALID_PARAMETER, MESSAGES, actual, "a list of 1–" + MAX_MESSAGES + " messages");
     }
 
     private static Message message(JsonValue document, long nowMillis) {

@@ -1,12 +1,15 @@
 package io.reprise.broker.web.messaging;
 
+import io.reprise.broker.model.json.StrictJson;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.web.cloudevents.BinaryEvent;
 import io.reprise.broker.web.cloudevents.CloudEvent;
 import io.reprise.broker.web.cloudevents.EventMode;
 import io.reprise.broker.web.cloudevents.StructuredEvent;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.PayloadType;
 import io.reprise.broker.web.request.Problems;
+import io.reprise.broker.web.undertow.ChargedBody;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.io.InputStream;
@@ -24,14 +27,15 @@ sealed interface MessageContent {
      * Determines the kind of content from the headers, and adds errors to {@code problems}. A structured event is read
      * at once, and may throw MESSAGE_TOO_BIG or PARSE_ERROR.
      */
-    static MessageContent read(MultivaluedMap<String, String> headers, InputStream body, Problems problems) {
+    static MessageContent read(MultivaluedMap<String, String> headers, ChargedBody body, Problems problems) {
         String contentLength = headers.getFirst(HttpHeaders.CONTENT_LENGTH);
         if (!EventMode.isStructured(headers)) {
             Optional<CloudEvent> event = BinaryEvent.read(headers, problems);
             return new Payload(event, PayloadType.read(headers, problems), body, contentLength);
         }
         PayloadType.rejectContentEncoding(headers, problems);
-        StructuredEvent event = StructuredEvent.read(PayloadType.readBytes(body, contentLength), problems);
+        StructuredEvent event = StructuredEvent.read(
+                StrictJson.parse(PayloadType.readBytes(body, contentLength), JsonFields.BODY, body::charge), problems);
         BinaryEvent.attributes(headers, problems)
                 .forEach((name, value) -> requireSame(name, value, event.event(), problems));
         return new Structured(event);

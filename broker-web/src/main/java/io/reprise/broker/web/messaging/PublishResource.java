@@ -111,7 +111,7 @@ public final class PublishResource extends EngineResource {
     static Message message(
             Supplier<TopicName> destination,
             MultivaluedMap<String, String> headers,
-            InputStream body,
+            ChargedBody body,
             Problems problems,
             InstantSource clock) {
         Optional<TopicName> topic = problems.parse(destination);

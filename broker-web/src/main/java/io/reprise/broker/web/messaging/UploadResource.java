@@ -62,7 +62,7 @@ public final class UploadResource extends EngineResource {
         ClientConnection.allowRequestBytes((long) MAX_DOCUMENT_BYTES + LargeBody.MAX_BYTES);
         try (ChargedBody charged = new ChargedBody(request.getInputStream(), MemoryBudget.of(broker()))) {
             InputStream in = new BufferedInputStream(charged);
-            JsonObject document = StrictJson.parse(firstLine(in), "first line of the request");
+            JsonObject document = StrictJson.parse(firstLine(in), "first line of the request", charged::charge);
             int length = MessageDocument.declaredLength(document)
                     .orElseThrow(() -> new BrokerException(
                             ErrorCode.MISSING_PARAMETER, "the first line of the request has no bodyLength"));

@@ -22,9 +22,13 @@ public final class ChargedBody extends FilterInputStream {
     /** To reclaim memory from a read that has blocked this long, the connection is dropped. Otherwise its thread would keep the data. */
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** Small objects are charged together, because all threads share the budget's counters. */
+    private static final int CHARGE_STEP_BYTES = 16 * 1024;
+
     private final ClientConnection connection = ClientConnection.current();
     private final MemoryAccount memory;
     private final int copies;
+    private long unchargedBytes;
     private volatile @Nullable String shedReason;
     private volatile boolean reading;
     private volatile long readBeganNanos;
@@ -49,9 +53,7 @@ public final class ChargedBody extends FilterInputStream {
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
-        if (shedReason != null) {
-            throw new BrokerException(ErrorCode.BACK_PRESSURE, "not stored: " + shedReason);
-        }
+        requireNotShed();
         readBeganNanos = System.nanoTime();
         reading = true;
         int read = super.read(into, offset, length);
@@ -59,6 +61,23 @@ public final class ChargedBody extends FilterInputStream {
         memory.add((long) copies * read);
         memory.relieve();
         return read;
+    }
+
+    /** Counts the heap of objects that are made from the body. Throws {@code BACK_PRESSURE} if the budget reclaims the memory. */
+    public void charge(int heapBytes) {
+        unchargedBytes += heapBytes;
+        if (unchargedBytes >= CHARGE_STEP_BYTES) {
+            memory.add(unchargedBytes);
+            unchargedBytes = 0;
+            memory.relieve();
+            requireNotShed();
+        }
+    }
+
+    private void requireNotShed() {
+        if (shedReason != null) {
+            throw new BrokerException(ErrorCode.BACK_PRESSURE, "not stored: " + shedReason);
+        }
     }
 
     /** Stops counting bytes that have been read and are no longer in memory. */

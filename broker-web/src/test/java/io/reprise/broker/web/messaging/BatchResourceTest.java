@@ -9,6 +9,7 @@ import io.reprise.broker.model.message.Envelope;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.MemoryShortage;
 import io.reprise.broker.web.TestResponse;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,11 @@ class BatchResourceTest {
                 "{} | missing or not a list",
                 "{'messages':[]} | 0 messages",
                 "{'msgs':[]} | msgs",
-                "{'messages':[{}]} {} | parse-error",
+                "{'messages':{}} | missing or not a list",
+                "{'messages':[" + GOOD + "],'more':1} | more",
+                "{'messages':[" + GOOD + "],'messages':[" + GOOD + "]} | parse-error",
+                "{'messages':[" + GOOD + "]} {} | parse-error",
+                "{'messages':[" + GOOD + "] | parse-error",
                 "{'messages':[{ | parse-error",
                 "[] | parse-error"
             })
@@ -95,11 +100,41 @@ class BatchResourceTest {
     void takesTenThousandMessagesButNoMore() {
         assertThat(post(String.join(",", nCopies(BatchResource.MAX_MESSAGES + 1, GOOD)))
                         .text())
-                .contains("10001 messages");
+                .contains("more than 10000 messages");
         assertThat(post(String.join(",", nCopies(BatchResource.MAX_MESSAGES, GOOD)))
                         .json()
                         .getInt("publishedMsgCount"))
                 .isEqualTo(BatchResource.MAX_MESSAGES);
+    }
+
+    @Test
+    void stopsParsingAtTheFirstMessageBeyondTheLimit() {
+        String messages = (GOOD + ",").repeat(BatchResource.MAX_MESSAGES + 1);
+
+        assertThat(request("client", "{'messages':[" + messages + "malformed").text())
+                .contains("more than 10000 messages");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            rest/v1/default         | application/json             | {'messages':[{'destination':'/QUEUE/q','bodyKind':'stream','body':[%s]}]}
+            rest/upload/default     | application/octet-stream     | {'destination':'/QUEUE/q','bodyKind':'none','bodyLength':0,'spooledTimeMillis':[%s]}
+            rest/v1/default/QUEUE/q | application/cloudevents+json | {'specversion':'1.0','id':'1','source':'s','type':'t','data':[%s]}
+            """)
+    void parsedValuesCountAgainstTheMemoryBudget(String path, String type, String template) {
+        String json = template.replace('\'', '"');
+        String manyValues = json.formatted("0,".repeat(200_000) + "0");
+        String oneValue = json.formatted('"' + "0,".repeat(200_000) + '"');
+
+        try (MemoryShortage unused = new MemoryShortage(server.broker(), 8 << 20)) {
+            assertThat(send(path, type, manyValues).text()).contains("back-pressure");
+            assertThat(send(path, type, oneValue).status()).isEqualTo(200);
+        }
+        assertThat(spooled()).isEqualTo(1);
+    }
+
+    private TestResponse send(String path, String type, String body) {
+        return server.as("client").post(path, body, "Content-Type", type);
     }
 
     @Test
