@@ -10,11 +10,13 @@ import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.store.MessageHistoryBlock;
+import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Copies the heads of new log entries to a VPN's message history, and keeps that within its quota and age [LOG.md L33]. It holds one
- * page of heads and one block at a time. Thread-safe; its methods block on the database, except {@link #addTo}.
+ * page of heads and one block at a time. Thread-safe; its methods block on the database, except {@link #addTo} and {@link #gapAfter}.
  */
 public final class HistoryWriter {
 
@@ -32,7 +34,9 @@ public final class HistoryWriter {
     private final VpnCore core;
     private final MessageHistoryTable table;
 
+    private final HistoryOutage outage = new HistoryOutage();
     private long nextCommitNo;
+    private volatile @Nullable Gap gap;
 
     /** False until the extent has been read, and again after a write whose outcome is unknown. */
     private boolean loaded;
@@ -52,8 +56,69 @@ public final class HistoryWriter {
         this.nextCommitNo = tailFrom;
     }
 
-    /** Copies every entry committed so far. A checkpoint must call this before it lets entries be reclaimed. */
-    public synchronized void catchUp() {
+    /** Consecutive commits that the history lacks, and when the last of them was given up. */
+    private record Gap(long firstCommitNo, long lastCommitNo, String reason, Instant time) {
+        String describe() {
+            return "omits commits " + firstCommitNo + " to " + lastCommitNo + ": " + reason;
+        }
+    }
+
+    /**
+     * Copies every entry committed so far, and then writes a checkpoint, which lets the entries before {@code tailFrom} be reclaimed. If
+     * copying fails, this throws without a checkpoint, until the {@link HistoryOutage} reaches a limit.
+     */
+    public void copyBefore(Runnable checkpoint, long tailFrom) {
+        RuntimeException failure = tryToCatchUp();
+        checkpoint.run();
+        // Only now, because an outage of the whole database fails the checkpoint too, and must lose nothing.
+        if (failure != null) {
+            omitThrough(tailFrom - 1, "they could not be copied: " + failure.getMessage());
+        }
+    }
+
+    private synchronized @Nullable RuntimeException tryToCatchUp() {
+        try {
+            catchUp();
+            return null;
+        } catch (RuntimeException failure) {
+            if (!outage.failed(core.clock().millis(), core.entries().storage().appendedBytes())) {
+                throw failure;
+            }
+            return failure;
+        }
+    }
+
+    private synchronized void omitThrough(long lastCommitNo, String reason) {
+        if (lastCommitNo < nextCommitNo) {
+            return;
+        }
+        Gap previous = gap;
+        long first = previous != null && previous.lastCommitNo() + 1 == nextCommitNo
+                ? previous.firstCommitNo()
+                : nextCommitNo;
+        Gap latest = new Gap(first, lastCommitNo, reason, core.clock().instant());
+        if (first == nextCommitNo) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The message history of VPN '" + core.store().vpn() + "' " + latest.describe());
+        }
+        gap = latest;
+        nextCommitNo = lastCommitNo + 1;
+    }
+
+    /** Describes the latest gap, or returns an empty string if none arose after this time. Never blocks. */
+    public String gapAfter(Instant time) {
+        Gap latest = gap;
+        return latest != null && latest.time().isAfter(time) ? "the history " + latest.describe() : "";
+    }
+
+    /** Copies every entry committed so far. */
+    synchronized void catchUp() {
+        copyNewEntries();
+        outage.end();
+    }
+
+    private void copyNewEntries() {
         // In this order, because the history may be switched on at any commit.
         long lastCommitNo = core.summary().lastCommitNo();
         VpnSettings settings = core.directory().vpn().settings();
@@ -111,11 +176,7 @@ public final class HistoryWriter {
         long quotaBytes = settings.maxMsgHistoryBytes();
         long sizeBytes = ROW_OVERHEAD_BYTES + hashes.length + block.content.size();
         if (sizeBytes > Math.min(quotaBytes, core.store().maxRowBytes())) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "The message history of VPN '" + core.store().vpn() + "' omits commits " + nextCommitNo + " to "
-                            + lastCommitNo + ": their " + sizeBytes
-                            + " B exceed maxMsgHistoryUsage or max_allowed_packet");
+            omitThrough(lastCommitNo, "their " + sizeBytes + " B exceed maxMsgHistoryUsage or max_allowed_packet");
         } else if (block.content.size() > 0) {
             if (extent.end() - extent.start() + sizeBytes > quotaBytes) {
                 trim(Math.max(0, quotaBytes - sizeBytes - quotaBytes / TRIM_DIVISOR), minTimeMillis(settings));

@@ -68,8 +68,9 @@ public final class Checkpointer implements BackgroundTask {
         boolean done = false;
         try {
             // The entries before the new tail may be reclaimed, and a takeover does not look at them [LOG.md L33].
-            messageHistory.catchUp();
-            core.store().writeCheckpoint(batch);
+            messageHistory.copyBefore(
+                    () -> core.store().writeCheckpoint(batch),
+                    batch.checkpoint().tailFrom());
             done = true;
             unapplied = history;
             history = new HistoryChanges();

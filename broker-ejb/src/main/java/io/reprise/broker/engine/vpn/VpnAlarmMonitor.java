@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.engine.history.HistoryWriter;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.state.VpnSummary;
@@ -22,7 +23,7 @@ final class VpnAlarmMonitor implements BackgroundTask {
     /** The commit thread counts as stalled when one commit takes longer than this. */
     static final Duration STALL_THRESHOLD = Duration.ofSeconds(10);
 
-    private static final Duration ROLLBACK_ALARM_DURATION = Duration.ofHours(24);
+    private static final Duration LOSS_ALARM_DURATION = Duration.ofHours(24);
 
     private static final System.Logger LOG = SafeLogger.of(VpnAlarmMonitor.class);
 
@@ -84,6 +85,10 @@ final class VpnAlarmMonitor implements BackgroundTask {
         committer(ownedVpn);
         String excess = storage.check(ownedVpn == null ? null : ownedVpn.storage(), clock.instant());
         setAlarm(AlarmCode.STORAGE_NOT_RECLAIMED, !excess.isEmpty(), excess);
+        String gap = ownedVpn == null
+                ? ""
+                : ownedVpn.state(HistoryWriter.class).gapAfter(clock.instant().minus(LOSS_ALARM_DURATION));
+        setAlarm(AlarmCode.MESSAGE_HISTORY_INCOMPLETE, !gap.isEmpty(), gap);
         checkPreparedBranches(ownedVpn == null ? null : ownedVpn.core().summary());
         String lockedSlots = ownedVpn == null ? "" : ownedVpn.slots().describeLocked();
         setAlarm(AlarmCode.SLOT_LOCKED, !lockedSlots.isEmpty(), lockedSlots);
@@ -105,7 +110,7 @@ final class VpnAlarmMonitor implements BackgroundTask {
     private void checkDatabase(@Nullable OwnedVpn ownedVpn) {
         String unsafe = ownedVpn == null ? "" : ownedVpn.store().status().unsafeSettings();
         setAlarm(AlarmCode.DATABASE_UNSAFE, !unsafe.isEmpty(), unsafe);
-        String rollback = supervisor.rollbackSince(clock.instant().minus(ROLLBACK_ALARM_DURATION));
+        String rollback = supervisor.rollbackSince(clock.instant().minus(LOSS_ALARM_DURATION));
         setAlarm(AlarmCode.DATABASE_ROLLED_BACK, !rollback.isEmpty(), rollback);
     }
 

@@ -109,6 +109,58 @@ class MessageHistoryStorageTest extends HistoryFixture {
     }
 
     @Test
+    void aHistoryThatCannotBeWrittenHoldsUpCheckpointsForFiveMinutesAndThenReportsAGap() {
+        configure(Map.of("cacheExpireTime", 0));
+        publish(order("before"));
+        broker.backgroundTasks.runCheckpoint();
+        publish(order("lost"));
+        long commitNo = broker.lastCommitNo();
+        consumeAll("q");
+        for (int i = 0; i < 600; i++) {
+            broker.publish("unrouted", "filler").orThrow();
+        }
+        broker.rows().failAlways(Call.WRITE_HISTORY, true);
+        broker.backgroundTasks.runAll();
+        broker.clock.advance(Duration.ofSeconds(299));
+        broker.backgroundTasks.runAll();
+        assertThat(broker.rows().readHeads(commitNo, commitNo)).hasSize(1);
+        assertThat(alarms()).doesNotContain("MESSAGE_HISTORY_INCOMPLETE");
+
+        broker.clock.advance(Duration.ofSeconds(1));
+        broker.backgroundTasks.runAll();
+
+        assertThat(broker.rows().readHeads(commitNo, commitNo)).isEmpty();
+        broker.rows().failAlways(Call.WRITE_HISTORY, false);
+        publish(order("after"));
+        assertThat(find(MessageHistoryQuery.correlationId("lost"))).isEmpty();
+        assertThat(history("before").summary()).isEqualTo("Published, queued");
+        assertThat(history("after").summary()).isEqualTo("Published, queued");
+        assertThat(alarms()).contains("MESSAGE_HISTORY_INCOMPLETE");
+        broker.clock.advance(Duration.ofHours(24));
+        assertThat(alarms()).doesNotContain("MESSAGE_HISTORY_INCOMPLETE");
+    }
+
+    @Test
+    void aLongOutageThatAlsoStopsCheckpointsLosesNoEvent() {
+        publish(order("a"));
+        List<Call> writes = List.of(Call.WRITE_HISTORY, Call.WRITE_CHECKPOINT);
+        writes.forEach(call -> broker.rows().failAlways(call, true));
+        broker.backgroundTasks.runCheckpoint();
+        broker.clock.advance(Duration.ofMinutes(10));
+        broker.backgroundTasks.runCheckpoint();
+
+        writes.forEach(call -> broker.rows().failAlways(call, false));
+        broker.backgroundTasks.runCheckpoint();
+
+        assertThat(history("a").summary()).isEqualTo("Published, queued");
+        assertThat(alarms()).doesNotContain("MESSAGE_HISTORY_INCOMPLETE");
+    }
+
+    private List<String> alarms() {
+        return broker.checkAlarms().stream().map(alarm -> alarm.code().name()).toList();
+    }
+
+    @Test
     void staysWithinItsQuotaAndCountsInTheStorageMetrics() {
         for (int batch = 0; batch < 30; batch++) {
             publishBatch(batch + "-", 250);

@@ -89,6 +89,10 @@ public enum AlarmCode {
             "VPN",
             "For a minute, the VPN has stored more than twice the bytes that it needs, plus 1 MiB.",
             "Search the server log for `checkpoint of VPN`, `reclaiming of VPN` and `compaction of VPN`, and check the database's load."),
+    MESSAGE_HISTORY_INCOMPLETE(
+            "VPN",
+            "In the last 24 hours, events were left out of the message history because they could not be stored. No message was lost.",
+            "The alarm gives the cause. Repair the table `message_history`, or raise `maxMsgHistoryUsage` or `max_allowed_packet`."),
     SLOT_LOCKED(
             "VPN",
             "An application's database transaction has written a slot and not ended, so the messages that it sends or acknowledges are held.",
