@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * sessions read them. They are parked, so that other keys continue, and are offered again one at a time. The first
  * message of a key queue is never parked.
  *
- * <p>Holds at most two packed rows per message, and is rebuilt after a restart. Guarded by the {@link DispatchMonitor}.
+ * <p>Holds at most three packed rows per message, and is rebuilt after a restart. Guarded by the {@link DispatchMonitor}.
  */
 final class BlockedKeys {
     private static final long BEFORE_ALL = -1;
@@ -26,6 +26,9 @@ final class BlockedKeys {
 
     /** Rows of message id, key queue and priority rank. */
     private final PackedTable byId = new PackedTable(1);
+
+    /** Rows of message id and key queue, for a first message that has left its queue to be delivered again. */
+    private final PackedTable redelivered = new PackedTable(1);
 
     BlockedKeys(Partitions partitions, FreeMessages free) {
         this.partitions = partitions;
@@ -64,12 +67,18 @@ final class BlockedKeys {
         boolean first = firstOf(keyQueue) == claimedMsgId;
         if (first) {
             remove(claimedMsgId);
+            if (firstOf(keyQueue) != FreeMessages.NONE) {
+                redelivered.put(claimedMsgId, keyQueue);
+            }
         }
         return first;
     }
 
     /** Stops a message from blocking its key. Must be called before {@link FreeMessages} forgets the message. */
     void remove(long msgId) {
+        if (!redelivered.isEmpty()) {
+            redelivered.remove(msgId);
+        }
         if (!unidentified.isEmpty()) {
             unidentified.remove(Lanes.partition(free.lane(msgId)), msgId);
         }
@@ -81,6 +90,19 @@ final class BlockedKeys {
                 free.unpark(next);
             }
         }
+    }
+
+    /** Returns whether a session has found another message of its key that must wait for it. */
+    boolean holdsUpOthers(long msgId) {
+        long[] queued = byId.get(msgId);
+        long[] row = queued == null ? redelivered.get(msgId) : queued;
+        if (row == null) {
+            return false;
+        }
+        long[] next = queued == null
+                ? keyQueues.higher(row[1], BEFORE_ALL, BEFORE_ALL)
+                : keyQueues.higher(row[1], row[2], msgId);
+        return next != null && next[0] == row[1];
     }
 
     private long join(long msgId, int lane, int keyHash) {

@@ -24,8 +24,11 @@ public record ConsumerTrouble(
     /** Fewer failures in a row are ordinary retries. */
     public static final int MIN_FAILURES = 3;
 
-    /** @param failsAlone whether its latest attempts were the only ones that ended */
-    public record Suspect(long msgId, int attempts, MessageState state, boolean failsAlone) {}
+    /**
+     * @param failsAlone whether its latest attempts were the only ones that ended
+     * @param holdsUpKey whether a message with the same group or partition key waits for it
+     */
+    public record Suspect(long msgId, int attempts, MessageState state, boolean failsAlone, boolean holdsUpKey) {}
 
     /** Requires the monitor. */
     static ConsumerTrouble of(DispatchMonitor monitor) {
@@ -48,7 +51,12 @@ public record ConsumerTrouble(
         boolean repeats = streak.failuresOf(last) >= MIN_FAILURES && messages.attempts(last) > 0;
         return (repeats ? Optional.of(last) : messages.oldestOftenFailed())
                 .map(msgId -> new Suspect(
-                        msgId, messages.attempts(msgId), messages.status(msgId).state(), repeats))
+                        msgId,
+                        messages.attempts(msgId),
+                        messages.status(msgId).state(),
+                        repeats,
+                        messages.groups().holdsUpOthers(msgId)
+                                || messages.blockedKeys().holdsUpOthers(msgId)))
                 .filter(suspect -> suspect.state() != MessageState.HELD);
     }
 }

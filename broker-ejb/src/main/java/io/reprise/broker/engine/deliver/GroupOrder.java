@@ -117,6 +117,13 @@ final class GroupOrder {
         }
     }
 
+    /** Returns whether another message of its group is queued behind this one. */
+    boolean holdsUpOthers(long msgId) {
+        long[] row = row(msgId);
+        long[] next = row == null ? null : queues.higher(row[GROUP], row[RANK], msgId);
+        return row != null && next != null && next[0] == row[GROUP];
+    }
+
     /** Returns the oldest parked message that only this session may take, or {@link FreeMessages#NONE}. */
     long nextFor(EngineSession session) {
         return holders.nextFor(session);

@@ -71,25 +71,22 @@ public final class ConditionCheck {
 
     private Optional<EndpointHealth> blocked() {
         return suspect()
-                .filter(suspect -> waitingBehind(suspect) > 0 && holdsUpOthers(suspect))
+                .filter(suspect -> holdsUpEndpoint(suspect) || suspect.holdsUpKey())
                 .map(suspect -> health(EndpointCondition.BLOCKED, describeBlocking(suspect), suspect.msgId()));
     }
 
-    /** The waiting messages are not counted by key. */
     private String describeBlocking(Suspect suspect) {
-        return ordersByKey()
-                ? describe(suspect) + " and holds up its key; " + waitingBehind(suspect) + " waiting for all keys."
-                : describe(suspect) + "; " + waitingBehind(suspect) + " waiting behind it.";
+        return holdsUpEndpoint(suspect)
+                ? describe(suspect) + "; " + waitingBehind(suspect) + " waiting behind it."
+                : describe(suspect) + " and holds up later messages with its key.";
     }
 
-    private boolean ordersByKey() {
-        return settings.partitionCount() > 0 || endpoint.config().ordersGroups();
-    }
-
-    /** A message holds up its key, or the whole endpoint if nothing else is being delivered. A delay lets others overtake it. */
-    private boolean holdsUpOthers(Suspect suspect) {
-        return ordersByKey()
-                || (suspect.failsAlone() && suspect.state() != MessageState.DELAYED && metrics.inFlight() <= 1);
+    /** A message holds up the whole endpoint if nothing else is being delivered. A delay lets others overtake it. */
+    private boolean holdsUpEndpoint(Suspect suspect) {
+        return waitingBehind(suspect) > 0
+                && suspect.failsAlone()
+                && suspect.state() != MessageState.DELAYED
+                && metrics.inFlight() <= 1;
     }
 
     private long waitingBehind(Suspect suspect) {

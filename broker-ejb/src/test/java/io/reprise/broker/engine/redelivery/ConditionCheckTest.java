@@ -3,6 +3,8 @@ package io.reprise.broker.engine.redelivery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
@@ -92,20 +94,62 @@ class ConditionCheckTest {
         assertThat(describe(DMQ)).isEqualTo("dead-letters 1 dead letter waits to be retried or deleted.");
     }
 
-    @Test
-    void aQueueWithKeysDoesNotClaimThatItsWholeBacklogIsBlocked() {
-        change(Map.of("accessType", "non-exclusive", "partitionCount", 2));
-        for (String key : List.of("a", "a", "b", "c")) {
-            broker.publish(Message.to(TopicName.of("t"))
-                            .property("JMSXGroupID", key)
-                            .build())
-                    .orThrow();
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMessageWithAKeyBlocksOnlyIfOneWithTheSameKeyWaits(boolean partitioned) {
+        change(Map.of(
+                "accessType", "non-exclusive",
+                "prefetch", "none",
+                "partitionCount", partitioned ? 1 : 0,
+                "groupOrderEnabled", !partitioned,
+                "redeliveryDelayEnabled", true));
+        publishKeys("a");
+        DeliverySession session = broker.consume("q");
+        for (int i = 0; i < 10; i++) {
+            passTheRedeliveryDelay();
+            broker.vpn.fail(TestVpn.next(session)).await().orThrow();
         }
+        publishKeys("b", "c");
+        assertThat(describe("q")).isEqualTo("consumer-failing Message 1 has failed 10 times.");
+
+        publishKeys("a", "d");
+        assertThat(broker.drain(session)).containsExactly("b", "c", "d");
+        String blocked = "blocked Message 1 has failed 10 times and holds up later messages with its key.";
+        assertThat(describe("q")).isEqualTo(blocked);
+
+        publishKeys("e");
+        Delivery other = TestVpn.next(session);
+        passTheRedeliveryDelay();
+        Delivery again = TestVpn.next(session);
+        assertThat(describe("q")).isEqualTo(blocked);
+        broker.acknowledge(other);
+        broker.acknowledge(again);
+        assertThat(describe("q")).isEqualTo("ok");
+    }
+
+    @Test
+    void aMessageWithAKeyThatOccupiesTheOnlyConsumerBlocksAllKeys() {
+        change(Map.of("accessType", "non-exclusive", "partitionCount", 2));
+        publishKeys("a", "b", "c");
 
         fail(broker.consume("q"), 3);
 
-        assertThat(describe("q"))
-                .isEqualTo("blocked Message 1 has failed 3 times and holds up its key; 3 waiting for all keys.");
+        assertThat(describe("q")).isEqualTo("blocked Message 1 has failed 3 times; 2 waiting behind it.");
+    }
+
+    private void publishKeys(String... keys) {
+        for (String key : keys) {
+            broker.publish(Message.to(TopicName.of("t"))
+                            .property("JMSXGroupID", key)
+                            .text(key)
+                            .build())
+                    .orThrow();
+        }
+    }
+
+    private void passTheRedeliveryDelay() {
+        broker.clock.advance(Duration.ofMinutes(2));
+        broker.backgroundTasks.runAll();
     }
 
     @Test
