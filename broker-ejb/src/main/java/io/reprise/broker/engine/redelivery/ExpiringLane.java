@@ -5,8 +5,10 @@ import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.MessageStatus;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.replay.ReplayState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +35,7 @@ final class ExpiringLane {
     /** Expired messages that the last sweep could not reserve for removal, such as those in flight; at most a page. */
     private final List<Long> unavailable = new ArrayList<>(0);
 
+    private EndpointReplay replay = EndpointReplay.NONE;
     private long nextSweepMillis;
     private long sweepIfChangedMillis;
 
@@ -67,7 +70,13 @@ final class ExpiringLane {
     }
 
     /** Notes that the endpoint's backlog or settings have changed. */
-    void changed() {
+    void changed(EndpointReplay current) {
+        // Each step of a replay can bring back messages that are older than the known ones.
+        if (current.generation() != replay.generation() || current.state() != replay.state()) {
+            heldThroughMsgId = 0;
+            nextSweepMillis = 0;
+        }
+        replay = current;
         nextSweepMillis = Math.min(nextSweepMillis, sweepIfChangedMillis);
         checkHeld();
     }
@@ -122,11 +131,19 @@ final class ExpiringLane {
             // A page of unreadable messages says nothing about those behind it.
             if (page.expired().isEmpty() && page.nextExpiryMillis() != NEVER) {
                 sweepIfChangedMillis = nowMillis + RECHECK_MILLIS;
-                break;
+                if (!precedesOriginals(msgIds)) {
+                    break;
+                }
             }
             from = msgIds.get(msgIds.size() - 1) + 1;
         }
         return unavailable.size() < PAGE_SIZE ? nextMillis : nowMillis;
+    }
+
+    /** Returns whether a page has only a replay's copies. Their time to live starts anew, so messages behind them may expire earlier. */
+    private boolean precedesOriginals(List<Long> msgIds) {
+        return replay.state() == ReplayState.PENDING_COMPLETE
+                && msgIds.stream().allMatch(msgId -> dispatch.ref(msgId, 0).generation() == replay.generation());
     }
 
     private List<Long> idsFrom(long from) {

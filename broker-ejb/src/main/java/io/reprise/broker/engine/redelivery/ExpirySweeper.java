@@ -5,6 +5,7 @@ import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
+import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 import java.time.InstantSource;
@@ -75,18 +76,23 @@ public final class ExpirySweeper implements BackgroundTask {
         }
     }
 
-    private Set<Integer> expiringLanes(VpnState state, long endpointId) {
+    /** The numbers of an endpoint's lanes whose messages expire, and its replay at the same commit. */
+    private record Backlog(Set<Integer> numbers, EndpointReplay replay) {}
+
+    private Backlog expiringLanes(VpnState state, long endpointId) {
         EndpointConfig config = core.directory().byId(endpointId);
         EndpointState endpoint = state.endpoint(endpointId);
         return config == null || endpoint == null || !config.settings().respectTtlEnabled()
-                ? Set.of()
-                : Arrays.stream(endpoint.laneNumbers())
-                        .filter(Lanes::expires)
-                        .boxed()
-                        .collect(Collectors.toSet());
+                ? new Backlog(Set.of(), EndpointReplay.NONE)
+                : new Backlog(
+                        Arrays.stream(endpoint.laneNumbers())
+                                .filter(Lanes::expires)
+                                .boxed()
+                                .collect(Collectors.toSet()),
+                        endpoint.replay());
     }
 
-    private void refresh(long endpointId, Set<Integer> numbers) {
+    private void refresh(long endpointId, Backlog backlog) {
         Map<Integer, ExpiringLane> previous = lanes.getOrDefault(endpointId, Map.of());
         previous.values().forEach(schedule::remove);
         lanes.remove(endpointId);
@@ -94,11 +100,11 @@ public final class ExpirySweeper implements BackgroundTask {
         if (dispatch == null) {
             return;
         }
-        for (int number : numbers) {
+        for (int number : backlog.numbers()) {
             ExpiringLane existing = previous.get(number);
             ExpiringLane lane = existing == null ? new ExpiringLane(core, dispatch, number) : existing;
             lanes.computeIfAbsent(endpointId, none -> new HashMap<>()).put(number, lane);
-            reschedule(lane, lane::changed);
+            reschedule(lane, () -> lane.changed(backlog.replay()));
         }
     }
 

@@ -7,6 +7,7 @@ import static io.reprise.broker.engine.vpn.TestVpn.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.stream.IntStream;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
@@ -193,6 +194,37 @@ class ReplayScopeTest {
 
     private @Nullable StoredMessage browse(String selector) {
         return broker.vpn.browse(EndpointKind.QUEUE, "q", selector).next();
+    }
+
+    /** There are more copies than a replay adds without a consumer, and than a sweep reads at a time. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMessageThatExpiredWhileSetAsideIsRemovedAsSoonAsItReturns(boolean cancel) {
+        int copies = 1_001;
+        broker.change("q", EndpointAttributes.RESPECT_TTL_ENABLED, true);
+        Message expiring = Message.to(TopicName.of("t/x")).ttlMillis(10_000).build();
+        WorkUnit logged = new WorkUnit();
+        IntStream.range(0, copies).forEach(n -> logged.publish(expiring));
+        broker.vpn.commit(logged).orThrow();
+        broker.administration.messages(EndpointKind.QUEUE, "q").delete("");
+        broker.publish(expiring).orThrow();
+        broker.clock.advance(Duration.ofSeconds(9));
+        start("q", request("", true));
+        Awaitility.await().atMost(TestVpn.SOON).until(() -> broker.spooled("q") > 0);
+        broker.clock.advance(Duration.ofSeconds(2));
+        broker.backgroundTasks.runAll();
+
+        if (cancel) {
+            broker.administration.replays().cancel(EndpointKind.QUEUE, "q");
+        } else {
+            DeliverySession session = broker.consume("q");
+            IntStream.range(0, copies).forEach(n -> next(session));
+            await(ReplayState.PENDING_COMPLETE);
+        }
+        broker.awaitCommitter();
+        broker.backgroundTasks.runAll();
+
+        assertThat(broker.spooled("q")).isEqualTo(cancel ? 0 : copies);
     }
 
     @Test
