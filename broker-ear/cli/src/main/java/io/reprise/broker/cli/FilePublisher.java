@@ -12,13 +12,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes a message file in order: small guaranteed messages in batches, and any other by itself. */
 final class FilePublisher {
-    private static final Pattern BATCH_INDEX = Pattern.compile("^messages\\[(\\d{1,4})]");
-
     private final Session session;
     private final Path file;
     private final @Nullable TopicName destination;
@@ -95,20 +92,24 @@ final class FilePublisher {
             return;
         }
         pendingLine = entries.get(0).line();
+        MessageBatch.trySend(session, entries)
+                .ifPresentOrElse(
+                        result -> count(result, entries.get(entries.size() - 1).line()),
+                        () -> entries.forEach(this::sendAlone));
+    }
+
+    private void sendAlone(MessageBatch.Entry entry) {
+        pendingLine = entry.line();
         try {
-            JsonObject result = MessageBatch.send(session, entries);
-            count(
-                    Fields.number(result, "publishedMsgCount"),
-                    Fields.number(result, "duplicateMsgCount"),
-                    entries.get(entries.size() - 1).line());
+            count(MessageBatch.send(session, List.of(entry)), entry.line());
         } catch (CommandFailure failure) {
             throw failure.exitCode()
-                    .failure(BATCH_INDEX
-                            .matcher(String.valueOf(failure.getMessage()))
-                            .replaceFirst(index -> "line "
-                                    + entries.get(Integer.parseInt(index.group(1)))
-                                            .line()));
+                    .failure(String.valueOf(failure.getMessage()).replaceFirst("^messages\\[0]: ", ""));
         }
+    }
+
+    private void count(JsonObject result, long lastLine) {
+        count(Fields.number(result, "publishedMsgCount"), Fields.number(result, "duplicateMsgCount"), lastLine);
     }
 
     private void count(long stored, long dropped, long lastLine) {

@@ -8,6 +8,7 @@ import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Collects messages for one request, of which the broker stores all or none. */
@@ -37,6 +38,22 @@ final class MessageBatch {
         entries.clear();
         characters = 0;
         return taken;
+    }
+
+    /**
+     * Sends several messages, and returns the response. Returns empty if there is at most one, or if the broker stored none. The caller
+     * then sends them one by one, because a rejection does not name the message that caused it.
+     */
+    static Optional<JsonObject> trySend(Session session, List<Entry> batch) {
+        try {
+            return batch.size() > 1 ? Optional.of(send(session, batch)) : Optional.empty();
+        } catch (CommandFailure failure) {
+            if (failure.exitCode() == ExitCode.UNKNOWN) {
+                throw ExitCode.UNKNOWN.failure("The request held the %d lines up to line %d. %s"
+                        .formatted(batch.size(), batch.get(batch.size() - 1).line(), failure.getMessage()));
+            }
+            return Optional.empty();
+        }
     }
 
     static JsonObject send(Session session, List<Entry> batch) {

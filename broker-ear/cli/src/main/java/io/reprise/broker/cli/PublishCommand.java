@@ -201,21 +201,13 @@ final class PublishCommand implements Runnable {
     /** A rejected batch stored nothing. Its lines are then sent one by one, up to the first that fails. */
     private void flush() {
         List<MessageBatch.Entry> entries = batch.take();
-        if (entries.size() > 1) {
-            try {
-                currentLine = entries.get(0).line();
-                MessageBatch.send(session, entries);
-                published += entries.size();
-                return;
-            } catch (CommandFailure failure) {
-                if (failure.exitCode() == ExitCode.UNKNOWN) {
-                    throw ExitCode.UNKNOWN.failure("The request held the %d lines up to line %d. %s"
-                            .formatted(
-                                    entries.size(),
-                                    entries.get(entries.size() - 1).line(),
-                                    failure.getMessage()));
-                }
-            }
+        if (entries.isEmpty()) {
+            return;
+        }
+        currentLine = entries.get(0).line();
+        if (MessageBatch.trySend(session, entries).isPresent()) {
+            published += entries.size();
+            return;
         }
         for (MessageBatch.Entry entry : entries) {
             currentLine = entry.line();

@@ -257,18 +257,22 @@ class CliIT {
     }
 
     @Test
-    void messageFileIsCheckedFirstAndPublishedAtomically(@TempDir Path directory) throws IOException {
+    void messageFileIsCheckedFirstAndPublishedUpToTheRejectedLine(@TempDir Path directory) throws IOException {
         cli.run("queue create filed").ok();
         String good = "{\"destination\":\"/QUEUE/filed\",\"properties\":{\"JMS_Reprise_DuplicateId\":\"1\"}}\n";
         Path file = Files.writeString(directory.resolve("m.jsonl"), good.repeat(1_001) + "{\"destination\":1}");
 
         assertThat(cli.run("publish --from", file.toString()).failed(2)).contains("line 1002", "destination");
-        assertThat(cli.pipe(good + good.replace("filed", "absent"), "publish --from -")
-                        .err())
-                .contains("Stopped at line 1, with 0 published", "absent");
         cli.pipe(good, "publish --from - --ttl 1m").failed(2);
         assertThat(cli.rows("queue browse filed")).isEmpty();
         assertThat(cli.pipe(good + good, "publish --from -").ok()).contains("Published 1 message", "dropped 1");
+        String other = good.replace("\"1\"", "\"2\"");
+        assertThat(cli.pipe(
+                                other + other.replace("filed", "absent") + good.replace("\"1\"", "\"3\""),
+                                "publish --from -")
+                        .err())
+                .contains("Stopped at line 2, with 1 published", "absent");
+        assertThat(cli.rows("queue browse filed")).hasSize(2);
         cli.pipe("{\"destination\":\"/TOPIC/t\",\"deliveryMode\":\"Direct\"}", "publish --from -")
                 .ok();
     }
