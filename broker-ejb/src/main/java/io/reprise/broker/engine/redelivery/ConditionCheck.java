@@ -138,12 +138,16 @@ public final class ConditionCheck {
     }
 
     private Optional<EndpointHealth> nearlyFull() {
-        long quotaBytes = settings.maxSpoolBytes();
-        double percent = quotaBytes == 0 ? 0 : 100.0 * stored.usedBytes() / quotaBytes;
+        double percent = quotaUsedPercent();
         return when(
                 percent > (isDeadMessageQueue() ? DEAD_MESSAGE_QUEUE_FULL_PERCENT : FULL_PERCENT),
                 EndpointCondition.NEARLY_FULL,
                 (long) percent + " % of the quota is used.");
+    }
+
+    private double quotaUsedPercent() {
+        long quotaBytes = settings.maxSpoolBytes();
+        return quotaBytes == 0 ? 0 : 100.0 * stored.usedBytes() / quotaBytes;
     }
 
     private Optional<EndpointHealth> deadLetters() {
@@ -191,6 +195,7 @@ public final class ConditionCheck {
     }
 
     private EndpointHealth health(EndpointCondition condition, String reason, long msgId) {
-        return new EndpointHealth(condition, reason, msgId, limit.deliveries(), limit.source());
+        return new EndpointHealth(
+                condition, reason, msgId, limit.deliveries(), limit.source(), (long) quotaUsedPercent());
     }
 }

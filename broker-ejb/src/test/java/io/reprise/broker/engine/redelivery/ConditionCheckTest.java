@@ -3,8 +3,6 @@ package io.reprise.broker.engine.redelivery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
@@ -28,6 +26,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConditionCheckTest {
     private static final String DMQ = "#DEAD_MSG_QUEUE";
@@ -98,11 +98,16 @@ class ConditionCheckTest {
     @ValueSource(booleans = {false, true})
     void aMessageWithAKeyBlocksOnlyIfOneWithTheSameKeyWaits(boolean partitioned) {
         change(Map.of(
-                "accessType", "non-exclusive",
-                "prefetch", "none",
-                "partitionCount", partitioned ? 1 : 0,
-                "groupOrderEnabled", !partitioned,
-                "redeliveryDelayEnabled", true));
+                "accessType",
+                "non-exclusive",
+                "prefetch",
+                "none",
+                "partitionCount",
+                partitioned ? 1 : 0,
+                "groupOrderEnabled",
+                !partitioned,
+                "redeliveryDelayEnabled",
+                true));
         publishKeys("a");
         DeliverySession session = broker.consume("q");
         for (int i = 0; i < 10; i++) {
@@ -240,11 +245,11 @@ class ConditionCheckTest {
         RedeliveryOverride three = new RedeliveryOverride(
                 Optional.of(3), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
         broker.vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "bean", "", Prefetch.INHERIT, three, List.of(), ""));
-        assertThat(health("q")).isEqualTo(new EndpointHealth(EndpointCondition.OK, "", 0, 3, "consumer 'bean'"));
+        assertThat(health("q")).isEqualTo(new EndpointHealth(EndpointCondition.OK, "", 0, 3, "consumer 'bean'", 0));
 
         broker.bind("q");
 
-        assertThat(health("q")).isEqualTo(new EndpointHealth(EndpointCondition.OK, "", 0, 0, "endpoint"));
+        assertThat(health("q")).isEqualTo(new EndpointHealth(EndpointCondition.OK, "", 0, 0, "endpoint", 0));
     }
 
     @Test

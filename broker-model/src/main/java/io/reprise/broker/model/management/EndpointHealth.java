@@ -7,6 +7,12 @@ package io.reprise.broker.model.management;
  * @param msgId the message that causes the condition; 0 if there is none
  * @param deliveryLimit the most deliveries that an active consumer allows, or else the endpoint's limit; 0 means no limit
  * @param deliveryLimitSource {@code endpoint}, or the consumer that sets that limit
+ * @param quotaUsedPercent the share of the quota that messages use or prepared transactions have reserved, rounded down
  */
 public record EndpointHealth(
-        EndpointCondition condition, String reason, long msgId, int deliveryLimit, String deliveryLimitSource) {}
+        EndpointCondition condition,
+        String reason,
+        long msgId,
+        int deliveryLimit,
+        String deliveryLimitSource,
+        long quotaUsedPercent) {}

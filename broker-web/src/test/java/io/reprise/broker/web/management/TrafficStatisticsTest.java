@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
@@ -205,6 +207,22 @@ class TrafficStatisticsTest {
                         "reprise_endpoint_quota_used_ratio{endpoint=\"q\",kind=\"queue\",vpn=\"default\"} 0."
                                 + queue.getInt("quotaUsedPercent"))
                 .containsPattern("reprise_alarms_by_severity\\{severity=\"critical\",vpn=\"default\"} 0.0");
+    }
+
+    @Test
+    void quotaUseIncludesWhatAPreparedTransactionHasReserved() {
+        server.engine().changeEndpoint(EndpointKind.QUEUE, "q", Map.of("maxMsgSpoolUsage", 1));
+        Message large =
+                Message.to(TopicName.queueTopic("q")).bytes(new byte[955_000]).build();
+        server.broker()
+                .vpn("default")
+                .prepare(new BranchId(1, new byte[] {1}, new byte[] {1}), WorkUnit.publishing(large))
+                .orThrow();
+
+        JsonObject queue = server.as("monitor").get("SEMP/v2/monitor/" + QUEUE).data();
+
+        assertThat(queue.getString("conditionReason")).isEqualTo("95 % of the quota is used.");
+        assertThat(queue.getInt("quotaUsedPercent")).isEqualTo(95);
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.reprise.broker.web.management.endpoint;
 
 import io.reprise.broker.model.management.EndpointHealth;
-import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
 
 /**
@@ -15,7 +14,7 @@ import io.reprise.broker.model.management.EndpointView;
  * @param effectiveMaxRedelivery the most deliveries that an active consumer allows, or else maxRedelivery; 0 means no limit
  * @param effectiveMaxRedeliverySource endpoint, or the consumer that sets that limit
  * @param quotaBytes the quota; 0 for a last-value queue
- * @param quotaUsedPercent the share of the quota that its messages use, rounded down
+ * @param quotaUsedPercent the share of the quota that its messages use or prepared transactions have reserved, rounded down
  */
 public record ConditionFields(
         String condition,
@@ -27,8 +26,7 @@ public record ConditionFields(
         long quotaBytes,
         long quotaUsedPercent) {
 
-    static ConditionFields of(EndpointView view, EndpointStatistics statistics, EndpointHealth health) {
-        long quotaBytes = view.settings().maxSpoolBytes();
+    static ConditionFields of(EndpointView view, EndpointHealth health) {
         return new ConditionFields(
                 health.condition().slug(),
                 health.condition().severity().slug(),
@@ -36,7 +34,7 @@ public record ConditionFields(
                 health.msgId(),
                 health.deliveryLimit(),
                 health.deliveryLimitSource(),
-                quotaBytes,
-                quotaBytes == 0 ? 0 : 100 * statistics.spooledBytes() / quotaBytes);
+                view.settings().maxSpoolBytes(),
+                health.quotaUsedPercent());
     }
 }

@@ -71,8 +71,7 @@ public final class MonitorEndpoints extends EngineResource {
         Map<String, Object> attributes = call.collection().attributes(call.vpn(), view);
         EndpointStatistics statistics = vpn.endpointStatistics(view.kind(), view.name());
         StatisticsAttributes.addTo(attributes, statistics);
-        StatisticsAttributes.addTo(
-                attributes, ConditionFields.of(view, statistics, vpn.endpointHealth(view.kind(), view.name())));
+        StatisticsAttributes.addTo(attributes, ConditionFields.of(view, vpn.endpointHealth(view.kind(), view.name())));
         StatisticsAttributes.addTo(
                 attributes,
                 EndpointReplayStatistics.of(replay.status(call.managementCaller(), view.kind(), view.name())));
