@@ -10,6 +10,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.LargeBody;
+import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.ra.jms.RepriseQueue;
@@ -262,6 +263,27 @@ class RemoteQueueTest extends AmqpFixture {
         context.createProducer().setProperty("n", 20).send(orders, "live");
 
         assertThat(text(consumer) + text(consumer) + text(consumer)).isEqualTo("1;19;live");
+    }
+
+    @Test
+    void aReplayWithASelectorDeliversItsMessagesThenTheKeptBacklog() {
+        createReplayLog();
+        JMSContext context = context();
+        IntStream.range(0, 4)
+                .forEach(n -> context.createProducer().setProperty("n", n).send(orders, n + ";"));
+        broker.administration().messages(EndpointKind.QUEUE, "orders").delete("n < 3");
+
+        broker.administration()
+                .replays()
+                .start(
+                        EndpointKind.QUEUE,
+                        "orders",
+                        new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 0, "n <> 1", true));
+        context.createProducer().setProperty("n", 1).send(orders, "live");
+
+        JMSConsumer consumer = context.createConsumer(orders);
+        assertThat(text(consumer) + text(consumer) + text(consumer) + text(consumer))
+                .isEqualTo("0;2;3;live");
     }
 
     private void createReplayLog() {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.ReplayLogSettings;
+import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.spi.wire.CloseReason;
@@ -200,11 +201,7 @@ final class CoreDeliveryTest extends CoreFixture {
         Queue replayed = context.createQueue("audit;replayFrom=beginning&replayId=1");
         assertThatThrownBy(() -> context.createConsumer(replayed)).hasMessageContaining("replay-disabled");
         assertThatThrownBy(() -> context.createProducer().send(replayed, "x")).hasMessageContaining("without options");
-        broker.administration()
-                .createReplayLog(
-                        "log",
-                        ReplayLogSettings.DEFAULTS.with(
-                                Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 10)));
+        createReplayLog();
         context.createProducer().send(audit, "a").send(audit, "b");
         broker.administration().purge(EndpointKind.QUEUE, "audit");
 
@@ -216,6 +213,35 @@ final class CoreDeliveryTest extends CoreFixture {
                 .start(EndpointKind.QUEUE, "audit", ReplayRequest.from(new ReplayStart.Beginning()));
         context.createProducer().send(audit, "c");
         assertThat(text(consumer) + text(consumer) + text(consumer)).isEqualTo("abc");
+    }
+
+    @Test
+    void aReplayWithASelectorDeliversItsMessagesThenTheKeptBacklog() {
+        createReplayLog();
+        JMSContext context = context();
+        IntStream.range(0, 4)
+                .forEach(n -> context.createProducer().setProperty("n", n).send(orders, n + ";"));
+        broker.administration().messages(EndpointKind.QUEUE, "orders").delete("n < 3");
+
+        broker.administration()
+                .replays()
+                .start(
+                        EndpointKind.QUEUE,
+                        "orders",
+                        new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 0, "n <> 1", true));
+        context.createProducer().setProperty("n", 1).send(orders, "live");
+
+        JMSConsumer consumer = context.createConsumer(orders);
+        assertThat(text(consumer) + text(consumer) + text(consumer) + text(consumer))
+                .isEqualTo("0;2;3;live");
+    }
+
+    private void createReplayLog() {
+        broker.administration()
+                .createReplayLog(
+                        "log",
+                        ReplayLogSettings.DEFAULTS.with(
+                                Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 10)));
     }
 
     @Test

@@ -15,6 +15,9 @@ import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayEnd;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.testing.MqttPeer;
 import io.reprise.broker.model.testing.MqttPeer.Packet;
@@ -299,6 +302,27 @@ class MqttDeliveryTest extends MqttFixture {
         peer.publish("$reprise/replay", 1, "replayFrom=beginning&replayId=one 1");
         peer.publish("t", 1, "live");
         assertThat(peer.receive()).hasToString("t q1 live");
+    }
+
+    @Test
+    void aReplayWithASelectorSendsOnlyItsMessagesToASession() throws IOException {
+        define("'replayLogs':[{'replayLogName':'log','ingressEnabled':true,'egressEnabled':true,'maxSpoolUsage':10}]");
+        MqttPeer peer = persistent("a");
+        for (String colour : List.of("red", "blue", "green")) {
+            peer.publish("t", 1, 0, "26" + text("colour") + text(colour), colour);
+        }
+        peer.subscribe("t", 1);
+
+        engine.administration()
+                .replays()
+                .start(
+                        EndpointKind.QUEUE,
+                        SessionQueues.nameOf("a"),
+                        new ReplayRequest(
+                                new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 0, "colour <> 'blue'", true));
+        clean("b").publish("t", 1, "live");
+
+        assertThat(peer.receive(3)).containsExactly("t q1 red", "t q1 green", "t q1 live");
     }
 
     @Test
