@@ -69,6 +69,11 @@ public record MessageKeys(
         return value == null ? null : KeyDigest.of(Use.LAST_VALUE, property, value);
     }
 
+    /** Returns the {@link KeyHash} of the group, or {@code otherwise} if there is none. */
+    public int groupHashOr(int otherwise) {
+        return group == 0 ? otherwise : (int) (group - 1);
+    }
+
     public boolean isEmpty() {
         return group == 0 && duplicateId == null && schedule == null && lastValues.isEmpty();
     }

@@ -300,22 +300,14 @@ final class ReplayDecider {
             return complete;
         }
 
-        /** The copy's time to live starts again now. */
+        /** The copy's time to live starts again now. Messages without a key are spread over the partitions by their ids. */
         private Placement placement(MessageSlot message) {
             return AdmissionCheck.placement(
                     endpoint,
-                    PartitionKey.on(endpoint, partitionHash(message), 0),
+                    PartitionKey.on(endpoint, message.keys().groupHashOr((int) message.msgId()), 0),
                     message.priority(),
                     AdmissionCheck.deadline(draft.nowMillis(), message.ttlMillis()),
                     draft.nowMillis());
-        }
-
-        /** Spreads the messages without a key by their ids. */
-        private static int partitionHash(MessageSlot message) {
-            return (int)
-                    (message.keys().group() == 0
-                            ? message.msgId()
-                            : message.keys().group() - 1);
         }
 
         /** Returns the new cursor when only part of the batch fitted. */

@@ -213,7 +213,7 @@ final class ReplayFeeder {
             // A set-aside backlog never grows, so a copy cannot share its id with a kept message.
             Set<Long> kept = replay.scope().keepsBacklog() ? selection.inBacklog(page.slots()) : Set.of();
             for (MessageSlot slot : page.slots()) {
-                if (!kept.contains(slot.msgId()) && !keptRoots.contains(slot.msgId()) && selection.selects(slot)) {
+                if (selection.selects(slot, kept, keptRoots.contains(slot.msgId()))) {
                     messages.add(selection.withPartitionKey(slot));
                     bytes += slot.sizeBytes();
                     if (messages.size() == maxMessages || bytes > freeBytes) {

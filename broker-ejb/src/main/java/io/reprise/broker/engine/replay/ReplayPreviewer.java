@@ -23,7 +23,6 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
         Backlog backlog = core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
                 .map((EndpointState found) -> new Backlog(found.publishedMessages(), found.aliasesByRoot()))
                 .orElse(new Backlog(0, Map.of())));
-        boolean keeps = plan.scope().keepsBacklog();
         long matching = 0;
         long logged = 0;
         long replayed = 0;
@@ -37,7 +36,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 // A retried message has a new id, but a replay can deliver its logged original.
                 int retried = backlog.aliasesByRoot().getOrDefault(slot.msgId(), 0);
                 boolean inRange = slot.msgId() > plan.fromMsgId() && slot.msgId() <= throughMsgId;
-                boolean selected = (inRange || retried > 0) && !(keeps && own + retried > 0) && selection.selects(slot);
+                boolean selected = (inRange || retried > 0) && selection.selects(slot, waiting, retried > 0);
                 logged += own + (selected ? retried : 0);
                 if (inRange && selected) {
                     matching++;
@@ -47,7 +46,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
             from = page.scannedThroughMsgId();
             hasMore = !page.isLast();
         }
-        long removed = keeps ? 0 : backlog.messages();
+        long removed = plan.scope().keepsBacklog() ? 0 : backlog.messages();
         return new ReplayPreview(
                 locator.range(plan.fromMsgId(), throughMsgId),
                 matching,

@@ -32,6 +32,7 @@ final class ReplaySelection {
     private final VpnCore core;
     private final @Nullable EndpointConfig endpoint;
     private final @Nullable Selector selector;
+    private final boolean keepsBacklog;
     /** A routing table with a single endpoint, so that matching time does not depend on the number of filters. */
     private final RoutingTable filters = new RoutingTable();
 
@@ -40,13 +41,22 @@ final class ReplaySelection {
      */
     ReplaySelection(VpnCore core, @Nullable EndpointConfig endpoint, List<TopicFilter> filters, ReplayScope scope) {
         this.selector = scope.selector().isEmpty() ? null : Selector.compile(scope.selector());
+        this.keepsBacklog = scope.keepsBacklog();
         this.core = core;
         this.endpoint = endpoint;
         this.filters.addTopicEndpoint(ENDPOINT_ID, filters);
     }
 
-    /** Returns whether the replay includes a message. Blocks on the database only if a selector or a divert applies. */
-    boolean selects(MessageSlot slot) {
+    /**
+     * Returns whether the replay includes a message. Blocks on the database only if a selector or a divert applies.
+     *
+     * @param inBacklog the result of {@link #inBacklog} for the message's page
+     * @param isRetried whether the backlog has the message under a new id
+     */
+    boolean selects(MessageSlot slot, Set<Long> inBacklog, boolean isRetried) {
+        if (keepsBacklog && (isRetried || inBacklog.contains(slot.msgId()))) {
+            return false;
+        }
         TopicName topic = TopicName.of(slot.topic());
         Diverts diverts = core.directory().diverts();
         if (diverts.startAt(topic)) {
@@ -76,7 +86,10 @@ final class ReplaySelection {
         });
     }
 
-    /** Returns the slot with its partition key. Slots of earlier releases have no keys, so their message is read. */
+    /**
+     * Returns the slot with its partition key. Earlier releases stored no keys, and their slots look like those of messages without
+     * any, so the message is read in both cases.
+     */
     MessageSlot withPartitionKey(MessageSlot slot) {
         if (endpoint == null
                 || endpoint.settings().partitionCount() == 0

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
@@ -199,25 +200,26 @@ final class Backlogs {
 
     Map<Long, Integer> aliasesByRoot() {
         Map<Long, Integer> aliases = new HashMap<>();
-        backlogs.forEach((number, backlog) -> backlog.notes().forEach((msgId, note) -> {
-            if (note.rootMsgId() != 0 && holding(number, msgId) != null) {
-                aliases.merge(note.rootMsgId(), 1, Integer::sum);
-            }
-        }));
+        forEachRoot(published(), root -> aliases.merge(root, 1, Integer::sum));
         return aliases;
     }
 
     Roaring64Bitmap setAsideRoots() {
         Roaring64Bitmap roots = new Roaring64Bitmap();
-        for (int number : roles.withRole(Role.SET_ASIDE)) {
+        forEachRoot(roles.withRole(Role.SET_ASIDE), roots::addLong);
+        return roots;
+    }
+
+    /** Visits the original's id of each message that was retried, moved or copied to these backlogs. */
+    private void forEachRoot(List<Integer> numbers, LongConsumer visitor) {
+        for (int number : numbers) {
             Backlog backlog = getOrCreate(number);
             backlog.notes().forEach((msgId, note) -> {
                 if (note.rootMsgId() != 0 && backlog.contains(msgId)) {
-                    roots.addLong(note.rootMsgId());
+                    visitor.accept(note.rootMsgId());
                 }
             });
         }
-        return roots;
     }
 
     void forEachPresented(PresentedVisitor visitor) {

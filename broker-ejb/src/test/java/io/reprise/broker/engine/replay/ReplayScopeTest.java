@@ -7,8 +7,6 @@ import static io.reprise.broker.engine.vpn.TestVpn.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.stream.IntStream;
-import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -31,29 +29,15 @@ import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests replays that keep the backlog, have a selector, or go to a partitioned queue (see docs/replay.md). */
-class ReplayScopeTest {
-    private TestVpn broker = TestVpn.start();
-
-    @BeforeEach
-    void enableTheLog() {
-        ReplayLogs.enable(broker);
-        broker.createQueue("q", "t/>");
-    }
-
-    @AfterEach
-    void close() {
-        broker.close();
-    }
-
+class ReplayScopeTest extends ReplayFixture {
     /** The first letter of each text is its customer and its group. */
     private void publish(String... texts) {
         for (String text : texts) {
@@ -78,27 +62,6 @@ class ReplayScopeTest {
 
     private ReplayPreview preview(ReplayRequest request) {
         return broker.administration.replays().preview(EndpointKind.QUEUE, "q", request);
-    }
-
-    private void await(ReplayState state) {
-        Awaitility.await()
-                .atMost(TestVpn.SOON)
-                .pollInterval(Duration.ofMillis(1))
-                .until(() -> broker.administration
-                                .replays()
-                                .status(EndpointKind.QUEUE, "q")
-                                .state()
-                        == state);
-    }
-
-    private List<String> take(DeliverySession session, int count) {
-        List<String> texts = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            Delivery delivery = next(session);
-            texts.add(text(delivery));
-            broker.acknowledge(delivery);
-        }
-        return texts;
     }
 
     @Test
@@ -128,7 +91,7 @@ class ReplayScopeTest {
     @Test
     void previewDuringAReplayCountsTheBacklogThatWasSetAside() {
         publish("a1", "b2", "b3");
-        start("q", request("customer = 'a'", false));
+        start(request("customer = 'a'", false));
         await(ReplayState.PENDING_COMPLETE);
 
         assertThat(preview(request("customer = 'a'", false)))
@@ -144,7 +107,7 @@ class ReplayScopeTest {
         DeliverySession session = broker.consume("q");
         take(session, 4);
 
-        start("q", request("customer = 'a'", true));
+        start(request("customer = 'a'", true));
         publish("b7");
         assertThat(take(session, 1)).containsExactly("a1");
         if (restart) {
@@ -164,12 +127,12 @@ class ReplayScopeTest {
         EndpointMessages messages = broker.administration.messages(EndpointKind.QUEUE, "q");
         messages.delete("customer = 'a'");
 
-        start("q", request("", true));
+        start(request("", true));
         await(ReplayState.PENDING_COMPLETE);
         assertThat(messages.after(0, 10)).extracting(MessageView::msgId).containsExactly(1L, 2L, 3L, 4L, 5L);
         assertThat(messages.after(2, 2)).extracting(MessageView::msgId).containsExactly(3L, 4L);
 
-        broker.administration.replays().cancel(EndpointKind.QUEUE, "q");
+        cancel();
         assertThat(take(broker.consume("q"), 2)).containsExactly("b2", "b4");
         assertThat(broker.spooled("q")).isZero();
     }
@@ -179,7 +142,7 @@ class ReplayScopeTest {
         publish("a1", "b2", "b3");
         EndpointMessages messages = broker.administration.messages(EndpointKind.QUEUE, "q");
         messages.delete("customer = 'b'");
-        start("q", new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 2, "", true));
+        start(new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 2, "", true));
         Awaitility.await().atMost(TestVpn.SOON).until(() -> messages.count() > 0);
         assertThat(browse("JMSCorrelationID = 'b2'")).isNotNull();
 
@@ -209,13 +172,13 @@ class ReplayScopeTest {
         broker.administration.messages(EndpointKind.QUEUE, "q").delete("");
         broker.publish(expiring).orThrow();
         broker.clock.advance(Duration.ofSeconds(9));
-        start("q", request("", true));
+        start(request("", true));
         Awaitility.await().atMost(TestVpn.SOON).until(() -> broker.spooled("q") > 0);
         broker.clock.advance(Duration.ofSeconds(2));
         broker.backgroundTasks.runAll();
 
         if (cancel) {
-            broker.administration.replays().cancel(EndpointKind.QUEUE, "q");
+            cancel();
         } else {
             DeliverySession session = broker.consume("q");
             IntStream.range(0, copies).forEach(n -> next(session));
@@ -234,7 +197,7 @@ class ReplayScopeTest {
         broker.administration.messages(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE").retry("customer = 'a'");
         long previewed = preview(request("", true)).matchingMsgs();
 
-        start("q", request("", true));
+        start(request("", true));
         await(ReplayState.PENDING_COMPLETE);
 
         assertThat(broker.drain(broker.consume("q"))).containsExactly("b2", "a1");
@@ -278,14 +241,10 @@ class ReplayScopeTest {
     void refusesABadSelectorAndKeepingTheBacklogOfAOneMessageQueue() {
         broker.createQueue("last", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "t/>");
 
-        assertThatThrownBy(() -> start("q", request("customer =", true)))
+        assertThatThrownBy(() -> start(request("customer =", true)))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_SELECTOR));
         assertThatThrownBy(() -> start("last", request("", true))).hasMessageContaining("keepBacklog");
-        assertThat(broker.administration
-                        .replays()
-                        .status(EndpointKind.QUEUE, "q")
-                        .startCount())
-                .isZero();
+        assertThat(status().startCount()).isZero();
     }
 }

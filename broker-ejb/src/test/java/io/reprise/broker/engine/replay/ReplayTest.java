@@ -41,61 +41,16 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the replay of an endpoint, step by step (see docs/replay.md). */
-class ReplayTest {
+class ReplayTest extends ReplayFixture {
     private static final ReplayRequest ALL = ReplayRequest.from(new ReplayStart.Beginning());
-
-    private TestVpn broker = TestVpn.start();
-
-    @BeforeEach
-    void enableTheLog() {
-        ReplayLogs.enable(broker);
-        broker.createQueue("q", "t/>");
-    }
-
-    @AfterEach
-    void close() {
-        broker.close();
-    }
 
     private void publish(String... texts) {
         for (String text : texts) {
             assertThat(broker.publish("t/" + text.charAt(0), text)).isInstanceOf(CommitOutcome.Stored.class);
         }
-    }
-
-    private ReplayRange start(ReplayRequest request) {
-        return broker.administration.replays().start(EndpointKind.QUEUE, "q", request);
-    }
-
-    private void cancel() {
-        broker.administration.replays().cancel(EndpointKind.QUEUE, "q");
-    }
-
-    private ReplayStatus status() {
-        return broker.administration.replays().status(EndpointKind.QUEUE, "q");
-    }
-
-    private void await(ReplayState state) {
-        Awaitility.await("the replay to be " + state)
-                .atMost(TestVpn.SOON)
-                .pollInterval(Duration.ofMillis(1))
-                .until(() -> status().state() == state);
-    }
-
-    /** Receives and acknowledges {@code count} messages one at a time, and returns their texts. */
-    private List<String> take(DeliverySession session, int count) {
-        List<String> texts = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            Delivery delivery = next(session);
-            texts.add(text(delivery));
-            broker.acknowledge(delivery);
-        }
-        return texts;
     }
 
     @Test
