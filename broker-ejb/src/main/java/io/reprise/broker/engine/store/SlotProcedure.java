@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -40,11 +41,11 @@ public final class SlotProcedure {
     /** Slots have ids above 0. */
     private static final SlotLease.Id NO_SLOT = new SlotLease.Id(0, 0);
 
-    private final String call;
+    private final String statement;
     private final String secret;
 
     SlotProcedure(String schema, String secret) {
-        this.call = "CALL `" + schema.replace("`", "``") + "`." + NAME + "(?, ?, ?, ?, ?)";
+        this.statement = "CALL `" + schema.replace("`", "``") + "`." + NAME + "(?, ?, ?, ?, ?)";
         this.secret = secret;
     }
 
@@ -61,7 +62,7 @@ public final class SlotProcedure {
                 connection.getCatalog(), sha256(definition + HexFormat.of().formatHex(key)));
         SlotLease probe = procedure.lease(NO_SLOT, 0, 0, new byte[0]);
         try {
-            probe.write(connection);
+            call(connection, probe);
         } catch (SQLException failure) {
             rethrowIfTransient(failure);
             replace(connection, definition.replace("{secret}", procedure.secret), probe);
@@ -72,7 +73,7 @@ public final class SlotProcedure {
     private static void replace(Connection connection, String definition, SlotLease probe) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(definition);
-            probe.write(connection);
+            call(connection, probe);
         } catch (SQLException failure) {
             rethrowIfTransient(failure);
             throw new BrokerException(
@@ -80,6 +81,17 @@ public final class SlotProcedure {
                     "the broker's database user needs CREATE ROUTINE, ALTER ROUTINE and EXECUTE for the procedure "
                             + NAME + ": " + SqlFailure.text(failure),
                     failure);
+        }
+    }
+
+    /** Calls the procedure as an application does. Returns whether that has written the slot. */
+    static boolean call(Connection connection, SlotLease lease) throws SQLException {
+        try (PreparedStatement call = connection.prepareStatement(lease.statement())) {
+            int index = 1;
+            for (Object argument : lease.arguments()) {
+                call.setObject(index++, argument);
+            }
+            return call.executeUpdate() > 0;
         }
     }
 
@@ -99,7 +111,7 @@ public final class SlotProcedure {
     /** Returns a lease with the token that the procedure demands. */
     public SlotLease lease(SlotLease.Id id, long epoch, long sequence, byte[] unit) {
         return new SlotLease(
-                id, epoch, sequence, unit, call, sha256(id.slot() + "," + epoch + "," + sequence + "," + secret));
+                id, epoch, sequence, unit, statement, sha256(id.slot() + "," + epoch + "," + sequence + "," + secret));
     }
 
     private static String sha256(String text) {

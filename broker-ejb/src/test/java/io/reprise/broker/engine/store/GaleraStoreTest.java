@@ -194,9 +194,8 @@ class GaleraStoreTest {
             Set<Boolean> outcomes = new HashSet<>();
             for (long race = 1; race <= 500; race++) {
                 byte[] unit = ByteBuffer.allocate(Long.BYTES).putLong(race).array();
-                assertThat(procedure
-                                .lease(new SlotLease.Id(1, race), epoch, race, unit)
-                                .write(application))
+                assertThat(SlotProcedure.call(
+                                application, procedure.lease(new SlotLease.Id(1, race), epoch, race, unit)))
                         .isTrue();
                 CompletableFuture<List<SlotStore.Row>> fence =
                         CompletableFuture.supplyAsync(() -> fenceUnlocked(slots), threads);

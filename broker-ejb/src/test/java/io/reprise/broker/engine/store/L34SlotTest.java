@@ -62,7 +62,7 @@ class L34SlotTest {
 
     private static void assertTestPasses(TestBroker broker, Connection application) throws SQLException {
         SlotLease test = vpn(broker).leaseSlot(new WorkUnit());
-        assertThat(test.write(application)).isTrue();
+        assertThat(SlotProcedure.call(application, test)).isTrue();
         assertStored(broker, test);
     }
 
@@ -85,7 +85,7 @@ class L34SlotTest {
             execute(application, "START TRANSACTION WITH CONSISTENT SNAPSHOT");
             SlotLease lease = lease(broker, "confidential");
 
-            assertThat(lease.write(application)).isTrue();
+            assertThat(SlotProcedure.call(application, lease)).isTrue();
             execute(application, "COMMIT");
 
             assertStored(broker, lease);
@@ -103,7 +103,7 @@ class L34SlotTest {
             broker.createQueue("q", "q");
             SlotLease own = lease(broker, "own");
             SlotLease other = lease(broker, "other");
-            other.write(administrator);
+            SlotProcedure.call(administrator, other);
             application.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
             application.setAutoCommit(false);
 
@@ -120,7 +120,8 @@ class L34SlotTest {
                     altered(own, other.id(), 1),
                     altered(own, new SlotLease.Id(Long.MAX_VALUE, 1), 1),
                     altered(own, own.id(), 2))) {
-                assertThatThrownBy(() -> altered.write(application)).hasMessageContaining("has not granted");
+                assertThatThrownBy(() -> SlotProcedure.call(application, altered))
+                        .hasMessageContaining("has not granted");
             }
             assertThatThrownBy(() -> execute(application, "CALL write_commit_slot(NULL, NULL, NULL, NULL, NULL)"))
                     .hasMessageContaining("has not granted");
@@ -135,8 +136,10 @@ class L34SlotTest {
             execute(administrator, "UNLOCK TABLES");
             assertStored(broker, other);
             assertThat(TestVpn.nextText(broker.consume("q"))).isEqualTo("other");
-            assertThat(own.write(application)).isTrue();
-            assertThat(own.write(application)).as("a second use of the token").isFalse();
+            assertThat(SlotProcedure.call(application, own)).isTrue();
+            assertThat(SlotProcedure.call(application, own))
+                    .as("a second use of the token")
+                    .isFalse();
             application.rollback();
         }
     }
@@ -231,7 +234,7 @@ class L34SlotTest {
     private static SlotLease order(TestBroker broker, Connection application, String name) throws SQLException {
         execute(application, "INSERT INTO shop.orders VALUES ('" + name + "')");
         SlotLease lease = lease(broker, name);
-        assertThat(lease.write(application)).isTrue();
+        assertThat(SlotProcedure.call(application, lease)).isTrue();
         return lease;
     }
 }

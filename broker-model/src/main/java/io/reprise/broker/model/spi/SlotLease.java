@@ -1,9 +1,5 @@
 package io.reprise.broker.model.spi;
 
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.SQLException;
-
 /**
  * The right to commit one work unit by updating a slot, a row in the broker's schema, in an application's own database
  * transaction [LOG.md L34].
@@ -17,15 +13,8 @@ public record SlotLease(Id id, long epoch, long sequence, byte[] unit, String st
     /** @param stamp a random number with which the unit begins, and which tells this lease from the slot's others */
     public record Id(long slot, long stamp) {}
 
-    /** Writes the slot in the connection's transaction. Returns false if the slot has been fenced, written or deleted. */
-    public boolean write(Connection connection) throws SQLException {
-        try (PreparedStatement call = connection.prepareStatement(statement)) {
-            call.setLong(1, id.slot());
-            call.setLong(2, epoch);
-            call.setLong(3, sequence);
-            call.setString(4, token);
-            call.setBytes(5, unit);
-            return call.executeUpdate() > 0;
-        }
+    /** Returns the statement's arguments. It changes no row if the slot has been fenced, written or deleted. */
+    public Object[] arguments() {
+        return new Object[] {id.slot(), epoch, sequence, token, unit};
     }
 }

@@ -15,6 +15,7 @@ import jakarta.transaction.RollbackException;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionManager;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
@@ -88,7 +89,7 @@ final class SlotStatements {
             if (connection.getAutoCommit() || names.size() != 1) {
                 throw new UnusableException("its connections do not take part in JTA transactions; set jta=true", null);
             }
-            if (!lease.write(connection)) {
+            if (!call(connection, lease)) {
                 throw new UnusableException(
                         "it does not find the broker's slot, so it reaches another database server", null);
             }
@@ -111,6 +112,16 @@ final class SlotStatements {
         if (connection.getAutoCommit()) {
             throw new SQLException("The connection is not part of the transaction");
         }
-        return lease.write(connection);
+        return call(connection, lease);
+    }
+
+    private static boolean call(Connection connection, SlotLease lease) throws SQLException {
+        try (PreparedStatement call = connection.prepareStatement(lease.statement())) {
+            int index = 1;
+            for (Object argument : lease.arguments()) {
+                call.setObject(index++, argument);
+            }
+            return call.executeUpdate() > 0;
+        }
     }
 }

@@ -65,6 +65,7 @@ final class GaleraInstallation {
                 "--innodb-autoinc-lock-mode=2",
                 "--binlog-format=ROW",
                 "--wsrep-on=ON",
+                "--wsrep-log-conflicts=ON",
                 "--wsrep-provider=" + PROVIDER,
                 "--wsrep-slave-threads=4"));
         if (isRoot()) {
