@@ -4,25 +4,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineThreads;
+import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.it.database.GaleraCluster;
 import io.reprise.broker.it.database.GaleraMember;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.ThreadPools;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Broker;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -208,6 +215,40 @@ class GaleraStoreTest {
                 epoch = fenced.epoch();
             }
             assertThat(outcomes).hasSize(2);
+        }
+    }
+
+    /** A member that has not yet applied a slot's last change would abort the transaction that writes it next. */
+    @Test
+    void aSlotRestsLongEnoughForTransactionsOnDifferentMembers() throws SQLException {
+        try (TestBroker broker = TestBroker.onDatabase(member(0).jdbcUrl(schema), GALERA.user(), GALERA.password());
+                Connection first =
+                        DriverManager.getConnection(member(1).jdbcUrl(schema), GALERA.user(), GALERA.password());
+                Connection second =
+                        DriverManager.getConnection(member(2).jdbcUrl(schema), GALERA.user(), GALERA.password())) {
+            broker.createQueue("q", "q");
+            VpnSpi vpn = broker.broker.vpn(Broker.DEFAULT_VPN);
+            vpn.completeSlot(vpn.leaseSlot(new WorkUnit()).id(), true).await();
+            List<Connection> applications = List.of(first, second);
+            for (Connection application : applications) {
+                try (Statement catchUp = application.createStatement()) {
+                    catchUp.execute("SET STATEMENT wsrep_sync_wait = 1 FOR SELECT COUNT(*) FROM commit_slot");
+                }
+                application.setAutoCommit(false);
+            }
+            Map<Long, Integer> lastUse = new HashMap<>();
+
+            for (int number = 0; number < 400; number++) {
+                Connection application = applications.get(number / 7 % 2);
+                SlotLease lease = vpn.leaseSlot(WorkUnit.publishing(TestVpn.message("q", "out")));
+                assertThat(SlotProcedure.call(application, lease)).isTrue();
+                application.commit();
+                vpn.completeSlot(lease.id(), true).await().orThrow();
+
+                assertThat(number - lastUse.getOrDefault(lease.id().slot(), -1_000))
+                        .isGreaterThan(128);
+                lastUse.put(lease.id().slot(), number);
+            }
         }
     }
 
