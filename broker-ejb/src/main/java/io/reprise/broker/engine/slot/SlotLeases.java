@@ -99,12 +99,9 @@ public final class SlotLeases implements BackgroundTask {
      * @param test whether the lease tests a datasource, before which the procedure is checked again
      */
     public SlotClaim claim(boolean test) {
-        if (test) {
-            pool.checkProcedure();
-        }
-        // These read the database at their first call. Once a lease is open, nothing may fail.
+        // These may read the database. Once a lease is open, nothing may fail.
+        pool.checkProcedure(test);
         pool.cipher();
-        pool.procedure();
         return new SlotClaim(pool.take(core.timeoutMillis()), pool.randomId());
     }
 
@@ -268,6 +265,8 @@ public final class SlotLeases implements BackgroundTask {
             if (row.sequence() > lease.slot.sequence()) {
                 reportDamage(lease, "overwritten");
             }
+            // The write may have failed because another VPN has replaced the procedure, which changes the tokens.
+            pool.doubtProcedure();
             // Before the fold answers the consumer, whose next message must not overtake these.
             lease.failDeliveries();
         }

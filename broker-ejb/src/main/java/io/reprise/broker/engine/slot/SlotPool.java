@@ -12,8 +12,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,7 @@ final class SlotPool {
     private final int reserve;
     private final SecureRandom random = new SecureRandom();
     private final Deque<Idle> free = new ArrayDeque<>();
+    private final AtomicBoolean procedureInDoubt = new AtomicBoolean();
     private int size;
     private boolean growing;
     private volatile @Nullable SlotCipher cipher;
@@ -61,17 +64,21 @@ final class SlotPool {
         return known;
     }
 
-    /** Checks the procedure at the first call. */
+    /** Returns the procedure as {@link #checkProcedure} last found it. */
     SlotProcedure procedure() {
-        SlotProcedure known = procedure;
-        return known == null ? checkProcedure() : known;
+        return Objects.requireNonNull(procedure);
     }
 
-    /** Creates or repairs the procedure if it does not work. */
-    SlotProcedure checkProcedure() {
-        SlotProcedure checked = store.procedure(randomKey());
-        procedure = checked;
-        return checked;
+    /** Has the procedure checked again before the next lease. */
+    void doubtProcedure() {
+        procedureInDoubt.set(true);
+    }
+
+    /** Creates or repairs the procedure if it is unknown or in doubt, and does not work. */
+    void checkProcedure(boolean always) {
+        if (procedureInDoubt.compareAndSet(true, false) || always || procedure == null) {
+            procedure = store.procedure(randomKey());
+        }
     }
 
     private byte[] randomKey() {

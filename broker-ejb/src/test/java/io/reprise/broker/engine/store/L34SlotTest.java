@@ -24,6 +24,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.vpn.VpnName;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.topic.TopicName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -167,6 +172,30 @@ class L34SlotTest {
                     assertTestPasses(broker, application);
                 }
             }
+        }
+    }
+
+    @Test
+    void vpnsInstallTheProcedureAtOnceAndFollowItsReplacement() throws SQLException {
+        try (TestBroker broker = TestBroker.onNewDatabase();
+                Connection application = connectApplication(broker);
+                Connection administrator = server.connect(schema(broker))) {
+            broker.broker.createVpn(VpnName.of("other"), VpnSettings.DEFAULTS);
+            VpnSpi other = broker.broker.vpn("other");
+            WorkUnit send = WorkUnit.publishing(Message.to(TopicName.of("t")).build());
+            CompletableFuture<SlotLease> first = CompletableFuture.supplyAsync(() -> other.leaseSlot(send));
+            assertThat(vpn(broker).leaseSlot(new WorkUnit()).statement()).isEqualTo(first.join().statement());
+            assertTestPasses(broker, application);
+            assertThat(SlotProcedure.call(application, first.join())).isTrue();
+            other.completeSlot(first.join().id(), true).await().orThrow();
+
+            execute(administrator, "UPDATE commit_slot_key SET secret = 'restored' WHERE vpn = ''");
+            assertTestPasses(broker, application);
+            SlotLease outdated = other.leaseSlot(send);
+            assertThatThrownBy(() -> SlotProcedure.call(application, outdated)).hasMessageContaining("has not granted");
+            other.completeSlot(outdated.id(), true).await();
+
+            assertThat(SlotProcedure.call(application, other.leaseSlot(send))).isTrue();
         }
     }
 
