@@ -117,11 +117,16 @@ final class ExpiringLane {
         sweepIfChangedMillis = nowMillis;
         long nextMillis = NEVER;
         long from = heldThroughMsgId + 1;
+        boolean skipsCopies = false;
         for (List<Long> msgIds = idsFrom(from); !msgIds.isEmpty(); msgIds = idsFrom(from)) {
             if (from == heldThroughMsgId + 1) {
                 msgIds.stream()
                         .takeWhile(dispatch.reservations()::isHeldExpired)
                         .forEachOrdered(msgId -> heldThroughMsgId = msgId);
+            }
+            from = msgIds.get(msgIds.size() - 1) + 1;
+            if (skipsCopies && precedesOriginals(msgIds)) {
+                continue;
             }
             Page page = read(msgIds, nowMillis);
             if (!remove(page.expired())) {
@@ -134,8 +139,9 @@ final class ExpiringLane {
                 if (!precedesOriginals(msgIds)) {
                     break;
                 }
+                // Later copies are younger. Reading them would make every sweep read the whole replay from the database.
+                skipsCopies = true;
             }
-            from = msgIds.get(msgIds.size() - 1) + 1;
         }
         return unavailable.size() < PAGE_SIZE ? nextMillis : nowMillis;
     }

@@ -159,11 +159,11 @@ class ReplayScopeTest extends ReplayFixture {
         return broker.vpn.browse(EndpointKind.QUEUE, "q", selector).next();
     }
 
-    /** There are more copies than a replay adds without a consumer, and than a sweep reads at a time. */
+    /** There are more copies than a replay adds without a consumer, and than two pages of a sweep. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aMessageThatExpiredWhileSetAsideIsRemovedAsSoonAsItReturns(boolean cancel) {
-        int copies = 1_001;
+        int copies = 2_001;
         broker.change("q", EndpointAttributes.RESPECT_TTL_ENABLED, true);
         Message expiring = Message.to(TopicName.of("t/x")).ttlMillis(10_000).build();
         WorkUnit logged = new WorkUnit();
