@@ -6,6 +6,7 @@ import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.vpn.VpnName;
 import io.reprise.broker.web.settings.WebSettings;
+import io.undertow.server.HttpHandler;
 import jakarta.servlet.ServletException;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,6 +114,11 @@ public final class HttpServer implements BeforeEachCallback, AfterEachCallback {
 
     public void undeploy() throws ServletException {
         deployment().undeploy();
+    }
+
+    /** Returns the root handler, for a test that needs a listener with other options. */
+    public HttpHandler handler() {
+        return deployment().handler();
     }
 
     public TestEngine engine() {

@@ -65,6 +65,7 @@ final class WebDeployment implements AutoCloseable {
     private final WebSettings settings;
     private final RepriseApplication application = new RepriseApplication(this::broker, this::now);
     private final ManualTickExecutor executor = new ManualTickExecutor();
+    private final PathHandler paths = Handlers.path();
     private final Undertow server;
     private @Nullable DeploymentManager deployment;
     private volatile @Nullable TestEngine engine;
@@ -75,7 +76,6 @@ final class WebDeployment implements AutoCloseable {
         inject("routing", BrokerSpi::routing);
         inject("replay", BrokerSpi::replay);
         inject("redelivery", BrokerSpi::redelivery);
-        PathHandler paths = Handlers.path();
         server = Undertow.builder()
                 .addHttpListener(0, "localhost")
                 // A task that is draining a refused body is not woken when its connection closes.
@@ -100,6 +100,10 @@ final class WebDeployment implements AutoCloseable {
         InetSocketAddress address =
                 (InetSocketAddress) server.getListenerInfo().get(0).getAddress();
         return URI.create("http://localhost:" + address.getPort() + "/reprise/");
+    }
+
+    HttpHandler handler() {
+        return paths;
     }
 
     ManualTickExecutor executor() {

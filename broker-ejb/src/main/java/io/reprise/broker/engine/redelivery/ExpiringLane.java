@@ -139,7 +139,8 @@ final class ExpiringLane {
                 if (!precedesOriginals(msgIds)) {
                     break;
                 }
-                // Later copies are younger. Reading them would make every sweep read the whole replay from the database.
+                // Later copies are younger. Reading them would make every sweep read the whole replay from the
+                // database.
                 skipsCopies = true;
             }
         }

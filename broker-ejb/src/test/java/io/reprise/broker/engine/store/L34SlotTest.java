@@ -10,11 +10,15 @@ import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.VpnName;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -25,10 +29,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import io.reprise.broker.model.management.VpnSettings;
-import io.reprise.broker.model.vpn.VpnName;
-import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.topic.TopicName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -184,7 +184,8 @@ class L34SlotTest {
             VpnSpi other = broker.broker.vpn("other");
             WorkUnit send = WorkUnit.publishing(Message.to(TopicName.of("t")).build());
             CompletableFuture<SlotLease> first = CompletableFuture.supplyAsync(() -> other.leaseSlot(send));
-            assertThat(vpn(broker).leaseSlot(new WorkUnit()).statement()).isEqualTo(first.join().statement());
+            assertThat(vpn(broker).leaseSlot(new WorkUnit()).statement())
+                    .isEqualTo(first.join().statement());
             assertTestPasses(broker, application);
             assertThat(SlotProcedure.call(application, first.join())).isTrue();
             other.completeSlot(first.join().id(), true).await().orThrow();
