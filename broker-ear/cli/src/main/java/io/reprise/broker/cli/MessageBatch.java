@@ -58,12 +58,16 @@ final class MessageBatch {
 
     static JsonObject send(Session session, List<Entry> batch) {
         String request = batch.stream().map(Entry::document).collect(Collectors.joining(",", "{\"messages\":[", "]}"));
-        return session.http()
+        Response response = session.http()
                 .send(
                         "POST",
                         "/rest/v1/" + BrokerHttp.encode(session.vpn()),
                         Map.of("Content-Type", "application/json"),
-                        request.getBytes(UTF_8))
-                .json();
+                        request.getBytes(UTF_8));
+        try {
+            return response.json();
+        } catch (CommandFailure failure) {
+            throw response.isRefusal() ? failure : ExitCode.UNKNOWN.failure(String.valueOf(failure.getMessage()));
+        }
     }
 }

@@ -14,6 +14,11 @@ record Response(String baseUrl, int status, String etag, String body) {
         return Fields.parse(body).filter(parsed -> status / 100 == 2).orElseThrow(this::failure);
     }
 
+    /** Whether the status shows that the request had no effect. */
+    boolean isRefusal() {
+        return status / 100 == 3 || status / 100 == 4 || status == 503;
+    }
+
     /** Interprets a SEMP error, a problem document, or the response of something other than the broker. */
     CommandFailure failure() {
         if (status == 401) {
