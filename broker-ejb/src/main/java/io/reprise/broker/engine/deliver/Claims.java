@@ -1,11 +1,13 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.log.AckRef;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -235,6 +237,11 @@ final class Claims {
 
     boolean anySessionMatches(Predicate<EngineSession> sessions) {
         return inFlight.values().stream().anyMatch(claim -> sessions.test(claim.session));
+    }
+
+    boolean areAllAmong(Set<AckRef> deliveries) {
+        return inFlight.values().stream()
+                .allMatch(claim -> claim.delivery != null && deliveries.contains(claim.delivery.ref()));
     }
 
     /** Makes all waiting sessions check for messages again. */

@@ -171,6 +171,13 @@ public final class EndpointDispatch {
         ending.forEach(flow -> flow.end(code, reason));
     }
 
+    /** Returns whether every delivery in flight is one of these. */
+    boolean hasInFlightOnly(Set<AckRef> deliveries) {
+        synchronized (monitor) {
+            return monitor.messages().claims().areAllAmong(deliveries);
+        }
+    }
+
     /** See {@link DispatchMonitor#awaitSettled}. */
     boolean awaitSettled(long deadlineNanos) {
         return monitor.awaitSettled(deadlineNanos);

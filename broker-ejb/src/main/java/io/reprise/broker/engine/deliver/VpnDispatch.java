@@ -43,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  * (commit) to them. The VPN's commit thread (committer) updates it, and any thread may look up endpoints.
  */
 public final class VpnDispatch {
+    private static final Duration LEASE_PATIENCE = Duration.ofSeconds(1);
+
     private final DispatchContext context;
     private final LockTable locks;
     private final Map<Long, EndpointDispatch> endpoints = new ConcurrentHashMap<>();
@@ -240,15 +242,24 @@ public final class VpnDispatch {
         return context.tokens();
     }
 
-    /** Waits until nothing is in flight, and returns false on a timeout. */
+    /**
+     * Waits until nothing is in flight. Returns false on a timeout, or as soon as all that remains has been in slots for {@link
+     * #LEASE_PATIENCE}. Like a prepared branch, a slot can be resolved by the next owner [LOG.md L35].
+     */
     public boolean awaitSettled(Duration wait) {
         long deadlineNanos = System.nanoTime() + wait.toNanos();
-        for (EndpointDispatch dispatch : endpoints.values()) {
-            if (!dispatch.awaitSettled(deadlineNanos)) {
+        while (true) {
+            Set<AckRef> leased = new HashSet<>(leasedAcks.get());
+            long leftNanos = deadlineNanos - System.nanoTime();
+            long untilNanos = System.nanoTime() + Math.min(leftNanos, LEASE_PATIENCE.toNanos());
+            if (endpoints.values().stream().allMatch(dispatch -> dispatch.awaitSettled(untilNanos))) {
+                return true;
+            }
+            if (leftNanos <= LEASE_PATIENCE.toNanos()
+                    || endpoints.values().stream().allMatch(dispatch -> dispatch.hasInFlightOnly(leased))) {
                 return false;
             }
         }
-        return true;
     }
 
     /** Updates the summaries of changed endpoints, before any consumer or publisher learns of the entry. */

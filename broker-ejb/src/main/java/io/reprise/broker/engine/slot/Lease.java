@@ -45,8 +45,8 @@ final class Lease {
     volatile Slot slot;
     State state = State.OPEN;
 
-    /** Whether the log has the outcome. Used only by the committer thread. */
-    boolean folded;
+    /** Whether the log has the outcome. Set by the committer thread. */
+    volatile boolean folded;
 
     /** Whether the slot's row no longer exists. */
     volatile boolean deleted;
@@ -64,7 +64,7 @@ final class Lease {
         this.openedMillis = nowMillis;
     }
 
-    /** Returns the messages of the {@link #deliveries}, until the log has the outcome. Called by the committer thread. */
+    /** Returns the messages of the {@link #deliveries}, until the log has the outcome. */
     List<AckRef> unresolvedAcks() {
         return folded ? List.of() : deliveries.stream().map(EngineDelivery::ref).toList();
     }
