@@ -9,7 +9,6 @@ import io.reprise.broker.it.database.MariaDbSettings;
 import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.it.server.ApplicationDatasource;
 import io.reprise.broker.it.server.ClusterNode;
-import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.ServerSettings;
 import io.reprise.broker.it.server.WildFlyCluster;
 import io.reprise.broker.it.server.WildFlyServer;
@@ -80,13 +79,8 @@ final class ClusterStack implements AutoCloseable {
     private ServerSettings sharing(ServerSettings settings) {
         galera.members().get(2).execute("CREATE DATABASE " + SHARED_SCHEMA);
         String url = galera.jdbcUrl(SHARED_SCHEMA).replace("socketTimeout=30000", "socketTimeout=5000");
-        ServerConfiguration configuration = ServerConfiguration.reprise();
-        for (String name : List.of("CrashXa", "CrashLast")) {
-            configuration = configuration.with(new ApplicationDatasource(
-                    name, ApplicationDatasource.Kind.LAST_RESOURCE, url, galera.user(), galera.password()));
-        }
-        return settings.withConfiguration(configuration)
-                .withProperty("reprise.sharedDataSource", "java:jboss/datasources/CrashXa");
+        return CrashStack.sharing(
+                settings, ApplicationDatasource.Kind.LAST_RESOURCE, url, galera.user(), galera.password());
     }
 
     private ServerSettings settings() {

@@ -25,12 +25,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 
 /**
  * The databases, server, broker and load application that crash tests kill and restart. Not thread-safe.
  *
- * <p>The application's rows are in a separate database server. If MariaDB dies during a commit, its driver throws an
+ * <p>For two-phase commits, the application's rows are in a separate database server. If MariaDB dies during a commit, its driver throws an
  * XAException without an error code. The transaction manager treats that as a heuristic outcome and never retries.
  */
 final class CrashStack implements AutoCloseable {
@@ -46,29 +47,55 @@ final class CrashStack implements AutoCloseable {
 
     private final EmbeddedMariaDb database;
     private final EmbeddedMariaDb applicationDatabase;
+    private final EffectDatabase effects;
     private final WildFlyServer server;
     private final Map<Long, Long> endTimes = new HashMap<>();
 
-    private CrashStack(EmbeddedMariaDb database, EmbeddedMariaDb applicationDatabase, WildFlyServer server) {
+    private CrashStack(
+            EmbeddedMariaDb database,
+            EmbeddedMariaDb applicationDatabase,
+            EffectDatabase effects,
+            ServerSettings settings) {
         this.database = database;
         this.applicationDatabase = applicationDatabase;
-        this.server = server;
+        this.effects = effects;
+        this.server = WildFlyServer.create(settings.withDatabase(database));
     }
 
     /** Starts all components on new data. */
     static CrashStack start() throws IOException, SQLException {
+        EmbeddedMariaDb database = startDatabase();
+        Path applicationFolder = FOLDER.resolve("application-database");
+        EmbeddedMariaDb applicationDatabase = EmbeddedMariaDb.start(MariaDbSettings.temporary(applicationFolder));
+        return start(new CrashStack(
+                database, applicationDatabase, applicationDatabase::connect, settings(FOLDER, applicationDatabase)));
+    }
+
+    /** Deletes the data of the last run, and starts the broker's database. */
+    static EmbeddedMariaDb startDatabase() throws IOException {
         FileTree.delete(FOLDER);
         Files.createDirectories(FOLDER.resolve("load"));
         System.setProperty(LoadFolder.PROPERTY, FOLDER.resolve("load").toString());
-        EmbeddedMariaDb database = EmbeddedMariaDb.start(MariaDbSettings.temporary(FOLDER.resolve("database")));
-        Path applicationFolder = FOLDER.resolve("application-database");
-        EmbeddedMariaDb applicationDatabase = EmbeddedMariaDb.start(MariaDbSettings.temporary(applicationFolder));
-        WildFlyServer server =
-                WildFlyServer.create(settings(FOLDER, applicationDatabase).withDatabase(database));
-        CrashStack stack = new CrashStack(database, applicationDatabase, server);
+        return EmbeddedMariaDb.start(MariaDbSettings.temporary(FOLDER.resolve("database")));
+    }
+
+    /**
+     * Starts the server, with the application's rows on the broker's database server.
+     *
+     * @param database from {@link #startDatabase}
+     * @param sharing configures the shared datasource
+     */
+    static CrashStack startShared(
+            EmbeddedMariaDb database, EffectDatabase effects, UnaryOperator<ServerSettings> sharing)
+            throws SQLException {
+        return start(new CrashStack(database, database, effects, sharing.apply(settings(FOLDER, database))));
+    }
+
+    private static CrashStack start(CrashStack stack) throws SQLException {
+        WildFlyServer server = stack.server;
         boolean started = false;
         try {
-            createEffectTable(applicationDatabase::connect);
+            createEffectTable(stack.effects);
             server.start();
             server.management().deploy(BrokerEar.file());
             stack.client().awaitReady(TIMEOUT);
@@ -97,6 +124,17 @@ final class CrashStack implements AutoCloseable {
                 .withProperty("JTAEnvironmentBean.orphanSafetyInterval", "2000")
                 .withProperty(LoadFolder.PROPERTY, LoadFolder.path().toString())
                 .withUser(ADMIN);
+    }
+
+    /** Replaces the application's datasources, and shares the one that the beans use by default. */
+    static ServerSettings sharing(
+            ServerSettings settings, ApplicationDatasource.Kind kind, String url, String user, String password) {
+        ServerConfiguration configuration = ServerConfiguration.reprise();
+        for (String name : List.of("CrashXa", "CrashLast")) {
+            configuration = configuration.with(new ApplicationDatasource(name, kind, url, user, password));
+        }
+        return settings.withConfiguration(configuration)
+                .withProperty("reprise.sharedDataSource", "java:jboss/datasources/CrashXa");
     }
 
     private static ApplicationDatasource datasource(
@@ -183,7 +221,7 @@ final class CrashStack implements AutoCloseable {
 
     private void assertDrainedAndResolved() throws IOException, SQLException {
         assertThat(database.isRunning()).isTrue();
-        assertSettled(client(), applicationDatabase::connect, DECISIONS.pending());
+        assertSettled(client(), effects, DECISIONS.pending());
     }
 
     /** Asserts that the queues are empty, and that no resource or transaction manager has an unfinished transaction. */
@@ -207,7 +245,7 @@ final class CrashStack implements AutoCloseable {
     }
 
     /** Returns the number of rows that a query returns. */
-    private static long countRows(EffectDatabase applicationDatabase, String sql) throws SQLException {
+    static long countRows(EffectDatabase applicationDatabase, String sql) throws SQLException {
         try (Connection connection = applicationDatabase.connect();
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(sql)) {
