@@ -36,6 +36,10 @@ final class Simulation {
                 new DiskUsage(),
                 new ExpectedAlarms(),
                 new Progress());
+        world.checkWithinStep = () -> {
+            check();
+            world.ledger.beginStep();
+        };
     }
 
     static Optional<Failure> run(Trace trace) {

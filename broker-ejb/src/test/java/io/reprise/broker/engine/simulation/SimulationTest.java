@@ -1,6 +1,11 @@
 package io.reprise.broker.engine.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.testing.Seeds;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +29,26 @@ class SimulationTest {
     @Test
     void clusterKeepsItsGuarantees() {
         run(CLUSTER_RUNS, true);
+    }
+
+    /** The first transaction is on the owner, and the second is leased over a link. */
+    @Test
+    void handoverHoldsOnlyTheMessagesOfALockedSlot() {
+        List<Step> steps = List.of(
+                new EndpointSteps.Create("a", EndpointSteps.Type.SHARED, "t/>"),
+                new ConsumerSteps.Bind(0, "a", Client.Kind.PUSHED, Selection.ALL, 2, 0, false),
+                new SendSteps.Publish(0, false, List.of(send(1), send(2), send(3))),
+                new SlotHandover(0, 1, List.of(send(4)), 1, true),
+                new SlotHandover(0, 1, List.of(send(5)), 1, false),
+                new FinalDrain());
+
+        assertThat(Simulation.run(Trace.of(0, true, steps)).map(Failure::violation))
+                .isEmpty();
+    }
+
+    private static Send send(int number) {
+        return new Send(
+                number, "t/0", 0, Message.DEFAULT_PRIORITY, 0, 0, 8, false, DeliveryMode.PERSISTENT, Send.KeyUse.NONE);
     }
 
     private void run(int runs, boolean clustered) {

@@ -86,7 +86,7 @@ record SlotCommit(Ending ending, int slot, int acks, List<Send> sends) implement
         }
     }
 
-    private static CommitOutcome complete(World world, int node, SlotLease lease) {
+    static CommitOutcome complete(World world, int node, SlotLease lease) {
         return world.deployment
                 .spi(node)
                 .vpn(Broker.DEFAULT_VPN)

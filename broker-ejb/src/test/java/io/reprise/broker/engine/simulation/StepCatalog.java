@@ -93,6 +93,10 @@ final class StepCatalog {
             Step step = weighted.get(choices.below(weighted.size())).draw().apply(choices);
             steps.addAll(step instanceof Step.Series series ? series.steps() : List.of(step));
         }
+        if (clustered) {
+            // Once per trace, because it takes a second of real time.
+            steps.addAll(SlotHandover.draw(choices));
+        }
         steps.add(new FinalDrain());
         steps.addAll(StorageSteps.drawEnding(choices, clustered));
         return steps;

@@ -1,22 +1,29 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.cluster.ClusterSteps;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Broker;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /** An {@link InMemoryCluster} of three nodes. */
 final class ThreeNodes implements Deployment {
     static final int SIZE = 3;
 
+    /** A handover waits this long for deliveries, by the real clock. It must outlast {@link InMemoryCluster#soon}, or a stall would go unseen. */
+    private static final Duration DRAIN_LIMIT = Duration.ofMinutes(2);
+
     private final InMemoryCluster cluster;
     private InMemoryCluster.Node owner;
 
     ThreeNodes(SimulatedThreads threads) {
-        cluster = InMemoryCluster.start(SIZE, Deployment::settings, threads);
+        cluster = InMemoryCluster.start(
+                SIZE, settings -> Deployment.settings(settings).withPublishTimeout(DRAIN_LIMIT), threads);
         owner = cluster.owner(Broker.DEFAULT_VPN);
     }
 
@@ -64,7 +71,7 @@ final class ThreeNodes implements Deployment {
                 cluster.owner(Broker.DEFAULT_VPN);
                 node.restart();
             }
-            case HANDOVER -> cluster.handOver(Broker.DEFAULT_VPN, node);
+            case HANDOVER -> handOver(node);
             case FREEZE -> {
                 node.freeze();
                 cluster.owner(Broker.DEFAULT_VPN);
@@ -83,6 +90,15 @@ final class ThreeNodes implements Deployment {
                 .forEach(each -> InMemoryCluster.soon()
                         .ignoreException(BrokerException.class)
                         .untilAsserted(() -> cluster.node(each).vpn().preparedBranches()));
+    }
+
+    private void handOver(InMemoryCluster.Node successor) {
+        CompletableFuture<?> move = ClusterSteps.inBackground(() -> {
+            cluster.handOver(Broker.DEFAULT_VPN, successor);
+            return successor;
+        });
+        InMemoryCluster.soon().alias("the handover completes").until(move::isDone);
+        move.join();
     }
 
     private static boolean serves(InMemoryCluster.Node node) {

@@ -14,7 +14,10 @@ record Trace(long seed, boolean clustered, List<Step> all, List<Integer> kept) {
     static final String PROPERTY = "simulation.trace";
 
     static Trace of(long seed, boolean clustered) {
-        List<Step> steps = StepCatalog.draw(seed, clustered);
+        return of(seed, clustered, StepCatalog.draw(seed, clustered));
+    }
+
+    static Trace of(long seed, boolean clustered, List<Step> steps) {
         return new Trace(
                 seed, clustered, steps, IntStream.range(0, steps.size()).boxed().toList());
     }

@@ -37,6 +37,9 @@ final class World implements AutoCloseable {
     final Map<Integer, LockSteps.Held> locks = new TreeMap<>();
     final Deployment deployment;
 
+    /** Checks the invariants in the middle of a step, whose remainder then counts as the next step. */
+    Runnable checkWithinStep = () -> {};
+
     World(boolean clustered) {
         deployment = clustered ? new ThreeNodes(threads) : new SingleServer(threads);
         VpnAdministration vpn = administration();
