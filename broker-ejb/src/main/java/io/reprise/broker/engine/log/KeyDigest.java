@@ -1,9 +1,8 @@
 package io.reprise.broker.engine.log;
 
+import io.reprise.broker.model.message.Sha256;
 import io.reprise.broker.model.message.WireWriter;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * The first 128 bits of the SHA-256 of a key, which stand for it in the log and in memory. A key of any length therefore
@@ -24,12 +23,7 @@ public record KeyDigest(long high, long low) {
                 .writeString(scope)
                 .writeString(key)
                 .toByteArray();
-        try {
-            ByteBuffer digest =
-                    ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(input));
-            return new KeyDigest(digest.getLong(), digest.getLong());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java platform has SHA-256", e);
-        }
+        ByteBuffer digest = ByteBuffer.wrap(Sha256.of(input));
+        return new KeyDigest(digest.getLong(), digest.getLong());
     }
 }

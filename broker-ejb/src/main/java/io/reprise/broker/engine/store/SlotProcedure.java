@@ -2,10 +2,8 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.Sha256;
 import io.reprise.broker.model.spi.SlotLease;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -45,7 +43,7 @@ public final class SlotProcedure {
     private final String secret;
 
     SlotProcedure(String schema, String secret) {
-        this.statement = "CALL `" + schema.replace("`", "``") + "`." + NAME + "(?, ?, ?, ?, ?)";
+        this.statement = "CALL " + quoted(schema) + "." + NAME + "(?, ?, ?, ?, ?)";
         this.secret = secret;
     }
 
@@ -59,7 +57,7 @@ public final class SlotProcedure {
         String definition =
                 DEFINITION.replace("{options}", hasSnapshotIsolation(connection) ? WITHOUT_SNAPSHOT_CHECK : "");
         SlotProcedure procedure = new SlotProcedure(
-                connection.getCatalog(), sha256(definition + HexFormat.of().formatHex(key)));
+                connection.getCatalog(), Sha256.hex(definition + HexFormat.of().formatHex(key), Sha256.BYTES));
         SlotLease probe = procedure.lease(NO_SLOT, 0, 0, new byte[0]);
         try {
             call(connection, probe);
@@ -82,6 +80,10 @@ public final class SlotProcedure {
                             + NAME + ": " + SqlFailure.text(failure),
                     failure);
         }
+    }
+
+    private static String quoted(String schema) {
+        return "`" + schema.replace("`", "``") + "`";
     }
 
     /** Calls the procedure as an application does. Returns whether that has written the slot. */
@@ -111,15 +113,11 @@ public final class SlotProcedure {
     /** Returns a lease with the token that the procedure demands. */
     public SlotLease lease(SlotLease.Id id, long epoch, long sequence, byte[] unit) {
         return new SlotLease(
-                id, epoch, sequence, unit, statement, sha256(id.slot() + "," + epoch + "," + sequence + "," + secret));
-    }
-
-    private static String sha256(String text) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
+                id,
+                epoch,
+                sequence,
+                unit,
+                statement,
+                Sha256.hex(id.slot() + "," + epoch + "," + sequence + "," + secret, Sha256.BYTES));
     }
 }

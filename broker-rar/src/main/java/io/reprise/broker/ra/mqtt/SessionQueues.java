@@ -1,7 +1,5 @@
 package io.reprise.broker.ra.mqtt;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
@@ -11,6 +9,7 @@ import io.reprise.broker.model.endpoint.RejectToSender;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.message.LargeBody;
+import io.reprise.broker.model.message.Sha256;
 import io.reprise.broker.model.spi.CoordinationSpi;
 import io.reprise.broker.model.spi.LockSpi;
 import io.reprise.broker.model.spi.QueueChange;
@@ -19,10 +18,7 @@ import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.ClusterLock;
 import io.reprise.broker.ra.wire.WireClient;
 import io.reprise.broker.ra.wire.WireContext;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -60,12 +56,7 @@ final class SessionQueues {
     }
 
     private static String hash(String text) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)), 0, HASH_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java platform has SHA-256", e);
-        }
+        return Sha256.hex(text, HASH_BYTES);
     }
 
     /** Throws if the queue is missing and the client's user may not own another one. */

@@ -1,15 +1,11 @@
 package io.reprise.broker.ra.wire;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.reprise.broker.model.message.Sha256;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,11 +111,6 @@ final class LoginThrottle {
     }
 
     private String digest(String kind, String user, String value) {
-        try {
-            byte[] text = (salt + kind + user.length() + ":" + user + value).getBytes(UTF_8);
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text), 0, 16);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java platform has SHA-256", e);
-        }
+        return Sha256.hex(salt + kind + user.length() + ":" + user + value, 16);
     }
 }

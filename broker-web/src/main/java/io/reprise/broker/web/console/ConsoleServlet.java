@@ -1,13 +1,12 @@
 package io.reprise.broker.web.console;
 
+import io.reprise.broker.model.message.Sha256;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -72,11 +71,6 @@ public final class ConsoleServlet extends HttpServlet {
     }
 
     private static String sha256(byte[] content) {
-        try {
-            return Base64.getEncoder()
-                    .encodeToString(MessageDigest.getInstance("SHA-256").digest(content));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("Every JVM provides SHA-256", impossible);
-        }
+        return Base64.getEncoder().encodeToString(Sha256.of(content));
     }
 }

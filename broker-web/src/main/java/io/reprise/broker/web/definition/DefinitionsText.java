@@ -6,11 +6,10 @@ import io.reprise.broker.model.definition.DefinitionsWriter;
 import io.reprise.broker.model.definition.ImportPlan;
 import io.reprise.broker.model.definition.PlannedAction;
 import io.reprise.broker.model.definition.PlannedChange;
+import io.reprise.broker.model.message.Sha256;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.web.json.JsonText;
 import jakarta.ws.rs.core.EntityTag;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,12 +29,7 @@ final class DefinitionsText {
 
     /** Returns the ETag, which is a hash of the document. */
     static EntityTag tag(byte[] document) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(document);
-            return new EntityTag(HexFormat.of().formatHex(digest, 0, TAG_BYTES));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return new EntityTag(HexFormat.of().formatHex(Sha256.of(document), 0, TAG_BYTES));
     }
 
     /** Returns the changes that an import made or, in a dry run, would make. */
