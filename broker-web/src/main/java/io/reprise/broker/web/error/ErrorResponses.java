@@ -9,6 +9,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /** Builds errors, without stack traces: SEMP envelopes under {@code /SEMP/}, RFC 9457 documents elsewhere. */
 public final class ErrorResponses {
@@ -29,14 +30,18 @@ public final class ErrorResponses {
     public static Response of(ErrorCode code, int status, String text, String method, UriInfo uri) {
         boolean semp = isSemp(uri.getPath());
         byte[] body = body(semp, code, status, text, method, uri.getRequestUri().toString());
-        Response.ResponseBuilder response = Response.status(status)
-                .type(semp ? "application/json" : PROBLEM_JSON)
-                .header(HttpHeaders.CACHE_CONTROL, "no-store")
-                .entity(body);
-        if (code.retryable() && status == 503) {
-            response.header(HttpHeaders.RETRY_AFTER, RETRY_AFTER_SECONDS);
-        }
+        Response.ResponseBuilder response = Response.status(status).entity(body);
+        setHeaders(semp, code, status, response::header);
         return response.build();
+    }
+
+    /** Passes the name and value of each header of an error response to {@code header}. */
+    public static void setHeaders(boolean semp, ErrorCode code, int status, BiConsumer<String, String> header) {
+        header.accept(HttpHeaders.CONTENT_TYPE, semp ? "application/json" : PROBLEM_JSON);
+        header.accept(HttpHeaders.CACHE_CONTROL, "no-store");
+        if (code.retryable() && status == 503) {
+            header.accept(HttpHeaders.RETRY_AFTER, RETRY_AFTER_SECONDS);
+        }
     }
 
     /** Whether a path below the context root belongs to the management API. */

@@ -3,7 +3,6 @@ package io.reprise.broker.web.error;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import jakarta.servlet.http.HttpServletResponse;
-import jakarta.ws.rs.core.HttpHeaders;
 import java.io.IOException;
 
 /** Writes problem documents for servlets, as {@link ErrorResponses} does for JAX-RS resources. Stateless. */
@@ -19,11 +18,7 @@ public final class ServletErrors {
             throws IOException {
         byte[] body = ErrorResponses.body(false, code, status, text, "", "");
         response.setStatus(status);
-        response.setContentType(ErrorResponses.PROBLEM_JSON);
-        response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        if (code.retryable() && status == HttpServletResponse.SC_SERVICE_UNAVAILABLE) {
-            response.setHeader(HttpHeaders.RETRY_AFTER, ErrorResponses.RETRY_AFTER_SECONDS);
-        }
+        ErrorResponses.setHeaders(false, code, status, response::setHeader);
         response.setContentLength(body.length);
         response.getOutputStream().write(body);
     }

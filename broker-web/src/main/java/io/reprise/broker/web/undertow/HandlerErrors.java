@@ -3,8 +3,7 @@ package io.reprise.broker.web.undertow;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.web.error.ErrorResponses;
 import io.undertow.server.HttpServerExchange;
-import io.undertow.util.Headers;
-import io.undertow.util.StatusCodes;
+import io.undertow.util.HttpString;
 import java.nio.ByteBuffer;
 
 /** Sends an error from a handler, in the same formats as the resources. */
@@ -16,12 +15,11 @@ final class HandlerErrors {
         byte[] body = ErrorResponses.body(
                 semp, code, code.httpStatus(), text, exchange.getRequestMethod().toString(), exchange.getRequestURI());
         exchange.setStatusCode(code.httpStatus());
-        exchange.getResponseHeaders()
-                .put(Headers.CONTENT_TYPE, semp ? "application/json" : ErrorResponses.PROBLEM_JSON)
-                .put(Headers.CACHE_CONTROL, "no-store");
-        if (code.retryable() && code.httpStatus() == StatusCodes.SERVICE_UNAVAILABLE) {
-            exchange.getResponseHeaders().put(Headers.RETRY_AFTER, ErrorResponses.RETRY_AFTER_SECONDS);
-        }
+        ErrorResponses.setHeaders(
+                semp,
+                code,
+                code.httpStatus(),
+                (name, value) -> exchange.getResponseHeaders().put(new HttpString(name), value));
         exchange.getResponseSender().send(ByteBuffer.wrap(body));
     }
 }
