@@ -70,6 +70,8 @@ public final class SlotProcedure {
 
     private static void replace(Connection connection, String definition, SlotLease probe) throws SQLException {
         try (Statement statement = connection.createStatement()) {
+            // A connection sees a new grant on its schema only after USE.
+            statement.execute("USE " + quoted(connection.getCatalog()));
             statement.execute(definition);
             call(connection, probe);
         } catch (SQLException failure) {
