@@ -90,7 +90,8 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             }
             engine.whenAvailable(shared -> shared.branches()
                     .onePhaseCommits()
-                    .setHostIfAbsent(new WildFlyTransactions(shared.alarms(), executor, environment.clock())));
+                    .setHostIfAbsent(new WildFlyTransactions(
+                            shared.alarms(), executor, environment.clock(), NarayanaLog.OF_SERVER)));
             engine.open();
         } catch (UnavailableException e) {
             throw new ResourceAdapterInternalException("the server provides no timer", e);

@@ -6,41 +6,35 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.ra.environment.AdapterExecutor;
 import io.reprise.broker.ra.xa.TransactionHost;
-import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import javax.management.JMException;
-import javax.management.JMRuntimeException;
-import javax.management.MBeanServer;
-import javax.management.ObjectName;
 
 /** Keeps an alarm raised for each heuristic record that a one-phase commit has left in WildFly's transaction log. Thread-safe. */
 final class WildFlyTransactions implements TransactionHost {
     private static final System.Logger LOG = SafeLogger.of(WildFlyTransactions.class);
     private static final String LOG_STORE = "/subsystem=transactions/log-store=log-store";
-    private static final String LOG_STORE_MBEAN = "jboss.as:subsystem=transactions,log-store=log-store";
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
     private static final int MAX_ALARMS = 1_000;
 
     private final Alarms alarms;
     private final AdapterExecutor executor;
     private final InstantSource clock;
+    private final NarayanaLog log;
     private final Map<String, Raised> byRecord = new HashMap<>();
 
     /** @param checked false until the first periodic check, which keeps the alarm because WildFly may not have written the record yet */
     private record Raised(String vpnName, boolean checked) {}
 
-    WildFlyTransactions(Alarms alarms, AdapterExecutor executor, InstantSource clock) {
+    WildFlyTransactions(Alarms alarms, AdapterExecutor executor, InstantSource clock, NarayanaLog log) {
         this.alarms = alarms;
         this.executor = executor;
         this.clock = clock;
+        this.log = log;
     }
 
     @Override
@@ -86,35 +80,17 @@ final class WildFlyTransactions implements TransactionHost {
                 .collect(Collectors.joining(":"));
     }
 
-    private void check() {
-        Predicate<String> exists = readLog();
-        synchronized (this) {
-            Map.copyOf(byRecord).forEach((record, raised) -> {
-                if (raised.checked() && !exists.test(record)) {
-                    byRecord.remove(record);
-                    alarms.clear(AlarmCode.COMMIT_OUTCOME_UNKNOWN, raised.vpnName(), record, clock.instant());
-                } else {
-                    byRecord.put(record, new Raised(raised.vpnName(), true));
-                }
-            });
-            if (!byRecord.isEmpty()) {
-                executor.schedule(CHECK_INTERVAL, this::check);
+    private synchronized void check() {
+        Map.copyOf(byRecord).forEach((record, raised) -> {
+            if (raised.checked() && !log.contains(record)) {
+                byRecord.remove(record);
+                alarms.clear(AlarmCode.COMMIT_OUTCOME_UNKNOWN, raised.vpnName(), record, clock.instant());
+            } else {
+                byRecord.put(record, new Raised(raised.vpnName(), true));
             }
-        }
-    }
-
-    /** If the log cannot be read, every record is assumed to exist. */
-    private static Predicate<String> readLog() {
-        try {
-            MBeanServer server = ManagementFactory.getPlatformMBeanServer();
-            server.invoke(new ObjectName(LOG_STORE_MBEAN), "probe", new Object[0], new String[0]);
-            Set<String> records = server.queryNames(new ObjectName(LOG_STORE_MBEAN + ",transactions=*"), null).stream()
-                    .map(name -> name.getKeyProperty("transactions").replace("\"", ""))
-                    .collect(Collectors.toSet());
-            return records::contains;
-        } catch (JMException | JMRuntimeException | IllegalStateException e) {
-            LOG.log(System.Logger.Level.DEBUG, "The jmx subsystem does not show the transaction log", e);
-            return record -> true;
+        });
+        if (!byRecord.isEmpty()) {
+            executor.schedule(CHECK_INTERVAL, this::check);
         }
     }
 }

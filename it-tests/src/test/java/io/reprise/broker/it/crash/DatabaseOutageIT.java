@@ -26,6 +26,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.jboss.as.controller.client.helpers.Operations;
+import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
@@ -129,10 +131,15 @@ class DatabaseOutageIT {
                         newLines().stream().anyMatch(line -> line.matches(".*unavailable for ([6-9]\\d|\\d{3}) s.*")));
         assertThat(newLines()).noneMatch(line -> line.contains("IJ000604") || line.contains("FaultTolerantTask"));
         endOutage();
-        assertThat(DECISIONS.pending()).hasSize(1);
-
         String detail = client.alarms(ALARM).get(0);
-        runCli(detail.substring(detail.indexOf("jboss-cli.sh")));
+
+        suspendRecovery();
+        try {
+            assertThat(DECISIONS.pending()).hasSize(1);
+            runCli(detail.substring(detail.indexOf("jboss-cli.sh")));
+        } finally {
+            server.management().call(Operations.createOperation("resume"));
+        }
 
         assertThat(DECISIONS.pending()).isEmpty();
         eventually().until(() -> client.alarms(ALARM).isEmpty());
@@ -156,6 +163,16 @@ class DatabaseOutageIT {
                 server.dumpThreads();
             }
         }
+    }
+
+    /** Each scan reads a heuristic record and writes it back, which can undo a deletion. Suspending does not wait for a running scan. */
+    private static void suspendRecovery() {
+        server.management().call(Operations.createOperation("suspend"));
+        ModelNode threads = Operations.createOperation(
+                "dump-all-threads", Operations.createAddress("core-service", "platform-mbean", "type", "threading"));
+        threads.get("locked-monitors").set(false);
+        threads.get("locked-synchronizers").set(false);
+        eventually().until(() -> server.management().call(threads).toString().contains("doSuspendedWait"));
     }
 
     private static CompletableFuture<String> commit(int timeoutSeconds) {
