@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Names the datasources and connection factories that take part in a transaction. JTA has no such query, so this asks Narayana by
  * reflection [WILDFLY.md 48]. Stateless.
  */
-final class EnlistedResources {
+public final class EnlistedResources {
     private static final ClassValue<Optional<Method>> PROVIDER = method("getProviderInterface", Class.class);
     private static final ClassValue<Optional<Method>> RESOURCES = method("getResources");
     private static final ClassValue<Optional<Method>> JNDI_NAME = method("getJndiName");
@@ -44,19 +45,21 @@ final class EnlistedResources {
                                 jndiName.equals(call(JNDI_NAME, resource)) && NamedResource.isNonXa(resource));
     }
 
+    /**
+     * Returns a test of whether the transaction had two resources, one of which threw an exception while it completed. Unnamed resources
+     * count too, but not those that joined the branch of another.
+     */
+    public static BooleanSupplier commitInterruption(Transaction transaction) {
+        Object provided = provided(transaction);
+        return () -> call(FAILURES, provided) instanceof List<?> failures
+                && !failures.isEmpty()
+                && call(RESOURCES, provided) instanceof Map<?, ?> resources
+                && resources.size() == 2;
+    }
+
     /** Returns Narayana's own object for a transaction, which WildFly wraps. */
-    static Object provided(Transaction transaction) {
+    private static Object provided(Transaction transaction) {
         return Objects.requireNonNullElse(call(PROVIDER, transaction, Transaction.class), transaction);
-    }
-
-    /** Counts unnamed resources too, but not those that joined the branch of another. */
-    static int count(Object provided) {
-        return call(RESOURCES, provided) instanceof Map<?, ?> resources ? resources.size() : 0;
-    }
-
-    /** Returns whether a resource threw an exception while the transaction completed. */
-    static boolean anyFailed(Object provided) {
-        return call(FAILURES, provided) instanceof List<?> failures && !failures.isEmpty();
     }
 
     private static @Nullable Object call(ClassValue<Optional<Method>> methods, Object target, Object... arguments) {

@@ -9,7 +9,6 @@ import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.work.Uninterruptibly;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.shared.SlotStatements.UnusableException;
-import io.reprise.broker.ra.xa.CommitRecord;
 import io.reprise.broker.ra.xa.SlotWriter;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
@@ -21,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -222,8 +222,8 @@ public final class SharedDataSource implements SlotWriter {
     }
 
     @Override
-    public CommitRecord commitRecord() {
-        return new NarayanaRecord(transaction());
+    public BooleanSupplier commitInterruption() {
+        return EnlistedResources.commitInterruption(transaction());
     }
 
     private Transaction transaction() {

@@ -86,19 +86,14 @@ public final class OnePhaseCommits {
             }
         }
         if (outcome instanceof Unknown unknown) {
-            reportRecord(access, branch, unknown.text());
+            TransactionHost server = host;
+            if (server != null) {
+                server.outcomeUnknown(access.name(), branch.id().id(), unknown.text());
+            }
         } else {
             idle.addFirst(ticket);
         }
         return outcome;
-    }
-
-    /** Reports that the branch's transaction leaves a record in the server's transaction log. */
-    void reportRecord(VpnAccess access, Branch branch, String cause) {
-        TransactionHost server = host;
-        if (server != null) {
-            server.outcomeUnknown(access.name(), branch.id().id(), cause);
-        }
     }
 
     /** Ends the lease of a slot, and waits through a failover until the VPN's owner has resolved it. */

@@ -7,6 +7,7 @@ import io.reprise.broker.model.spi.SlotLease;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +28,7 @@ final class SharedCommit implements Synchronization {
     private final SlotWriter writer;
     private int deferrals;
     private SlotLease.@Nullable Id lease;
-    private @Nullable CommitRecord record;
+    private BooleanSupplier interrupted = () -> false;
 
     private SharedCommit(Branch branch, VpnAccess access, SlotWriter writer) {
         this.branch = branch;
@@ -55,7 +56,7 @@ final class SharedCommit implements Synchronization {
         int size = branch.size();
         SlotLease granted = null;
         try {
-            record = writer.commitRecord();
+            interrupted = writer.commitInterruption();
             granted = access.vpn().leaseSlot(branch.unit());
             lease = granted.id();
         } catch (BrokerException refusal) {
@@ -86,9 +87,8 @@ final class SharedCommit implements Synchronization {
         }
         BranchState result = BranchState.OUTCOME_UNKNOWN;
         try {
-            result = record != null && record.awaitsSlot()
-                    ? completeInterrupted(ended, record)
-                    : complete(ended, status == Status.STATUS_COMMITTED);
+            // JTA reports an interrupted commit as committed.
+            result = complete(ended, status == Status.STATUS_COMMITTED && !interrupted.getAsBoolean());
         } catch (RuntimeException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
@@ -97,28 +97,6 @@ final class SharedCommit implements Synchronization {
         } finally {
             branch.settle(result);
         }
-    }
-
-    /**
-     * JTA reports an interrupted commit as committed, and logs it. A slot is decided only after the database has ended the transaction that
-     * wrote it, so the record then leaves nothing to recover.
-     */
-    private BranchState completeInterrupted(SlotLease.Id ended, CommitRecord interrupted) {
-        CommitOutcome outcome = branch.onePhaseCommits().awaitSlot(access, ended);
-        if (outcome instanceof CommitOutcome.Unknown unknown) {
-            branch.onePhaseCommits().reportRecord(access, branch, unknown.text());
-            return BranchState.OUTCOME_UNKNOWN;
-        }
-        if (interrupted.delete()) {
-            LOG.log(
-                    System.Logger.Level.INFO,
-                    "The slot of branch {0} decided its interrupted commit, whose log record is deleted: {1}",
-                    branch.id(),
-                    outcome);
-        } else {
-            branch.onePhaseCommits().reportRecord(access, branch, "its slot has decided it");
-        }
-        return outcome instanceof CommitOutcome.Stored ? BranchState.COMMITTED : BranchState.ROLLED_BACK;
     }
 
     /**
@@ -132,8 +110,9 @@ final class SharedCommit implements Synchronization {
         }
         CommitOutcome outcome = branch.onePhaseCommits().awaitSlot(access, ended);
         LOG.log(System.Logger.Level.DEBUG, "branch {0} through a slot: {1}", branch.id(), outcome);
-        return reportedCommitted || outcome instanceof CommitOutcome.Stored
-                ? BranchState.COMMITTED
-                : BranchState.ROLLED_BACK;
+        if (reportedCommitted || outcome instanceof CommitOutcome.Stored) {
+            return BranchState.COMMITTED;
+        }
+        return outcome instanceof CommitOutcome.Unknown ? BranchState.OUTCOME_UNKNOWN : BranchState.ROLLED_BACK;
     }
 }

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.xa;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.spi.SlotLease;
 import jakarta.transaction.Synchronization;
+import java.util.function.BooleanSupplier;
 
 /** An application's datasource, through which a branch commits in the application's own database transaction [LOG.md L34]. Thread-safe. */
 public interface SlotWriter {
@@ -18,8 +19,11 @@ public interface SlotWriter {
     /** Returns whether JTA reports an interrupted commit of this datasource as a failure. Call it only if {@link #isEnlisted}. */
     boolean reportsInterruptedCommit();
 
-    /** Returns the record that the calling thread's transaction may leave. Call it only if {@link #isEnlisted}. */
-    CommitRecord commitRecord();
+    /**
+     * Returns a test, for after the end of the calling thread's transaction, of whether a fault interrupted its commit and the slot alone
+     * decides it [WILDFLY.md 49]. With a third resource, recovery decides. Call it only if {@link #isEnlisted}.
+     */
+    BooleanSupplier commitInterruption();
 
     /** Reports that the broker has refused a lease, which may mean that no transaction can be shared any longer. */
     void leaseRefused(BrokerException refusal);

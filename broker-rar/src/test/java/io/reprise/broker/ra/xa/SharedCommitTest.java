@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.arjuna.ats.arjuna.AtomicAction;
 import com.arjuna.ats.arjuna.coordinator.BasicAction;
-import com.arjuna.ats.arjuna.exceptions.ObjectStoreException;
-import com.arjuna.ats.arjuna.objectstore.StateStatus;
-import com.arjuna.ats.arjuna.objectstore.StoreManager;
 import com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionImple;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.store.InMemorySlots;
@@ -22,7 +19,7 @@ import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.fake.FixedAccess;
 import io.reprise.broker.ra.fake.ForeignResource;
 import io.reprise.broker.ra.fake.TestTransactions;
-import io.reprise.broker.ra.shared.NarayanaRecord;
+import io.reprise.broker.ra.shared.EnlistedResources;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Synchronization;
@@ -32,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,8 +75,8 @@ class SharedCommitTest {
         }
 
         @Override
-        public CommitRecord commitRecord() {
-            return new NarayanaRecord(transaction);
+        public BooleanSupplier commitInterruption() {
+            return EnlistedResources.commitInterruption(transaction);
         }
 
         @Override
@@ -182,20 +180,19 @@ class SharedCommitTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anInterruptedCommitLeavesNoRecordOnceTheSlotHasDecided(boolean committed) throws Exception {
+    void theSlotDecidesAnInterruptedCommit(boolean committed) throws Exception {
         rowCommits = committed;
         database.failingToCommit();
 
         assertThatThrownBy(manager::commit).isInstanceOf(HeuristicMixedException.class);
 
-        assertThat(hasRecord()).isFalse();
         assertThat(reportedRecords).isEmpty();
         assertThat(depth()).isEqualTo(committed ? 1 : 0);
         assertThat(bean.callbacks).endsWith(committed ? "settled COMMITTED" : "settled ROLLED_BACK");
     }
 
     @Test
-    void theRecordOfAnUndecidedSlotIsKeptAndReported() throws Exception {
+    void anUndecidedSlotLeavesTheOutcomeUnknownAndNeedsNoOperator() throws Exception {
         database.failingToCommit();
         afterWrite = broker.store(Broker.DEFAULT_VPN)::beginOutage;
         stopping = true;
@@ -203,23 +200,18 @@ class SharedCommitTest {
         assertThatThrownBy(manager::commit).isInstanceOf(HeuristicMixedException.class);
 
         broker.store(Broker.DEFAULT_VPN).endOutage();
-        assertThat(hasRecord()).isTrue();
-        assertThat(reportedRecords).hasSize(1);
+        assertThat(bean.callbacks).endsWith("settled OUTCOME_UNKNOWN");
+        assertThat(reportedRecords).isEmpty();
     }
 
     @Test
-    void theRecordOfATransactionWithAThirdResourceIsLeftToRecovery() throws Exception {
+    void theFailureOfAThirdResourceIsNoInterruption() throws Exception {
         transaction.enlistResource(new ForeignResource().failingToCommit());
 
         manager.commit();
 
-        assertThat(hasRecord()).isTrue();
+        assertThat(writer.commitInterruption().getAsBoolean()).isFalse();
         assertThat(depth()).isOne();
-    }
-
-    private boolean hasRecord() throws ObjectStoreException {
-        return StoreManager.getRecoveryStore().currentState(transaction.get_uid(), new AtomicAction().type())
-                != StateStatus.OS_UNKNOWN;
     }
 
     @Test

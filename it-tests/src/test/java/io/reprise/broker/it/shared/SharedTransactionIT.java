@@ -28,8 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.jboss.as.controller.client.helpers.Operations;
-import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -47,9 +45,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("system")
 class SharedTransactionIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-
-    /** Shorter than the period of WildFly's recovery, which also deletes some records. */
-    private static final Duration RECORD_TIMEOUT = Duration.ofSeconds(30);
 
     /** The body of the order whose log entries pass {@link #entries}. */
     private static final String FOLDING = "killed in its fold";
@@ -71,6 +66,7 @@ class SharedTransactionIT {
     private static FaultyProxy commits;
     private static FaultyProxy entries;
     private static FaultyProxy xaCommits;
+    private static FaultyProxy scans;
     private static WildFlyServer server;
 
     private long slotsBefore;
@@ -83,12 +79,13 @@ class SharedTransactionIT {
         commits = new FaultyProxy(writes.port(), "\3COMMIT");
         entries = new FaultyProxy(database.port(), FOLDING);
         xaCommits = new FaultyProxy(database.port(), "ONE PHASE");
+        scans = new FaultyProxy(database.port(), "XA RECOVER");
         execute(
                 "SET GLOBAL innodb_snapshot_isolation = ON",
                 "CREATE DATABASE shop",
                 "CREATE TABLE shop.orders (id VARCHAR(40) PRIMARY KEY, name VARCHAR(40))",
-                "GRANT ALL ON shop.* TO shop IDENTIFIED BY 'secret', ungranted IDENTIFIED BY 'secret'");
-        String direct = database.jdbcUrl("shop");
+                "GRANT ALL ON shop.* TO shop IDENTIFIED BY 'secret', ungranted IDENTIFIED BY 'secret'",
+                "GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, INDEX, ALTER, DROP ON reprise.* TO broker IDENTIFIED BY 'secret'");
         server = WildFlyServer.create(ServerSettings.in(FOLDER)
                 .withConfiguration(ServerConfiguration.reprise()
                         .with(new ApplicationDatasource(
@@ -103,20 +100,34 @@ class SharedTransactionIT {
                                 "jdbc:mariadb://127.0.0.1:" + xaCommits.port() + "/shop?useServerPrepStmts=true",
                                 "shop",
                                 "secret"))
-                        .with(new ApplicationDatasource("Ungranted", Kind.XA, direct, "ungranted", "secret")))
+                        .with(new ApplicationDatasource(
+                                "Ungranted",
+                                Kind.XA,
+                                "jdbc:mariadb://127.0.0.1:" + scans.port() + "/shop",
+                                "ungranted",
+                                "secret")))
                 .withJavaOptions(JavaProcess.serverOptions())
                 .withDatabase(
                         "jdbc:mariadb://127.0.0.1:" + entries.port() + "/" + EmbeddedMariaDb.DATABASE + "?"
                                 + ServerSettings.JDBC_OPTIONS,
-                        database.user(),
-                        database.password())
+                        "broker",
+                        "secret")
                 .withProperty("reprise.sharedDataSource", Shop.LOCAL)
+                .withRecoveryEvery(1)
                 .withUser(ADMIN));
         server.start();
         server.management().deploy(BrokerEar.file());
         client().awaitReady(TIMEOUT);
-        await().atMost(TIMEOUT)
-                .until(() -> client().alarms("shared-datasource-unusable").size() == 1);
+        grantWhatTheAlarmAsksFor();
+        client().createQueue(Shop.OUT, Map.of());
+        deployShop();
+    }
+
+    /** Neither grant needs a restart. */
+    private static void grantWhatTheAlarmAsksFor() {
+        awaitUnusable("the broker's database user needs CREATE ROUTINE, ALTER ROUTINE and EXECUTE");
+        execute("GRANT CREATE ROUTINE, ALTER ROUTINE, EXECUTE ON reprise.* TO broker");
+        awaitUnusable("the right to execute write_commit_slot");
         execute(
                 "CREATE TABLE shop.slot_write (id BIGINT AUTO_INCREMENT PRIMARY KEY)",
                 "CREATE TRIGGER reprise.count_writes AFTER UPDATE ON reprise.commit_slot FOR EACH ROW"
@@ -124,8 +135,14 @@ class SharedTransactionIT {
                 "GRANT EXECUTE ON reprise.* TO shop");
         await().atMost(TIMEOUT)
                 .until(() -> client().alarms("shared-datasource-unusable").isEmpty());
-        client().createQueue(Shop.OUT, Map.of());
-        deployShop();
+    }
+
+    private static void awaitUnusable(String cause) {
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(client().alarms("shared-datasource-unusable"))
+                        .singleElement()
+                        .asString()
+                        .contains(cause));
     }
 
     private static void deployShop() {
@@ -152,6 +169,7 @@ class SharedTransactionIT {
         writes.close();
         entries.close();
         xaCommits.close();
+        scans.close();
         database.close();
     }
 
@@ -164,11 +182,10 @@ class SharedTransactionIT {
     }
 
     @AfterEach
-    void assertNothingIsInDoubt() throws IOException {
+    void assertNothingIsInDoubt() {
+        await().atMost(TIMEOUT).until(() -> loggedTransactions() == 0);
         assertThat(client().preparedBranches()).isZero();
         assertThat(column("XA RECOVER")).isEmpty();
-        assertThat(new TransactionDecisions(FOLDER.resolve("data/tx-object-store")).pending())
-                .isEmpty();
     }
 
     @Test
@@ -217,19 +234,16 @@ class SharedTransactionIT {
         assertThat(client().depth(Shop.OUT)).isOne();
         assertThat(slotCommits() - slotsBefore).isOne();
         assertThat(prepares() - preparesBefore).isEqualTo(2);
-        awaitEmptyTransactionLog();
     }
 
     @Test
     void aDatasourceWithoutTheGrantRaisesAnAlarmAndUsesXa() {
-        await().atMost(TIMEOUT)
-                .until(() -> client().alarms("shared-datasource-unusable").size() == 1);
+        awaitUnusable(Shop.UNGRANTED);
 
         process("shop-ungranted", "any");
 
         assertThat(rows()).containsExactly("ungranted");
         assertThat(prepares() - preparesBefore).isOne();
-        awaitEmptyTransactionLog();
     }
 
     @Test
@@ -255,7 +269,6 @@ class SharedTransactionIT {
         assertThat(commits.markedCount()).isGreaterThan(marked);
         assertThat(rows()).containsExactly("interrupted");
         assertThat(client().depth(Shop.OUT)).isOne();
-        awaitEmptyTransactionLog();
     }
 
     @ParameterizedTest
@@ -269,7 +282,6 @@ class SharedTransactionIT {
         assertThat(xaCommits.markedCount()).isGreaterThan(marked);
         assertThat(rows()).containsExactly("interrupted");
         assertThat(client().depth(Shop.OUT)).isOne();
-        awaitEmptyTransactionLog();
     }
 
     @ParameterizedTest
@@ -323,6 +335,9 @@ class SharedTransactionIT {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aKillAtTheOtherStepsLeavesOneRowAndOneOutput(boolean stored) throws Exception {
+        // Stops WildFly's recovery, which would delete the record before the kill.
+        scans.arm(Fault.HOLD_REQUEST);
+        scans.awaitHeld();
         commits.arm(Fault.CUT_DELIVER_LATE);
         client().sendToQueue("shop-jpa", "logged");
         await().atMost(TIMEOUT).until(() -> loggedTransactions() == 1);
@@ -338,6 +353,7 @@ class SharedTransactionIT {
         assertThat(loggedTransactions()).isOne();
         entries.cutAll();
         entries.resume();
+        scans.resume();
         commits.deliverLate();
         server.start();
         client().awaitReady(TIMEOUT);
@@ -346,29 +362,12 @@ class SharedTransactionIT {
         client().awaitDrained("shop-jpa", TIMEOUT);
         assertThat(rows()).containsExactlyInAnyOrder("logged", "unwritten", FOLDING);
         assertThat(client().depth(Shop.OUT)).isEqualTo(3);
-        deleteLoggedTransactions();
-    }
-
-    /** A record that the killed server has left is deleted as docs/shared-transactions.md says. */
-    private static void deleteLoggedTransactions() {
-        ModelNode store = Operations.createAddress("subsystem", "transactions", "log-store", "log-store");
-        server.management().call(Operations.createOperation("probe", store));
-        ModelNode list = Operations.createOperation("read-children-names", store);
-        list.get("child-type").set("transactions");
-        for (ModelNode id : server.management().call(list).asList()) {
-            server.management()
-                    .call(Operations.createOperation("delete", store.clone().add("transactions", id.asString())));
-        }
     }
 
     private static int loggedTransactions() throws IOException {
         return new TransactionDecisions(FOLDER.resolve("data/tx-object-store"))
                 .pending()
                 .size();
-    }
-
-    private static void awaitEmptyTransactionLog() {
-        await().atMost(RECORD_TIMEOUT).until(() -> loggedTransactions() == 0);
     }
 
     private static void process(String queue, String name) {
