@@ -93,9 +93,7 @@ class MessageHistoryStorageTest extends HistoryFixture {
         publish(order("a"));
         long commitNo = broker.lastCommitNo();
         consumeAll("q");
-        for (int i = 0; i < 600; i++) {
-            broker.publish("unrouted", "filler").orThrow();
-        }
+        publishFiller();
 
         broker.rows().failAlways(Call.WRITE_HISTORY, true);
         broker.backgroundTasks.runAll();
@@ -116,9 +114,7 @@ class MessageHistoryStorageTest extends HistoryFixture {
         publish(order("lost"));
         long commitNo = broker.lastCommitNo();
         consumeAll("q");
-        for (int i = 0; i < 600; i++) {
-            broker.publish("unrouted", "filler").orThrow();
-        }
+        publishFiller();
         broker.rows().failAlways(Call.WRITE_HISTORY, true);
         broker.backgroundTasks.runAll();
         broker.clock.advance(Duration.ofSeconds(299));
@@ -270,5 +266,11 @@ class MessageHistoryStorageTest extends HistoryFixture {
         broker.rows().messageHistory().content(blocks().get(0).startOffset())[5] ^= 1;
 
         assertThat(history("a").msgId()).isEqualTo(2);
+    }
+
+    private void publishFiller() {
+        for (int i = 0; i < 600; i++) {
+            broker.publish("unrouted", "filler").orThrow();
+        }
     }
 }

@@ -5,36 +5,29 @@ import static io.reprise.broker.engine.vpn.TestVpn.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.ReplayLogFixture;
-import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
-import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
-import io.reprise.broker.model.replay.ReplayStatus;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests changing or deleting the replay log while a replay is running. */
-class ReplayLogModifiedTest {
+class ReplayLogModifiedTest extends ReplayFixture {
     private static final int MESSAGES = 15;
 
-    private TestVpn broker = TestVpn.start();
     private final ReplayLogFixture log = new ReplayLogFixture(broker);
 
     /** Each message is 0.1 MB, and a consumer may have one unacknowledged message. */
+    @Override
     @BeforeEach
-    void fillTheLog() {
+    void enableTheLog() {
         log.create(2);
         broker.createQueue("q", "t/>");
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 1L);
@@ -43,40 +36,14 @@ class ReplayLogModifiedTest {
         }
     }
 
-    @AfterEach
-    void close() {
-        broker.close();
-    }
-
-    private ReplayStatus status() {
-        return broker.administration.replays().status(EndpointKind.QUEUE, "q");
-    }
-
     private void start() {
-        broker.administration.replays().start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        start(ReplayRequest.from(new ReplayStart.Beginning()));
     }
 
-    private void await(ReplayState state) {
-        Awaitility.await("the replay to be " + state)
-                .atMost(TestVpn.SOON)
-                .pollInterval(Duration.ofMillis(1))
-                .until(() -> status().state() == state);
-    }
-
-    private int number(Delivery delivery) {
-        String text = text(delivery);
-        return Integer.parseInt(text.substring(0, text.indexOf('x')));
-    }
-
-    /** Receives and acknowledges {@code count} messages, and returns their numbers. */
-    private List<Integer> take(DeliverySession session, int count) {
-        List<Integer> numbers = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            Delivery delivery = next(session);
-            numbers.add(number(delivery));
-            broker.acknowledge(delivery);
-        }
-        return numbers;
+    private List<Integer> takeNumbers(DeliverySession session, int count) {
+        return take(session, count).stream()
+                .map(text -> Integer.parseInt(text.substring(0, text.indexOf('x'))))
+                .toList();
     }
 
     private static List<Integer> numbers(int from, int to) {
@@ -95,7 +62,7 @@ class ReplayLogModifiedTest {
         assertThat(status().lastFailure()).isEqualTo(ReplayFailure.LOG_MODIFIED);
         assertThat(status().failureCount()).isEqualTo(1);
         broker.acknowledge(first);
-        assertThat(take(session, MESSAGES)).isEqualTo(numbers(1, MESSAGES));
+        assertThat(takeNumbers(session, MESSAGES)).isEqualTo(numbers(1, MESSAGES));
     }
 
     @Test
@@ -109,20 +76,20 @@ class ReplayLogModifiedTest {
         await(ReplayState.FAILED);
         assertThat(status().lastFailure()).isEqualTo(ReplayFailure.LOG_MODIFIED);
         broker.acknowledge(first);
-        assertThat(take(session, MESSAGES)).isEqualTo(numbers(1, MESSAGES));
+        assertThat(takeNumbers(session, MESSAGES)).isEqualTo(numbers(1, MESSAGES));
     }
 
     @Test
     void trimmingBehindTheCursorDoesNotAffectTheReplay() {
         DeliverySession session = broker.consume("q");
         start();
-        assertThat(take(session, 10)).isEqualTo(numbers(1, 10));
+        assertThat(takeNumbers(session, 10)).isEqualTo(numbers(1, 10));
 
         log.change(ReplayLogAttributes.MAX_SPOOL_USAGE, 1L);
         broker.publish("t/live", "16x");
 
         assertThat(log.ids()).hasSize(10);
-        assertThat(take(session, 6)).isEqualTo(numbers(11, 16));
+        assertThat(takeNumbers(session, 6)).isEqualTo(numbers(11, 16));
         await(ReplayState.COMPLETE);
         assertThat(status().failureCount()).isZero();
     }
@@ -131,13 +98,13 @@ class ReplayLogModifiedTest {
     void changesThatTrimNothingDoNotAffectTheReplay() {
         DeliverySession session = broker.consume("q");
         start();
-        assertThat(take(session, 1)).isEqualTo(numbers(1, 1));
+        assertThat(takeNumbers(session, 1)).isEqualTo(numbers(1, 1));
 
         log.change(ReplayLogAttributes.INGRESS_ENABLED, false);
         log.change(ReplayLogAttributes.MAX_SPOOL_USAGE, 3L);
         log.filter("none");
 
-        assertThat(take(session, MESSAGES - 1)).isEqualTo(numbers(2, MESSAGES));
+        assertThat(takeNumbers(session, MESSAGES - 1)).isEqualTo(numbers(2, MESSAGES));
         await(ReplayState.COMPLETE);
     }
 

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.LargeMessages;
 import io.reprise.broker.engine.fixture.LogLines;
+import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -224,7 +224,7 @@ class RemoteQueueTest extends AmqpFixture {
         JMSContext context = context();
         JmsQueue replayed = new JmsQueue("orders?replayFrom=beginning&replayId=audit");
         assertThatThrownBy(() -> context.createConsumer(replayed)).hasMessageContaining("replay-disabled");
-        createReplayLog();
+        ReplayLogs.enable(broker.administration());
         context.createProducer().send(orders, "a").send(orders, "b");
         broker.administration().purge(EndpointKind.QUEUE, "orders");
 
@@ -240,7 +240,7 @@ class RemoteQueueTest extends AmqpFixture {
 
     @Test
     void aReplayContinuesPastMoreUnselectedMessagesThanTheUnackedLimit() {
-        createReplayLog();
+        ReplayLogs.enable(broker.administration());
         EndpointSettings settings = broker.administration()
                 .endpoint(EndpointKind.QUEUE, "orders")
                 .orElseThrow()
@@ -267,7 +267,7 @@ class RemoteQueueTest extends AmqpFixture {
 
     @Test
     void aReplayWithASelectorDeliversItsMessagesThenTheKeptBacklog() {
-        createReplayLog();
+        ReplayLogs.enable(broker.administration());
         JMSContext context = context();
         IntStream.range(0, 4)
                 .forEach(n -> context.createProducer().setProperty("n", n).send(orders, n + ";"));
@@ -284,14 +284,6 @@ class RemoteQueueTest extends AmqpFixture {
         JMSConsumer consumer = context.createConsumer(orders);
         assertThat(text(consumer) + text(consumer) + text(consumer) + text(consumer))
                 .isEqualTo("0;2;3;live");
-    }
-
-    private void createReplayLog() {
-        broker.administration()
-                .createReplayLog(
-                        "log",
-                        ReplayLogSettings.DEFAULTS.with(
-                                Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 10)));
     }
 
     @Test

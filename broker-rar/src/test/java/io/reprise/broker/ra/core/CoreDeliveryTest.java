@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
@@ -201,7 +201,7 @@ final class CoreDeliveryTest extends CoreFixture {
         Queue replayed = context.createQueue("audit;replayFrom=beginning&replayId=1");
         assertThatThrownBy(() -> context.createConsumer(replayed)).hasMessageContaining("replay-disabled");
         assertThatThrownBy(() -> context.createProducer().send(replayed, "x")).hasMessageContaining("without options");
-        createReplayLog();
+        ReplayLogs.enable(broker.administration());
         context.createProducer().send(audit, "a").send(audit, "b");
         broker.administration().purge(EndpointKind.QUEUE, "audit");
 
@@ -217,7 +217,7 @@ final class CoreDeliveryTest extends CoreFixture {
 
     @Test
     void aReplayWithASelectorDeliversItsMessagesThenTheKeptBacklog() {
-        createReplayLog();
+        ReplayLogs.enable(broker.administration());
         JMSContext context = context();
         IntStream.range(0, 4)
                 .forEach(n -> context.createProducer().setProperty("n", n).send(orders, n + ";"));
@@ -234,14 +234,6 @@ final class CoreDeliveryTest extends CoreFixture {
         JMSConsumer consumer = context.createConsumer(orders);
         assertThat(text(consumer) + text(consumer) + text(consumer) + text(consumer))
                 .isEqualTo("0;2;3;live");
-    }
-
-    private void createReplayLog() {
-        broker.administration()
-                .createReplayLog(
-                        "log",
-                        ReplayLogSettings.DEFAULTS.with(
-                                Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 10)));
     }
 
     @Test
