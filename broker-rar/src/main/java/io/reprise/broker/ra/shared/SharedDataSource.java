@@ -8,6 +8,7 @@ import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.work.Uninterruptibly;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
+import io.reprise.broker.ra.shared.SlotStatements.Proof;
 import io.reprise.broker.ra.shared.SlotStatements.UnusableException;
 import io.reprise.broker.ra.xa.SlotWriter;
 import jakarta.transaction.Synchronization;
@@ -127,7 +128,7 @@ public final class SharedDataSource implements SlotWriter {
         }
     }
 
-    private String proveRepeatedly() throws UnusableException {
+    private Proof proveRepeatedly() throws UnusableException {
         DataSource dataSource = lookUp();
         for (int attempt = tested.getCount() == 0 && proven == null ? ATTEMPTS : 1; ; attempt++) {
             try {
@@ -156,15 +157,17 @@ public final class SharedDataSource implements SlotWriter {
                 "it is not a datasource, but a " + bound.getClass().getName(), null);
     }
 
-    private synchronized void passed(String result) {
+    private synchronized void passed(Proof proof) {
         if (proven == null) {
             LOG.log(
                     System.Logger.Level.INFO,
-                    "{0}: transactions that use {1} commit in one database transaction",
+                    proof.xa()
+                            ? "{0}: {1} is an XA datasource, so only beans commit in one database transaction; senders keep their two-phase commit"
+                            : "{0}: transactions that use {1} commit in one database transaction",
                     user,
                     jndiName);
         }
-        proven = result;
+        proven = proof.resourceName();
         testing = false;
         clearAlarm();
         tested.countDown();

@@ -16,7 +16,9 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionManager;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -34,23 +36,25 @@ final class SlotStatements {
         }
     }
 
+    /** @param resourceName the datasource's name among a transaction's resources, whichever JNDI name was used to find it */
+    record Proof(String resourceName, boolean xa) {}
+
     /**
      * Commits an empty work unit through the datasource, and has the broker read it. The calling thread must have no transaction.
      *
-     * @return the name of the datasource among a transaction's resources, whichever JNDI name was used to find it
      * @throws BrokerException if the VPN is unavailable, which says nothing about the datasource
      */
-    static String prove(DataSource dataSource, VpnSpi vpn, ServerTransactions transactions) throws UnusableException {
+    static Proof prove(DataSource dataSource, VpnSpi vpn, ServerTransactions transactions) throws UnusableException {
         TransactionManager manager = transactions.manager();
         if (manager == null || transactions.registry() == null) {
             throw new UnusableException("this server provides no transaction manager", null);
         }
         SlotLease lease = leaseForTest(vpn);
-        String resourceName;
+        Proof proof;
         PendingOutcome pending;
         try {
             manager.begin();
-            resourceName = writeOrRollBack(dataSource, lease, manager);
+            proof = writeOrRollBack(dataSource, lease, manager);
             manager.commit();
         } catch (NotSupportedException
                 | SystemException
@@ -67,7 +71,7 @@ final class SlotStatements {
                     "the broker does not see what it commits, so it reaches a copy of the broker's database", null);
         }
         outcome.orThrow();
-        return resourceName;
+        return proof;
     }
 
     private static SlotLease leaseForTest(VpnSpi vpn) throws UnusableException {
@@ -81,29 +85,40 @@ final class SlotStatements {
         }
     }
 
-    private static String writeOrRollBack(DataSource dataSource, SlotLease lease, TransactionManager manager)
+    private static Proof writeOrRollBack(DataSource dataSource, SlotLease lease, TransactionManager manager)
             throws UnusableException, SystemException {
-        String resourceName = null;
+        Proof proof = null;
+        String reached = "no MariaDB server";
         try (Connection connection = dataSource.getConnection()) {
             List<String> names = EnlistedResources.names(manager.getTransaction());
             if (connection.getAutoCommit() || names.size() != 1) {
                 throw new UnusableException("its connections do not take part in JTA transactions; set jta=true", null);
             }
+            reached = serverOf(connection);
             if (!call(connection, lease)) {
                 throw new UnusableException(
-                        "it does not find the broker's slot, so it reaches another database server", null);
+                        "it does not find the broker's slot, so it reaches another database server, " + reached, null);
             }
-            resourceName = names.get(0);
-            return resourceName;
+            proof = new Proof(names.get(0), !EnlistedResources.isNonXa(manager.getTransaction(), names.get(0)));
+            return proof;
         } catch (SQLException e) {
             throw new UnusableException(
-                    "it must reach the broker's database server, with the right to execute write_commit_slot: "
-                            + String.valueOf(e.getMessage()).replaceAll("\\(conn=-?\\d+\\) ?", ""),
+                    "it must reach the broker's database server, with the right to execute write_commit_slot. It reaches "
+                            + reached + ": " + String.valueOf(e.getMessage()).replaceAll("\\(conn=-?\\d+\\) ?", ""),
                     e);
         } finally {
-            if (resourceName == null) {
+            if (proof == null) {
                 manager.rollback();
             }
+        }
+    }
+
+    /** Returns the server's own host name and port. The datasource's URL may contain a password. */
+    private static String serverOf(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet server = statement.executeQuery("SELECT CONCAT(@@hostname, ':', @@port)")) {
+            server.next();
+            return server.getString(1);
         }
     }
 

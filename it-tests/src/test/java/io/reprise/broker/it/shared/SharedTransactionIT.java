@@ -20,6 +20,7 @@ import io.reprise.broker.it.suite.TestSchema;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -128,6 +129,7 @@ class SharedTransactionIT {
         awaitUnusable("the broker's database user needs CREATE ROUTINE, ALTER ROUTINE and EXECUTE");
         execute("GRANT CREATE ROUTINE, ALTER ROUTINE, EXECUTE ON reprise.* TO broker");
         awaitUnusable("the right to execute write_commit_slot");
+        awaitUnusable(":" + database.port() + ": ");
         execute(
                 "CREATE TABLE shop.slot_write (id BIGINT AUTO_INCREMENT PRIMARY KEY)",
                 "CREATE TRIGGER reprise.count_writes AFTER UPDATE ON reprise.commit_slot FOR EACH ROW"
@@ -201,6 +203,14 @@ class SharedTransactionIT {
         assertThat(rows()).containsExactlyInAnyOrder("jpa", "large", "xa", "fails once", "no output", "sender");
         assertThat(slotCommits() - slotsBefore).isEqualTo(6);
         assertThat(prepares()).isEqualTo(preparesBefore);
+    }
+
+    @Test
+    void theLogSaysWhoSharesEachDatasource() throws IOException {
+        assertThat(Files.readString(server.log(), StandardCharsets.ISO_8859_1))
+                .contains("senders: transactions that use " + Shop.LOCAL + " commit in one database transaction")
+                .contains(Shop.XA + " is an XA datasource, so only beans commit in one database transaction")
+                .doesNotContain("transactions that use " + Shop.XA);
     }
 
     @Test
