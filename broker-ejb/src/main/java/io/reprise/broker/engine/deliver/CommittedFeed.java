@@ -61,16 +61,27 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
 
     /** Removes a message that has left the endpoint. */
     void removed(long msgId, Removal reason) {
-        monitor.change(() -> {
-            monitor.counters().removed(reason);
-            monitor.removalRequests().removed(msgId);
-            monitor.streak().removed(msgId, reason);
-            if (reason == Removal.REDELIVERY_LIMIT || reason == Removal.REJECTED) {
-                monitor.streak().failed(msgId, monitor.context().clock().millis());
+        monitor.change(() -> remove(msgId, reason));
+    }
+
+    /** Removes replaced messages in one change. One that is in flight would otherwise make room for the delivery of the next. */
+    void replaced(long[] msgIds) {
+        monitor.changeAndWakeAll(() -> {
+            for (long msgId : msgIds) {
+                remove(msgId, Removal.REPLACED);
             }
-            monitor.messages()
-                    .forget(msgId, reason == Removal.ACKNOWLEDGED ? DeliveryState.ACKNOWLEDGED : DeliveryState.REMOVED);
         });
+    }
+
+    private void remove(long msgId, Removal reason) {
+        monitor.counters().removed(reason);
+        monitor.removalRequests().removed(msgId);
+        monitor.streak().removed(msgId, reason);
+        if (reason == Removal.REDELIVERY_LIMIT || reason == Removal.REJECTED) {
+            monitor.streak().failed(msgId, monitor.context().clock().millis());
+        }
+        monitor.messages()
+                .forget(msgId, reason == Removal.ACKNOWLEDGED ? DeliveryState.ACKNOWLEDGED : DeliveryState.REMOVED);
     }
 
     /** Offers a message again after its failed attempt was stored: at the given epoch time, or now if that is 0. */

@@ -440,13 +440,17 @@ public final class VpnDispatch {
         if (dispatch == null) {
             return;
         }
-        for (long msgId : removed.msgIds()) {
-            if (removed.reason() == Effect.Removal.ACKNOWLEDGED) {
-                dispatch.traffic().raise(Statistic.HIGHEST_ACKED_MSG_ID, msgId);
-            } else if (removed.reason() == Effect.Removal.PURGED) {
-                dispatch.traffic().add(Statistic.DELETED_MSG_COUNT, 1);
+        if (removed.reason() == Effect.Removal.REPLACED) {
+            dispatch.feed().replaced(removed.msgIds());
+        } else {
+            for (long msgId : removed.msgIds()) {
+                if (removed.reason() == Effect.Removal.ACKNOWLEDGED) {
+                    dispatch.traffic().raise(Statistic.HIGHEST_ACKED_MSG_ID, msgId);
+                } else if (removed.reason() == Effect.Removal.PURGED) {
+                    dispatch.traffic().add(Statistic.DELETED_MSG_COUNT, 1);
+                }
+                dispatch.feed().removed(msgId, removed.reason());
             }
-            dispatch.feed().removed(msgId, removed.reason());
         }
         if (dispatch.backlogs().replayGeneration() == removed.generation()) {
             context.replays().wake(removed.endpointId());

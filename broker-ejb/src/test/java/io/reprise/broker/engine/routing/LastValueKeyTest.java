@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.KeyFixture;
 import io.reprise.broker.engine.fixture.ScriptedStore;
+import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
@@ -17,6 +18,8 @@ import io.reprise.broker.model.management.RetryResult;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +67,22 @@ class LastValueKeyTest extends KeyFixture {
         fail(running);
 
         assertThat(drain()).containsExactly("a1");
+    }
+
+    /** The callback runs while the commit is being applied, as a consumer on another thread can. */
+    @Test
+    void replacingARunningMessageDoesNotAdmitAnotherThatTheSameCommitReplaces() {
+        broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 1L);
+        send(value("a0"), value("b0"));
+        DeliverySession session = broker.consume("q");
+        next(session);
+        CompletableFuture<Delivery> admitted = new CompletableFuture<>();
+        session.whenAvailable(() -> Optional.ofNullable(session.receiveNow()).ifPresent(admitted::complete));
+        assertThat(session.receiveNow()).isNull();
+
+        send(value("a1"), value("b1"));
+
+        assertThat(TestVpn.text(admitted.join())).isEqualTo("a1");
     }
 
     @ParameterizedTest
