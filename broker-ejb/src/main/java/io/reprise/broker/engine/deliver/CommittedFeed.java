@@ -64,7 +64,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
         monitor.change(() -> remove(msgId, reason));
     }
 
-    /** Removes replaced messages in one change. One that is in flight would otherwise make room for the delivery of the next. */
+    /** Removes several replaced messages in one change. One that is in flight would otherwise make room for the next. */
     void replaced(long[] msgIds) {
         monitor.changeAndWakeAll(() -> {
             for (long msgId : msgIds) {

@@ -440,7 +440,7 @@ public final class VpnDispatch {
         if (dispatch == null) {
             return;
         }
-        if (removed.reason() == Effect.Removal.REPLACED) {
+        if (removed.reason() == Effect.Removal.REPLACED && removed.msgIds().length > 1) {
             dispatch.feed().replaced(removed.msgIds());
         } else {
             for (long msgId : removed.msgIds()) {
