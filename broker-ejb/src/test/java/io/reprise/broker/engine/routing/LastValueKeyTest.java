@@ -69,7 +69,7 @@ class LastValueKeyTest extends KeyFixture {
         assertThat(drain()).containsExactly("a1");
     }
 
-    /** The callback runs while the commit is being applied, as a consumer on another thread can. */
+    /** The callback runs on the first wake-up, which can come while the commit is being applied. */
     @Test
     void replacingARunningMessageDoesNotAdmitAnotherThatTheSameCommitReplaces() {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 1L);
@@ -82,7 +82,9 @@ class LastValueKeyTest extends KeyFixture {
 
         send(value("a1"), value("b1"));
 
-        assertThat(TestVpn.text(admitted.join())).isEqualTo("a1");
+        assertThat(admitted.thenApply(TestVpn::text))
+                .succeedsWithin(TestVpn.SOON)
+                .isEqualTo("a1");
     }
 
     @ParameterizedTest

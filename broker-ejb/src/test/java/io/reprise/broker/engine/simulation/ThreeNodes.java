@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 final class ThreeNodes implements Deployment {
     static final int SIZE = 3;
 
-    /** A handover waits this long for deliveries, by the real clock. It must outlast {@link InMemoryCluster#soon}, or a stall would go unseen. */
+    /** A handover waits half of this for deliveries, by the real clock. That must outlast {@link InMemoryCluster#soon}, or a stall would go unseen. */
     private static final Duration DRAIN_LIMIT = Duration.ofMinutes(2);
 
     private final InMemoryCluster cluster;

@@ -146,7 +146,7 @@ public enum AlarmCode {
     COMMIT_OUTCOME_UNKNOWN(
             "transaction record",
             "An outage outlasted the wait for the outcome of a one-phase commit, so WildFly keeps a heuristic record.",
-            "Run the command in the detail to delete the record. The broker has applied all of the transaction or none, and holds nothing for it."),
+            "Run the command in the detail to delete the record, and again if the alarm stays: a recovery scan can write the record back. The broker has applied all of the transaction or none, and holds nothing for it."),
     /** Reported in the default VPN, because listeners belong to the server. */
     LISTENER_DOWN(
             "listener",

@@ -88,23 +88,23 @@ final class SlotStatements {
     private static Proof writeOrRollBack(DataSource dataSource, SlotLease lease, TransactionManager manager)
             throws UnusableException, SystemException {
         Proof proof = null;
-        String reached = "no MariaDB server";
+        String reached = "";
         try (Connection connection = dataSource.getConnection()) {
             List<String> names = EnlistedResources.names(manager.getTransaction());
             if (connection.getAutoCommit() || names.size() != 1) {
                 throw new UnusableException("its connections do not take part in JTA transactions; set jta=true", null);
             }
-            reached = serverOf(connection);
+            reached = " (it reaches " + serverOf(connection) + ")";
             if (!call(connection, lease)) {
                 throw new UnusableException(
-                        "it does not find the broker's slot, so it reaches another database server, " + reached, null);
+                        "it does not find the broker's slot, so it uses another database server" + reached, null);
             }
             proof = new Proof(names.get(0), !EnlistedResources.isNonXa(manager.getTransaction(), names.get(0)));
             return proof;
         } catch (SQLException e) {
             throw new UnusableException(
-                    "it must reach the broker's database server, with the right to execute write_commit_slot. It reaches "
-                            + reached + ": " + String.valueOf(e.getMessage()).replaceAll("\\(conn=-?\\d+\\) ?", ""),
+                    "it must reach the broker's database server, with the right to execute write_commit_slot" + reached
+                            + ": " + String.valueOf(e.getMessage()).replaceAll("\\(conn=-?\\d+\\) ?", ""),
                     e);
         } finally {
             if (proof == null) {

@@ -38,7 +38,7 @@ public final class ErrorPageServlet extends HttpServlet {
         String text = request.getMethod() + " " + uri + ": " + statusText.text();
         byte[] body = ErrorResponses.body(semp, statusText.code(), status, text, request.getMethod(), uri);
         response.setStatus(status);
-        response.setContentType(semp ? "application/json" : ErrorResponses.PROBLEM_JSON);
+        ErrorResponses.setHeaders(semp, statusText.code(), status, response::setHeader);
         response.setContentLength(body.length);
         response.getOutputStream().write(body);
     }

@@ -129,7 +129,7 @@ class SharedTransactionIT {
         awaitUnusable("the broker's database user needs CREATE ROUTINE, ALTER ROUTINE and EXECUTE");
         execute("GRANT CREATE ROUTINE, ALTER ROUTINE, EXECUTE ON reprise.* TO broker");
         awaitUnusable("the right to execute write_commit_slot");
-        awaitUnusable(":" + database.port() + ": ");
+        awaitUnusable(":" + database.port() + "): ");
         execute(
                 "CREATE TABLE shop.slot_write (id BIGINT AUTO_INCREMENT PRIMARY KEY)",
                 "CREATE TRIGGER reprise.count_writes AFTER UPDATE ON reprise.commit_slot FOR EACH ROW"
