@@ -29,6 +29,9 @@ enum Baseline {
     /** The commit that released schema V12. */
     static final String V12 = "c9bfaacf";
 
+    /** The commit that released schema V18. */
+    static final String V18 = "fee60562";
+
     private static final Path FOLDER = Path.of("src", "test", "release");
 
     private final String fileName;

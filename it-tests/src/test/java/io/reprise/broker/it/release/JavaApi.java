@@ -3,6 +3,10 @@ package io.reprise.broker.it.release;
 import io.reprise.broker.it.EmbeddedBroker;
 import io.reprise.broker.it.database.DatabaseDump;
 import io.reprise.broker.it.database.DatabaseFailure;
+import io.reprise.broker.it.junit.Injected;
+import io.reprise.broker.it.junit.RepriseArquillianTest;
+import io.reprise.broker.it.junit.RepriseTest;
+import io.reprise.broker.it.junit.TestBroker;
 import io.reprise.broker.it.suite.BrokerDatabase;
 import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
@@ -50,6 +54,10 @@ final class JavaApi {
             Routing.class,
             Replay.class,
             Redelivery.class,
+            RepriseTest.class,
+            RepriseArquillianTest.class,
+            Injected.class,
+            TestBroker.class,
             BrokerDatabase.class,
             BrokerEar.class,
             RepriseClient.class,

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs written against an earlier release keep working: its APIs may grow, but nothing may disappear from them. */
 @ParameterizedClass
-@ValueSource(strings = {Baseline.V9, Baseline.V12})
+@ValueSource(strings = {Baseline.V9, Baseline.V12, Baseline.V18})
 class ReleasedApiTest {
     private final String release;
 

@@ -118,6 +118,7 @@ abstract class ReleasedDataTest {
         assertThat(vpn.preparedBranches())
                 .map(BranchId::of)
                 .filteredOn(not(SampleData.HEURISTIC_BRANCH::equals))
+                .filteredOn(not(SchemaV18Data.LONG_BRANCH::equals))
                 .containsExactly(SampleData.BRANCH);
         assertThat(statistics("xa").inDoubtMsgCount()).isEqualTo(1);
 
@@ -150,7 +151,7 @@ abstract class ReleasedDataTest {
     }
 
     /** Receives and acknowledges the expected number of messages, and checks that none is left. */
-    private List<Delivery> drain(String queue, int expected) {
+    List<Delivery> drain(String queue, int expected) {
         List<Delivery> deliveries = new ArrayList<>();
         try (Flow flow = SampleData.bind(vpn, queue)) {
             DeliverySession session = flow.openSession();
@@ -164,11 +165,11 @@ abstract class ReleasedDataTest {
         return deliveries;
     }
 
-    private EndpointStatistics statistics(String queue) {
+    EndpointStatistics statistics(String queue) {
         return administration.endpointStatistics(QUEUE, queue);
     }
 
-    private static String text(Message message) {
+    static String text(Message message) {
         return new String(message.body(), StandardCharsets.UTF_8);
     }
 }

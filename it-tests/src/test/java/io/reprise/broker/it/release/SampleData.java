@@ -6,6 +6,7 @@ import io.reprise.broker.it.EmbeddedBroker;
 import io.reprise.broker.it.database.DatabaseDump;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.database.MariaDbSettings;
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.consumer.DeliveryHandler;
 import io.reprise.broker.model.consumer.RemoteConnection;
 import io.reprise.broker.model.delivery.BindRequest;
@@ -28,6 +29,8 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.session.SessionChange;
+import io.reprise.broker.model.spi.SlotLease;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
@@ -67,13 +70,16 @@ final class SampleData {
     static final String LARGE_TEXT = "0123456789".repeat(30_000);
 
     private static final int INDEX_BLOCK_ENTRIES = 512;
-    private static final EndpointSettings DEFAULTS = EndpointSettings.clientCreated(QUEUE);
 
-    private final MessageVpn vpn;
-    private final VpnAdministration administration;
+    static final EndpointSettings DEFAULTS = EndpointSettings.clientCreated(QUEUE);
+
+    final MessageVpn vpn;
+    final VpnSpi spi;
+    final VpnAdministration administration;
 
     private SampleData(EmbeddedBroker broker, String vpnName) {
         vpn = broker.broker().vpn(vpnName);
+        spi = ((BrokerAdapter) broker.broker()).broker().vpn(vpnName);
         administration = broker.broker().administration(vpnName);
     }
 
@@ -86,6 +92,7 @@ final class SampleData {
         try (EmbeddedMariaDb server = EmbeddedMariaDb.start(MariaDbSettings.temporary(folder));
                 Connection connection = server.connect();
                 Statement sql = connection.createStatement()) {
+            List<SlotLease> leases;
             try (EmbeddedBroker broker = EmbeddedBroker.start(server.jdbcUrl(), server.user(), server.password())) {
                 SampleData first = new SampleData(broker, Broker.DEFAULT_VPN);
                 first.write();
@@ -93,7 +100,12 @@ final class SampleData {
 
                 sql.execute("ALTER TABLE checkpoint ADD CONSTRAINT log_only CHECK (vpn <> '" + SECOND_VPN + "')");
                 broker.broker().createVpn(VpnName.of(SECOND_VPN), VpnSettings.DEFAULTS);
-                new SampleData(broker, SECOND_VPN).write();
+                SampleData second = new SampleData(broker, SECOND_VPN);
+                second.write();
+                leases = List.of(new SchemaV18Data(first).leaseSlot(), new SchemaV18Data(second).leaseSlot());
+            }
+            for (SlotLease lease : leases) {
+                SchemaV18Data.commit(lease, connection);
             }
             sql.execute("ALTER TABLE checkpoint DROP CONSTRAINT log_only");
             Path dump = folder.resolve("dump.sql");
@@ -127,7 +139,7 @@ final class SampleData {
         return Objects.requireNonNull(session.receive(Duration.ofSeconds(30)), "No message was delivered");
     }
 
-    private void write() {
+    private void write() throws IOException {
         backlog();
         failedMessage("counted", DEFAULTS);
         failedMessage("poison", DEFAULTS.with(EndpointAttributes.MAX_REDELIVERY, 2L));
@@ -140,6 +152,7 @@ final class SampleData {
         sessionRecord();
         heuristicOutcome();
         doubtedDelivery();
+        new SchemaV18Data(this).write();
     }
 
     private void sessionRecord() {
@@ -235,15 +248,15 @@ final class SampleData {
         publish(message("replay/1", "event " + LOGGED));
     }
 
-    private void createQueue(String name, EndpointSettings settings) {
+    void createQueue(String name, EndpointSettings settings) {
         administration.createEndpoint(QUEUE, name, settings, List.of(TopicFilter.of(name + "/>")));
     }
 
-    private void publish(MessageBuilder message) {
+    void publish(MessageBuilder message) {
         vpn.commit(WorkUnit.publishing(message.build())).orThrow();
     }
 
-    private void receive(String queue, int count, Function<Delivery, CommitOutcome> settle) {
+    void receive(String queue, int count, Function<Delivery, CommitOutcome> settle) {
         try (Flow flow = bind(vpn, queue)) {
             DeliverySession session = flow.openSession();
             for (int i = 0; i < count; i++) {
