@@ -24,10 +24,9 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
      * Loads the recovered backlog. Deliveries that the log recorded as in progress before the restart count as
      * attempts, which the first commit after recovery will store.
      *
-     * @param inDoubtAcks the messages that prepared XA branches acknowledge
      * @param lastMsgId the last message id assigned so far
      */
-    void load(EndpointState state, StoredKeys keys, Set<AckRef> inDoubtAcks, long lastMsgId) {
+    void load(EndpointState state, StoredKeys keys, InDoubtAcks inDoubtAcks, long lastMsgId) {
         synchronized (monitor) {
             monitor.horizon().load(state, lastMsgId);
             monitor.backlogs(state);
@@ -178,7 +177,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
      * Rebuilds the dispatch state from the endpoint's state, after a replay has started, failed or been cancelled.
      * Sessions stay open, but their unacknowledged deliveries can no longer be settled normally.
      */
-    void restart(EndpointState state, StoredKeys keys, Set<AckRef> inDoubtAcks) {
+    void restart(EndpointState state, StoredKeys keys, InDoubtAcks inDoubtAcks) {
         monitor.changeAndWakeAll(() -> {
             monitor.voided().add(monitor.messages().claims().presented());
             monitor.messages().claims().voidAll();
@@ -207,7 +206,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
     }
 
     /** Offers the messages published during a replay, and the backlog that it keeps, once its whole range is added. */
-    void replayJoined(EndpointState state, StoredKeys keys, Set<AckRef> inDoubtAcks) {
+    void replayJoined(EndpointState state, StoredKeys keys, InDoubtAcks inDoubtAcks) {
         BacklogGenerations before = monitor.backlogs();
         monitor.changeAndWakeAll(() -> {
             monitor.backlogs(state);
@@ -240,7 +239,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
                 monitor.config().id(), generation, monitor.messages().groups()::add);
     }
 
-    private void fill(EndpointState state, StoredKeys keys, Set<AckRef> inDoubtAcks) {
+    private void fill(EndpointState state, StoredKeys keys, InDoubtAcks inDoubtAcks) {
         Set.copyOf(state.liveRanges().values()).forEach(generation -> loadGroups(keys, generation));
         if (state.replay().state().isRunning()) {
             loadGroups(keys, state.replay().generation());
@@ -248,7 +247,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
         long nowMillis = monitor.context().clock().millis();
         IdRanges free = new IdRanges(monitor.messages()::loadFree);
         state.forEach((lane, msgId) -> {
-            if (state.note(msgId).isEmpty() && !isInDoubt(msgId, inDoubtAcks)) {
+            if (state.note(msgId).isEmpty() && !isAmong(msgId, inDoubtAcks.all())) {
                 free.visit(lane, msgId);
             } else {
                 load(state, lane, msgId, inDoubtAcks, nowMillis);
@@ -257,11 +256,14 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
         free.flush();
     }
 
-    private void load(EndpointState state, int lane, long msgId, Set<AckRef> inDoubtAcks, long nowMillis) {
-        monitor.messages().load(state.note(msgId), lane, msgId, isInDoubt(msgId, inDoubtAcks), nowMillis);
+    private void load(EndpointState state, int lane, long msgId, InDoubtAcks inDoubtAcks, long nowMillis) {
+        monitor.messages().load(state.note(msgId), lane, msgId, isAmong(msgId, inDoubtAcks.all()), nowMillis);
+        if (isAmong(msgId, inDoubtAcks.inSlots())) {
+            monitor.messages().undeliverable().markInSlot(msgId);
+        }
     }
 
-    private boolean isInDoubt(long msgId, Set<AckRef> inDoubtAcks) {
-        return !inDoubtAcks.isEmpty() && inDoubtAcks.contains(monitor.ref(msgId, 0));
+    private boolean isAmong(long msgId, Set<AckRef> acks) {
+        return !acks.isEmpty() && acks.contains(monitor.ref(msgId, 0));
     }
 }

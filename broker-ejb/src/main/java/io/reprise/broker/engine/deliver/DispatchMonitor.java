@@ -149,8 +149,8 @@ final class DispatchMonitor {
 
     /**
      * Returns whether a session may take a message if one is available. A session waits until its failed or returned
-     * message is back on the endpoint. On an exclusive endpoint it also waits for the deliveries of other flows to end.
-     * Later messages would otherwise overtake them.
+     * message is back on the endpoint. On an exclusive endpoint it also waits for the deliveries of other flows to end,
+     * and for the outcome of slots whose deliveries are gone. Later messages would otherwise overtake them.
      */
     boolean mayTake(EngineSession session) {
         return !session.isEnded()
@@ -160,7 +160,8 @@ final class DispatchMonitor {
                 && session.flow().hasCapacity(config.settings().maxDeliveredUnackedMsgsPerFlow())
                 && !messages.claims().mustReturnBefore(session)
                 && !(config.settings().accessType() == AccessType.EXCLUSIVE
-                        && messages.claims().isRunningElsewhere(session));
+                        && (messages.claims().isRunningElsewhere(session)
+                                || messages.undeliverable().awaitsSlot()));
     }
 
     /** Returns all waiting sessions if a message was returned, and otherwise one that can take a message. */

@@ -34,7 +34,7 @@ final class MessageStateTable {
     private final SoloAttempts soloAttempts = new SoloAttempts(claims);
     private final RemoteDeliveryHistory remoteHistory = new RemoteDeliveryHistory();
     private final DelaySchedule delays = new DelaySchedule();
-    private final UndeliverableMessages undeliverable = new UndeliverableMessages();
+    private final UndeliverableMessages undeliverable = new UndeliverableMessages(claims::wakeAll);
     private final PackedMap attempts = new PackedMap();
     private final PackedMap oftenFailed = new PackedMap();
     /** The expiry times of the replayed copies that expire. */

@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  * <em>held</em>. Guarded by the {@link DispatchMonitor}.
  */
 final class UndeliverableMessages {
-    /** Messages acknowledged in a prepared XA branch that is not yet committed or rolled back. */
+    /** Messages acknowledged in a prepared XA branch or a slot that is not yet committed or rolled back. */
     private final Set<Long> inDoubt = new HashSet<>();
+    /** Those of {@link #inDoubt} that an unresolved slot acknowledges [LOG.md L35]. */
+    private final Set<Long> inSlots = new HashSet<>(0);
     /** Corrupt messages, which are kept but not delivered [LOG.md L11]. */
     private final Set<Long> corrupt = new HashSet<>();
     /** Messages that have expired or reached their delivery limit, and could not be dead-lettered. */
@@ -25,6 +27,13 @@ final class UndeliverableMessages {
     /** Messages reserved for removal, each with the due time of its delay, or 0 if it had none. */
     private final Map<Long, Long> reserved = new HashMap<>();
 
+    private final Runnable onSlotsResolved;
+
+    /** @param onSlotsResolved runs when {@link #awaitsSlot} becomes false */
+    UndeliverableMessages(Runnable onSlotsResolved) {
+        this.onSlotsResolved = onSlotsResolved;
+    }
+
     /** Marks a message as acknowledged in a prepared XA branch, which cancels any reservation for removal. */
     void markInDoubt(long msgId) {
         reserved.remove(msgId);
@@ -32,8 +41,20 @@ final class UndeliverableMessages {
         inDoubt.add(msgId);
     }
 
-    /** Records that the message's branch has completed, and returns whether the message was in doubt. */
+    /** Records that a slot decides a message that is in doubt. */
+    void markInSlot(long msgId) {
+        inSlots.add(msgId);
+    }
+
+    boolean awaitsSlot() {
+        return !inSlots.isEmpty();
+    }
+
+    /** Records that the message's transaction has completed, and returns whether the message was in doubt. */
     boolean clearInDoubt(long msgId) {
+        if (awaitsSlot() && inSlots.remove(msgId) && inSlots.isEmpty()) {
+            onSlotsResolved.run();
+        }
         return inDoubt.remove(msgId);
     }
 
@@ -110,7 +131,7 @@ final class UndeliverableMessages {
 
     /** Removes a message that has left the endpoint, and returns whether it was present. */
     boolean forget(long msgId) {
-        return inDoubt.remove(msgId) || corrupt.remove(msgId) || takeDead(msgId) || reserved.remove(msgId) != null;
+        return clearInDoubt(msgId) || corrupt.remove(msgId) || takeDead(msgId) || reserved.remove(msgId) != null;
     }
 
     int inDoubtCount() {

@@ -116,12 +116,8 @@ public final class VpnDispatch {
         }
     }
 
-    /** Returns the acknowledgements of prepared XA branches and unresolved slots on an endpoint. */
-    private Set<AckRef> inDoubtAcks(long endpointId, VpnState vpn) {
-        Set<AckRef> acks = new HashSet<>(leasedAcks.get());
-        vpn.undecidedWork().forEach(work -> acks.addAll(work.acknowledgements()));
-        acks.removeIf(ack -> ack.endpointId() != endpointId);
-        return acks;
+    private InDoubtAcks inDoubtAcks(long endpointId, VpnState vpn) {
+        return InDoubtAcks.of(endpointId, vpn, leasedAcks.get());
     }
 
     /** Adds a new endpoint. The caller must then call {@link #releaseHeld}. */

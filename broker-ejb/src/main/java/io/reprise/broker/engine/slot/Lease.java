@@ -69,6 +69,14 @@ final class Lease {
         return folded ? List.of() : deliveries.stream().map(EngineDelivery::ref).toList();
     }
 
+    /**
+     * Keeps the sessions of the deliveries from taking later messages until the lease is resolved. The failure of a delivery that is
+     * being settled takes effect only if the slot turns out to be uncommitted.
+     */
+    void holdBackSessions() {
+        deliveries.forEach(EngineDelivery::fail);
+    }
+
     /** Fails the deliveries, once the slot has been fenced and found uncommitted. */
     void failDeliveries() {
         for (EngineDelivery delivery : deliveries) {

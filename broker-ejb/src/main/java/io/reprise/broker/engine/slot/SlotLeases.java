@@ -215,6 +215,7 @@ public final class SlotLeases implements BackgroundTask {
             LOG.log(System.Logger.Level.DEBUG, "Cannot resolve slots; retrying", e);
         } finally {
             for (Lease lease : unresolved.values()) {
+                lease.holdBackSessions();
                 stall(lease, cause);
             }
         }

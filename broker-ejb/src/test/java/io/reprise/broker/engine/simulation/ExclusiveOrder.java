@@ -4,7 +4,7 @@ import io.reprise.broker.model.delivery.Delivery;
 
 /**
  * Checks that an exclusive endpoint serves one flow at a time, and that a flow with one session gets the messages in
- * order.
+ * order. No flow is served while the outcome of a slot is open.
  */
 final class ExclusiveOrder implements Invariant {
     @Override
@@ -13,6 +13,8 @@ final class ExclusiveOrder implements Invariant {
             return;
         }
         for (ExpectedCopy other : copy.endpoint.copies) {
+            Violation.check(
+                    !other.inLockedSlot, "slot overtaken", "%s got %s while %s may return", client, copy, other);
             Violation.check(
                     (other.voided && other.holder == null)
                             || other.deliveringSessions()

@@ -76,6 +76,9 @@ final class ExpectedCopy {
     /** The clients that have acknowledged it in a prepared transaction. */
     final List<Client> preparedBy = new ArrayList<>();
 
+    /** Whether a database transaction has acknowledged it in a slot, and not ended. */
+    boolean inLockedSlot;
+
     /** The step in which a remote consumer last accepted it in a transaction, which lets the next delivery begin. */
     int enlistedStep = -1;
 

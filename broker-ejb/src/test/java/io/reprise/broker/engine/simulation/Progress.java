@@ -64,6 +64,7 @@ final class Progress implements Invariant {
         return endpoint.activeBindings().contains(binding)
                 && binding.remainingCapacity() > 0
                 && !predecessorIsBusy
+                && !(endpoint.isExclusive() && endpoint.copies.stream().anyMatch(copy -> copy.inLockedSlot))
                 && !lastAttemptMayRunAlone(client);
     }
 

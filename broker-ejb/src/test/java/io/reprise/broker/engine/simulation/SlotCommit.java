@@ -76,6 +76,7 @@ record SlotCommit(Ending ending, int slot, int acks, List<Send> sends) implement
                 if (ending == Ending.COMMIT_AFTER_CRASH) {
                     work.prepared();
                     crash(world);
+                    checkWhileLocked(world, held);
                 }
                 table.commit(lease);
                 CommitOutcome outcome = complete(world, node, lease);
@@ -84,6 +85,13 @@ record SlotCommit(Ending ending, int slot, int acks, List<Send> sends) implement
                 work.committed(outcome.orThrow());
             }
         }
+    }
+
+    /** Lets the consumers receive, and checks the invariants, while a slot that acknowledges these deliveries is locked. */
+    static void checkWhileLocked(World world, List<OpenDelivery> held) {
+        held.forEach(delivery -> delivery.copy.inLockedSlot = true);
+        world.checkWithinStep.run();
+        held.forEach(delivery -> delivery.copy.inLockedSlot = false);
     }
 
     static CommitOutcome complete(World world, int node, SlotLease lease) {

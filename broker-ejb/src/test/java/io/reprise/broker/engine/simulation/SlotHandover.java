@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * Hands the VPN over while a consumer's database transaction has written its slot and not ended. The invariants are also checked before
- * that transaction ends, when its messages must be held and all others delivered.
+ * that transaction ends, when its messages must be held, and all others delivered unless they would overtake them.
  *
  * @param distance the new owner, counted from the current one
  */
@@ -38,12 +38,12 @@ record SlotHandover(int slot, int acks, List<Send> sends, int distance, boolean 
             }
             Transaction work = new Transaction(world, sends, held);
             if (work.mustBeAccepted(false)) {
-                run(world, client.binding.request.node(), work);
+                run(world, client.binding.request.node(), work, held);
             }
         });
     }
 
-    private void run(World world, int node, Transaction work) {
+    private void run(World world, int node, Transaction work, List<OpenDelivery> held) {
         InMemorySlots table = world.deployment.store().slotTable();
         SlotLease lease = world.deployment.spi(node).vpn(Broker.DEFAULT_VPN).leaseSlot(work.unit);
         Violation.check(table.write(lease), "fence", "%s could not write its slot", this);
@@ -52,7 +52,7 @@ record SlotHandover(int slot, int acks, List<Send> sends, int distance, boolean 
         int successor = (world.deployment.ownerNode() + distance) % ThreeNodes.SIZE;
         new Inject(Deployment.Fault.HANDOVER, successor).apply(world);
         Violation.check(world.deployment.isOwner(successor), "handover", "node %d is not the owner", successor);
-        world.checkWithinStep.run();
+        SlotCommit.checkWhileLocked(world, held);
 
         if (commits) {
             table.commit(lease);

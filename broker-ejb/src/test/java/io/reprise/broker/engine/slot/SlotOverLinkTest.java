@@ -4,5 +4,5 @@ import io.reprise.broker.engine.fixture.OverLink;
 import org.junit.jupiter.api.Tag;
 
 @OverLink
-@Tag("campaign")
+@Tag("system")
 class SlotOverLinkTest extends SlotTest {}

@@ -13,6 +13,7 @@ import io.reprise.broker.engine.store.InMemoryVpnStore.Fault;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.message.Message;
@@ -23,6 +24,7 @@ import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -171,6 +173,96 @@ class SlotTest extends ReceiverFixture {
             assertRedelivered();
         }
         soon().until(() -> !broker.ownerAlarms().isActive(AlarmCode.SLOT_LOCKED, VPN, ""));
+    }
+
+    enum Order {
+        EXCLUSIVE("accessType", "exclusive"),
+        GROUPS("groupOrderEnabled", true),
+        PARTITIONS("partitionCount", 2L);
+
+        final String attribute;
+
+        @SuppressWarnings("ImmutableEnumChecker")
+        final Object value;
+
+        Order(String attribute, Object value) {
+            this.attribute = attribute;
+            this.value = value;
+        }
+    }
+
+    /** What happens while the slot is locked. */
+    enum Change {
+        NEW_OWNER,
+        NEW_CONSUMER,
+        CANCELLED_REPLAY,
+        /** The consumer stops waiting for the outcome, and asks for its next message. */
+        NONE
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "EXCLUSIVE,NEW_OWNER,true",
+        "EXCLUSIVE,NEW_OWNER,false",
+        "EXCLUSIVE,NEW_CONSUMER,false",
+        "EXCLUSIVE,CANCELLED_REPLAY,true",
+        "EXCLUSIVE,CANCELLED_REPLAY,false",
+        "EXCLUSIVE,NONE,true",
+        "EXCLUSIVE,NONE,false",
+        "GROUPS,NEW_OWNER,false",
+        "GROUPS,NONE,false",
+        "PARTITIONS,NEW_OWNER,false",
+        "PARTITIONS,NONE,false"
+    })
+    void laterMessagesWaitForTheOutcomeOfALockedSlot(Order order, Change change, boolean commits) {
+        set(order.attribute, order.value);
+        ReplayLogs.enable(broker.administration());
+        List.of("first", "second", "third").forEach(this::publishInOneGroup);
+        Flow flow = bind("q");
+        session = flow.openSession();
+        SlotLease lease =
+                vpn().leaseSlot(WorkUnit.acknowledging(TestVpn.next(session)).acknowledge(TestVpn.next(session)));
+        table().write(lease);
+
+        apply(change, flow);
+        assertThat(complete(lease)).isInstanceOf(CommitOutcome.Unknown.class);
+
+        assertThat(TestVpn.nextText(session)).isNull();
+        if (commits) {
+            table().commit(lease);
+        } else {
+            table().rollBack(lease);
+        }
+        complete(lease);
+        for (String text : commits ? List.of("third") : List.of("first", "second", "third")) {
+            Delivery next = TestVpn.next(session);
+            assertThat(TestVpn.text(next)).isEqualTo(text);
+            broker.vpn().commit(WorkUnit.acknowledging(next)).orThrow();
+        }
+    }
+
+    private void publishInOneGroup(String text) {
+        Message message = Message.to(TopicName.of("q"))
+                .property("JMSXGroupID", "g")
+                .text(text)
+                .build();
+        broker.vpn().commit(WorkUnit.publishing(message)).orThrow();
+    }
+
+    private void apply(Change change, Flow flow) {
+        if (change == Change.NONE) {
+            return;
+        }
+        session.close();
+        flow.close();
+        if (change == Change.NEW_OWNER) {
+            broker.reopen(VPN);
+        } else if (change == Change.CANCELLED_REPLAY) {
+            Replays replays = broker.administration().replays();
+            replays.start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+            replays.cancel(EndpointKind.QUEUE, "q");
+        }
+        session = bind("q").openSession();
     }
 
     @ParameterizedTest
