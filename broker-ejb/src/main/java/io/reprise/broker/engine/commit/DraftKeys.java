@@ -68,6 +68,10 @@ public final class DraftKeys {
         }
         if (keys.schedule() != null) {
             withdraw(keys.schedule());
+            // A message that waits for live subscribers keeps its key there, whatever the endpoints do.
+            if (slot.logged() && !DelayedSlots.isDelayed(slot)) {
+                recordSchedule(slot, StoredKeys.inReplayLog(slot.msgId()));
+            }
         }
         for (Placement placement : slot.placements()) {
             EndpointState state = draft.state().endpoint(placement.endpointId());
@@ -127,7 +131,9 @@ public final class DraftKeys {
     private void withdraw(KeyDigest key) {
         for (Replaceable old : replaceable(key, StoredKeys.ANYWHERE)) {
             long msgId = old.ref().msgId();
-            remove(old.ref());
+            if (!old.ref().equals(StoredKeys.inReplayLog(msgId))) {
+                remove(old.ref());
+            }
             if (old.logged() && msgId > draft.state().log().trimmedThroughMsgId() && withdrawn.add(msgId)) {
                 draft.addEffect(new Effect.Withdrawn(msgId));
             }

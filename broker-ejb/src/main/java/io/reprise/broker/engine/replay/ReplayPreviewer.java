@@ -5,6 +5,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.replay.ReplayPreview;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +32,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
         while (hasMore) {
             LogReader.Page page = log.after(from, lastMsgId);
             Set<Long> waiting = backlog.messages() == 0 ? Set.of() : selection.inBacklog(page.slots());
-            for (MessageSlot slot : page.slots()) {
+            for (MessageSlot slot : withoutWithdrawn(page.slots())) {
                 int own = waiting.contains(slot.msgId()) ? 1 : 0;
                 // A retried message has a new id, but a replay can deliver its logged original.
                 int retried = backlog.aliasesByRoot().getOrDefault(slot.msgId(), 0);
@@ -55,5 +56,13 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 topicFilterEnabled,
                 Math.max(0, removed - replayed),
                 backlog.messages() - removed);
+    }
+
+    private List<MessageSlot> withoutWithdrawn(List<MessageSlot> slots) {
+        return slots.stream().allMatch(slot -> slot.keys().schedule() == null)
+                ? slots
+                : core.callOnCommitter(state -> slots.stream()
+                        .filter(slot -> !state.keys().isWithdrawn(slot.msgId()))
+                        .toList());
     }
 }

@@ -15,6 +15,12 @@ import java.util.function.Consumer;
 record KeyTable(Kind kind, long endpointId, int generation) {
     static final KeyTable DUPLICATE_IDS = new KeyTable(Kind.DUPLICATE_ID, 0, 0);
     static final KeyTable WITHDRAWN = new KeyTable(Kind.WITHDRAWN, 0, 0);
+    /**
+     * The schedule keys of logged messages, whether or not an endpoint still has them. It is named as a backlog that cannot exist, so a
+     * broker without this table ignores its effects and deletes its rows.
+     */
+    static final KeyTable LOGGED_SCHEDULES = new KeyTable(Kind.REPLACEABLE, VpnState.SNAPSHOTS, 2);
+
     private static final int FORMAT = 1;
 
     /** The ordinals are stored. */

@@ -99,6 +99,7 @@ public final class Recovery {
         state.loadCommitNo(from - 1);
         applyTail(from, header.tailCommitNo());
         state.endRecovery();
+        state.keys().completeLoggedSchedules(state.log().trimmedThroughMsgId(), state.lastTimeMillis());
         return new Recovered(state, header.originBits(), header.tailCommitNo() - from + 1);
     }
 

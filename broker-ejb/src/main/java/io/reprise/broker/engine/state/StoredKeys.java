@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The durable message keys of a VPN [LOG.md L31]. A group or a replaceable key lasts as long as its message is in its
  * backlog, a duplicate id until an effect forgets it, and the id of a withdrawn message until the replay log is trimmed
- * past it. Changed only by {@link VpnState#apply}, and used only by the committer thread.
+ * past it. A logged message also keeps its schedule key until it is acknowledged, withdrawn or trimmed.
+ * Changed only by {@link VpnState#apply}, and used only by the committer thread.
  */
 public final class StoredKeys {
     /** In place of an endpoint id: all endpoints. */
@@ -36,6 +37,11 @@ public final class StoredKeys {
     StoredKeys(Map<Long, EndpointState> endpoints, Consumer<CheckpointKey> markDirty) {
         this.endpoints = endpoints;
         this.index = new KeyIndex(markDirty);
+    }
+
+    /** Returns the reference under which the replay log itself holds a message's schedule key. */
+    public static AckRef inReplayLog(long msgId) {
+        return new AckRef(KeyTable.LOGGED_SCHEDULES.endpointId(), KeyTable.LOGGED_SCHEDULES.generation(), msgId, 0);
     }
 
     /** Returns the group of a message in a backlog, or 0 if it is not ordered there. */
@@ -109,6 +115,7 @@ public final class StoredKeys {
                     ref.msgId() - replaceable.rootMsgId());
         } else if (change instanceof Effect.Withdrawn withdrawn) {
             index.put(KeyTable.WITHDRAWN, withdrawn.msgId());
+            index.remove(KeyTable.LOGGED_SCHEDULES, withdrawn.msgId());
         } else if (change instanceof Effect.DuplicateIdsForgotten forgotten) {
             index.removeThrough(KeyTable.DUPLICATE_IDS, forgotten.throughMsgId());
         }
@@ -121,6 +128,9 @@ public final class StoredKeys {
     }
 
     private boolean holds(KeyTable table, long msgId) {
+        if (table.equals(KeyTable.LOGGED_SCHEDULES)) {
+            return true;
+        }
         EndpointState endpoint = endpoints.get(table.endpointId());
         Backlog backlog = endpoint == null ? null : endpoint.existing(table.generation());
         return backlog != null && backlog.contains(msgId);
@@ -136,6 +146,11 @@ public final class StoredKeys {
                 index.remove(table, msgId);
             }
         }
+        if (removed.reason() == Effect.Removal.ACKNOWLEDGED) {
+            for (long msgId : removed.msgIds()) {
+                index.remove(KeyTable.LOGGED_SCHEDULES, msgId);
+            }
+        }
     }
 
     void dropped(Backlog backlog) {
@@ -146,6 +161,7 @@ public final class StoredKeys {
 
     void trimmed(long throughMsgId) {
         index.removeThrough(KeyTable.WITHDRAWN, throughMsgId);
+        index.removeThrough(KeyTable.LOGGED_SCHEDULES, throughMsgId);
     }
 
     /** Removes the recovered keys whose backlog or message a newer checkpoint row shows to be gone. */
@@ -158,6 +174,22 @@ public final class StoredKeys {
                         index.remove(table, row[0]);
                     }
                 }
+            }
+        }
+    }
+
+    /** Gives the replay log the schedule keys that an earlier release recorded only for the endpoints. */
+    void completeLoggedSchedules(long trimmedThroughMsgId, long lastTimeMillis) {
+        for (KeyTable table : index.tables()) {
+            if (table.kind() == Kind.REPLACEABLE && table.endpointId() != VpnState.SNAPSHOTS) {
+                index.rows(table).forEach(row -> {
+                    boolean isLoggedSchedule = row[4] > lastTimeMillis && row[5] != 0 && row[0] > trimmedThroughMsgId;
+                    if (isLoggedSchedule
+                            && replaceable(new KeyDigest(row[1], row[2]), VpnState.SNAPSHOTS).stream()
+                                    .noneMatch(known -> known.ref().msgId() >= row[0])) {
+                        index.put(KeyTable.LOGGED_SCHEDULES, row[0], row[1], row[2], 0, row[4], 1, 0);
+                    }
+                });
             }
         }
     }
