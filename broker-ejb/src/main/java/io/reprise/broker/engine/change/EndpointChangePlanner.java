@@ -69,8 +69,9 @@ final class EndpointChangePlanner {
         // A queue's replay continues with the subscriptions that it started with. Changing a topic endpoint's topic
         // ends its replay.
         boolean topicModified = after.kind() == EndpointKind.TOPIC_ENDPOINT && !(removed.isEmpty() && added.isEmpty());
-        List<Effect> effects =
-                topicModified ? ReplayFailureEffects.topicModified(state.endpoint(after.id()), nowMillis) : List.of();
+        List<Effect> effects = topicModified
+                ? ReplayFailureEffects.topicModified(state.endpoint(after.id()), after, nowMillis)
+                : List.of();
         return new ConfigurationPlan(effects, writes -> write(writes, after, removed, added), () -> {
             removed.forEach(filter -> core.routing().unsubscribe(after.id(), filter));
             added.forEach(filter -> core.routing().subscribe(after.id(), filter));

@@ -1,5 +1,9 @@
 package io.reprise.broker.engine.change;
 
+import io.reprise.broker.engine.commit.LastValues;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.endpoint.EndpointDirectory;
+import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
 import io.reprise.broker.engine.state.EndpointReplay;
@@ -18,13 +22,15 @@ public final class ReplayFailureEffects {
     private ReplayFailureEffects() {}
 
     /** Returns the effects that fail the replays which still need messages up to {@code throughMsgId}. */
-    public static List<Effect> logModified(VpnState state, long throughMsgId, long nowMillis) {
+    public static List<Effect> logModified(
+            VpnState state, EndpointDirectory directory, long throughMsgId, long nowMillis) {
         List<Effect> effects = new ArrayList<>();
         for (EndpointState endpoint : state.endpoints()) {
             EndpointReplay replay = endpoint.replay();
             boolean needsTrimmedMessages = replay.cursorMsgId() < Math.min(throughMsgId, replay.throughMsgId());
             if (replay.state().holdsBack() && needsTrimmedMessages) {
-                effects.add(failReplay(endpoint, ReplayFailure.LOG_MODIFIED, nowMillis));
+                effects.addAll(
+                        failReplay(endpoint, directory.byId(endpoint.id()), ReplayFailure.LOG_MODIFIED, nowMillis));
             }
         }
         return effects;
@@ -33,13 +39,26 @@ public final class ReplayFailureEffects {
     /**
      * Returns the effect that fails the replay of a topic endpoint whose topic changes; empty if no replay is running.
      */
-    public static List<Effect> topicModified(@Nullable EndpointState endpoint, long nowMillis) {
+    public static List<Effect> topicModified(@Nullable EndpointState endpoint, EndpointConfig config, long nowMillis) {
         return endpoint == null || !endpoint.replay().state().isRunning()
                 ? List.of()
-                : List.of(failReplay(endpoint, ReplayFailure.TOPIC_MODIFIED, nowMillis));
+                : failReplay(endpoint, config, ReplayFailure.TOPIC_MODIFIED, nowMillis);
     }
 
-    private static Effect failReplay(EndpointState endpoint, ReplayFailure failure, long nowMillis) {
-        return new ReplayEnded(endpoint.id(), endpoint.replay().generation(), failure, nowMillis);
+    private static List<Effect> failReplay(
+            EndpointState endpoint, @Nullable EndpointConfig config, ReplayFailure failure, long nowMillis) {
+        List<Effect> effects = new ArrayList<>();
+        if (config != null && config.settings().isLastValueQueue()) {
+            for (AckRef old : LastValues.superseded(endpoint)) {
+                effects.add(new Effect.Removed(
+                        old.endpointId(),
+                        old.generation(),
+                        Effect.Removal.REPLACED,
+                        new long[] {old.msgId()},
+                        old.sizeBytes()));
+            }
+        }
+        effects.add(new ReplayEnded(endpoint.id(), endpoint.replay().generation(), failure, nowMillis));
+        return effects;
     }
 }

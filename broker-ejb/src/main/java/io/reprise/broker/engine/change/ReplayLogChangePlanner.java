@@ -37,11 +37,11 @@ record ReplayLogChangePlanner(String vpn, EndpointDirectory directory) {
     }
 
     /** Adds effects that fail the replays which still need the trimmed messages. */
-    private static List<Effect> withReplayFailures(List<Effect> trim, VpnState state, long nowMillis) {
+    private List<Effect> withReplayFailures(List<Effect> trim, VpnState state, long nowMillis) {
         List<Effect> all = new ArrayList<>(trim);
         for (Effect effect : trim) {
             if (effect instanceof Trimmed trimmed) {
-                all.addAll(ReplayFailureEffects.logModified(state, trimmed.throughMsgId(), nowMillis));
+                all.addAll(ReplayFailureEffects.logModified(state, directory, trimmed.throughMsgId(), nowMillis));
             }
         }
         return all;

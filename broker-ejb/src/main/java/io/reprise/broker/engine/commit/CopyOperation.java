@@ -93,9 +93,13 @@ public final class CopyOperation extends Operation {
             settle(new Rejected(ErrorCode.NOT_FOUND, "the endpoint has been deleted"));
             return true;
         }
+        if (draft.added(endpointId).lastValueMsgId != 0) {
+            return false; // The age of that value is known once it is committed.
+        }
         Rejected sourceMissing = checkSource(draft);
-        if (sourceMissing != null) {
-            settle(sourceMissing);
+        Rejected refusal = sourceMissing == null ? checkSuperseded(endpoint, draft) : sourceMissing;
+        if (refusal != null) {
+            settle(refusal);
             return true;
         }
         long addedBytes = draft.added(endpoint.id()).bytes;
@@ -137,6 +141,21 @@ public final class CopyOperation extends Operation {
         return isPresent
                 ? null
                 : new Rejected(ErrorCode.NOT_FOUND, "message " + msgId + " is no longer on its endpoint");
+    }
+
+    /** Returns a rejection if the sender has withdrawn the message, or if it would replace a newer value; otherwise null. */
+    private @Nullable Rejected checkSuperseded(EndpointConfig endpoint, Draft draft) {
+        String refused = "message " + original.msgId() + " cannot be " + (movedFrom == null ? "copied: " : "moved: ");
+        if (draft.keys().isWithdrawn(original)) {
+            return new Rejected(
+                    ErrorCode.NOT_ALLOWED, refused + "its sender has cancelled or replaced it by its schedule key");
+        }
+        boolean isScheduled = original.deliveryTimeMillis() > draft.nowMillis();
+        long replaced = Math.max(
+                LastValues.ofQueue(endpoint, draft), isScheduled ? 0 : LastValues.withKey(endpoint, keys, draft));
+        return replaced > original.rootMsgId()
+                ? new Rejected(ErrorCode.NOT_ALLOWED, refused + LastValues.refusal(endpoint))
+                : null;
     }
 
     private MessageSlot template(EndpointConfig endpoint, Draft draft) {

@@ -47,7 +47,7 @@ public final class OverflowControl {
         return state.sizeBytes() + state.reservedBytes() + addedBytes;
     }
 
-    private static boolean discardsOld(EndpointSettings settings) {
+    public static boolean discardsOld(EndpointSettings settings) {
         return settings.overflowPolicy() == OverflowPolicy.DISCARD_OLD && !settings.isLastValueQueue();
     }
 

@@ -129,7 +129,7 @@ public final class EndpointDispatch {
     /** Wakes a running replay, because a consumer may have capacity and no message to take. */
     void wakeReplay() {
         if (backlogs().holdsBack()) {
-            context().replays().wake(config().id());
+            context().replays().demand(config().id());
         }
     }
 

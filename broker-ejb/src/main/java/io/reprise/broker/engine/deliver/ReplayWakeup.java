@@ -14,6 +14,8 @@ public final class ReplayWakeup {
     private volatile LongConsumer listener = endpointId -> {};
     private final Map<Long, Stall> stalls = new ConcurrentHashMap<>();
 
+    private final Set<Long> demanded = ConcurrentHashMap.newKeySet();
+
     private record Stall(String reason, long alarmMillis) {}
 
     /**
@@ -28,6 +30,17 @@ public final class ReplayWakeup {
         listener.accept(endpointId);
     }
 
+    /** Wakes a replay for a consumer, which may be gone again before the feeder looks. */
+    void demand(long endpointId) {
+        demanded.add(endpointId);
+        wake(endpointId);
+    }
+
+    /** Returns whether a consumer has wanted a message since the last call. */
+    public boolean takeDemand(long endpointId) {
+        return demanded.remove(endpointId);
+    }
+
     /** Records why a replay cannot advance. It is reported from {@code alarmMillis} on. */
     public void stalled(long endpointId, String reason, long alarmMillis) {
         stalls.put(endpointId, new Stall(reason, alarmMillis));
@@ -37,7 +50,8 @@ public final class ReplayWakeup {
         stalls.remove(endpointId);
     }
 
-    public void forgetStallsExcept(Set<Long> endpointIds) {
+    public void forgetAllExcept(Set<Long> endpointIds) {
+        demanded.retainAll(endpointIds);
         stalls.keySet().retainAll(endpointIds);
     }
 

@@ -56,6 +56,12 @@ final class DeadLetterOperation extends Operation {
         return reason == DeathReason.TTL && !source.config().settings().respectTtlEnabled();
     }
 
+    /** A replay may have started since the excess was measured, so that the oldest messages are now its copies. */
+    private boolean isEvictionSuspended() {
+        return reason == DeathReason.OVERFLOW
+                && source.storedSummary().replay().state().holdsBack();
+    }
+
     @Override
     protected void onSettled(CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.Rejected) {
@@ -76,6 +82,7 @@ final class DeadLetterOperation extends Operation {
             }
             int deliveries = source.attempts(slot.msgId());
             if (!isExpirySuspended()
+                    && !isEvictionSuspended()
                     && deadLetters.deadLetter(ref, slot, reason, deliveries, source.failures(), draft)) {
                 removed++;
             } else {

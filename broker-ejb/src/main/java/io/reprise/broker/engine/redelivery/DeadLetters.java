@@ -2,6 +2,7 @@ package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.commit.AdmissionCheck;
 import io.reprise.broker.engine.commit.Draft;
+import io.reprise.broker.engine.commit.LastValues;
 import io.reprise.broker.engine.commit.MessagePlacer;
 import io.reprise.broker.engine.commit.OverflowControl;
 import io.reprise.broker.engine.commit.PartitionKey;
@@ -16,7 +17,6 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Alias;
 import io.reprise.broker.engine.log.DeadLetterEvent;
 import io.reprise.broker.engine.log.Effect.Removal;
-import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.traffic.Traffic;
@@ -129,8 +129,7 @@ final class DeadLetters {
             return new RetryBlocker(RetryObstacle.NO_ROOM, refusal);
         }
         if (hasNewerValue(destination, slot, draft)) {
-            return new RetryBlocker(
-                    RetryObstacle.REPLACED, destination.label() + " is a last-value queue with a newer message");
+            return new RetryBlocker(RetryObstacle.REPLACED, LastValues.refusal(destination));
         }
         List<Long> remainingPath = path.before(destination);
         long expirationMillis =
@@ -252,17 +251,9 @@ final class DeadLetters {
     }
 
     /** Returns whether a last-value queue holds a message that would have replaced this dead letter. */
-    private boolean hasNewerValue(EndpointConfig destination, MessageSlot slot, Draft draft) {
-        KeyDigest key = slot.keys().lastValues().get(destination.id());
-        if (key != null
-                && draft.keys().replaceable(key, destination.id()).stream()
-                        .anyMatch(waiting -> waiting.rootMsgId() >= slot.rootMsgId())) {
-            return true;
-        }
-        EndpointState endpointState = draft.state().endpoint(destination.id());
-        return destination.settings().isLastValueQueue()
-                && endpointState != null
-                && endpointState.messages() + draft.added(destination.id()).messages > 0;
+    private static boolean hasNewerValue(EndpointConfig destination, MessageSlot slot, Draft draft) {
+        return LastValues.withKey(destination, slot.keys(), draft) >= slot.rootMsgId()
+                || LastValues.ofQueue(destination, draft) != 0;
     }
 
     private static Removal toRemoval(DeathReason reason) {

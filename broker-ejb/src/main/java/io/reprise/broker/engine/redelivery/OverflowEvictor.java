@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import io.reprise.broker.engine.commit.OverflowControl;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.DeadLetterCapacity;
 import io.reprise.broker.engine.deliver.DispatchMetrics;
@@ -137,11 +138,13 @@ public final class OverflowEvictor implements BackgroundTask {
         dispatch.canDiscard(madeProgress);
     }
 
+    /** While a replay holds new messages back, the endpoint has only its copies, and the replay waits for room instead. */
     private static long excessBytes(EndpointDispatch dispatch) {
         EndpointSettings settings = dispatch.config().settings();
-        return settings.isLastValueQueue() || settings.overflowPolicy() != OverflowPolicy.DISCARD_OLD
-                ? 0
-                : dispatch.storedSummary().usedBytes() - settings.maxSpoolBytes();
+        EndpointSummary stored = dispatch.storedSummary();
+        return OverflowControl.discardsOld(settings) && !stored.replay().state().holdsBack()
+                ? stored.usedBytes() - settings.maxSpoolBytes()
+                : 0;
     }
 
     /** Evicts one batch, and returns whether any message was removed. */

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.engine.commit.AdmissionCheck;
 import io.reprise.broker.engine.commit.Draft;
+import io.reprise.broker.engine.commit.LastValues;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.Outcomes;
 import io.reprise.broker.engine.commit.PartitionKey;
@@ -30,7 +31,6 @@ import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -156,7 +156,7 @@ final class ReplayDecider {
             }
             draft.seal();
         }
-        if (state.log().trimmedThroughMsgId() > feed.fromMsgId()) {
+        if (state.log().trimmedThroughMsgId() > feed.fromMsgId() && !ReplayJoin.isPending(replay)) {
             end(endpointState, ReplayFailure.MESSAGE_UNAVAILABLE, draft);
             draft.include(operation, Outcomes.DONE);
             return true;
@@ -200,11 +200,20 @@ final class ReplayDecider {
             draft.markReplayTouched(endpointState.id());
         }
         if (isDone) {
-            draft.addEffect(new ReplayJoined(endpointState.id(), replay.generation()));
-            if (copies.count() == 0 && remainingCopies(endpointState, draft) == 0) {
-                draft.addEffect(new ReplayEnded(
-                        endpointState.id(), replay.generation(), ReplayFailure.NONE, draft.timeMillis()));
-            }
+            join(endpointState, copies, draft);
+        }
+    }
+
+    private static void join(EndpointState endpointState, Copies copies, Draft draft) {
+        long endpointId = endpointState.id();
+        int generation = endpointState.replay().generation();
+        boolean hasCopies = copies.count() > 0 || remainingCopies(endpointState, draft) > 0;
+        if (hasCopies && ReplayJoin.overflows(copies.settings, endpointState, draft.added(endpointId).bytes)) {
+            return;
+        }
+        draft.addEffect(new ReplayJoined(endpointId, generation));
+        if (!hasCopies) {
+            draft.addEffect(new ReplayEnded(endpointId, generation, ReplayFailure.NONE, draft.timeMillis()));
         }
     }
 
@@ -226,15 +235,7 @@ final class ReplayDecider {
 
     /** Keeps the newest of a last-value queue's set-aside, held-back and later published messages. */
     private static void keepNewestOfAll(EndpointState endpointState, Draft draft) {
-        List<AckRef> refs = new ArrayList<>();
-        for (int generation : endpointState.publishedGenerations()) {
-            endpointState.forEach(
-                    generation,
-                    (lane, msgId) -> refs.add(new AckRef(
-                            endpointState.id(), generation, msgId, (int) endpointState.bytesOfRole(generation))));
-        }
-        refs.sort(Comparator.comparingLong(AckRef::msgId));
-        refs.subList(0, Math.max(0, refs.size() - 1)).forEach(ref -> {
+        LastValues.superseded(endpointState).forEach(ref -> {
             if (!draft.isRemoved(ref)) {
                 draft.remove(ref, Removal.REPLACED);
             }

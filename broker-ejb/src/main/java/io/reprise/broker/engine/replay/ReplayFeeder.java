@@ -1,7 +1,9 @@
 package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.DispatchMetrics;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
@@ -38,6 +41,7 @@ final class ReplayFeeder {
     private final LogReader log;
     private final InstantSource clock;
     private final long endpointId;
+    private final ExpiredCopies expiredCopies = new ExpiredCopies();
 
     private FeederState last = FeederState.NONE;
     private ReplayRateLimiter rateLimiter = new ReplayRateLimiter(EndpointReplay.NONE);
@@ -65,8 +69,9 @@ final class ReplayFeeder {
     }
 
     /** The state of the replay and its endpoint, read between two commits. */
-    private record FeederState(EndpointReplay replay, long copies, long sizeBytes, long trimmedThroughMsgId) {
-        static final FeederState NONE = new FeederState(EndpointReplay.NONE, 0, 0, 0);
+    private record FeederState(
+            EndpointReplay replay, long copies, long sizeBytes, long trimmedThroughMsgId, boolean joinOverflows) {
+        static final FeederState NONE = new FeederState(EndpointReplay.NONE, 0, 0, 0, false);
     }
 
     private record ScanResult(List<MessageSlot> messages, long throughMsgId, List<LoggedEntry> lost) {}
@@ -99,11 +104,17 @@ final class ReplayFeeder {
             core.replays().advanced(endpointId);
             return false;
         }
-        ReplayWindow window =
-                new ReplayWindow(dispatch.config().settings(), dispatch.metrics(), feederState.copies(), starved);
+        DispatchMetrics metrics = dispatch.metrics();
+        EndpointSettings settings = dispatch.config().settings();
+        boolean wanted = (core.replays().takeDemand(endpointId) && settings.egressEnabled()) || starved;
+        long expired = expiredCopies.count(replay, feederState.copies(), settings, metrics, wanted);
+        ReplayWindow window = new ReplayWindow(settings, metrics, feederState.copies(), expired, starved);
+        if (ReplayJoin.isPending(replay)) {
+            return join(feederState, window);
+        }
         int room = window.room(rateLimiter.maxReady());
         if (room == 0 || waitsForQuota(window.settings(), feederState)) {
-            reportStall(window, room > 0);
+            reportStall(window, room > 0 ? "the next message of " + refusedBytes + " B does not fit" : null);
             return false;
         }
         int allowedByRate = rateLimiter.available(clock.millis());
@@ -115,13 +126,23 @@ final class ReplayFeeder {
         return feed(replay, scan(replay, Math.min(room, allowedByRate), freeBytes(window.settings(), feederState)));
     }
 
+    private boolean join(FeederState feederState, ReplayWindow window) {
+        if (feederState.copies() > 0 && feederState.joinOverflows()) {
+            reportStall(window, "the messages behind the replay do not fit");
+            return false;
+        }
+        EndpointReplay replay = feederState.replay();
+        return feed(replay, new ScanResult(List.of(), replay.throughMsgId(), List.of()));
+    }
+
     private FeederState readState() {
         FeederState current = core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpointId))
                 .map((EndpointState endpointState) -> new FeederState(
                         endpointState.replay(),
                         endpointState.replayedMessages(),
                         endpointState.sizeBytes(),
-                        state.log().trimmedThroughMsgId()))
+                        state.log().trimmedThroughMsgId(),
+                        joinOverflows(endpointState)))
                 .orElse(FeederState.NONE));
         if (current.replay().generation() != last.replay().generation()) {
             rateLimiter = new ReplayRateLimiter(current.replay());
@@ -132,6 +153,11 @@ final class ReplayFeeder {
         }
         last = current;
         return current;
+    }
+
+    private boolean joinOverflows(EndpointState state) {
+        EndpointConfig endpoint = core.directory().byId(endpointId);
+        return endpoint != null && ReplayJoin.overflows(endpoint.settings(), state, 0);
     }
 
     private static long freeBytes(EndpointSettings settings, FeederState feederState) {
@@ -146,12 +172,13 @@ final class ReplayFeeder {
                 && refusedBytes <= Math.min(settings.maxSpoolBytes(), settings.maxMsgSizeBytes());
     }
 
-    private void reportStall(ReplayWindow window, boolean quotaIsFull) {
+    /** @param overQuota what exceeds the quota; null if the replay waits for another reason */
+    private void reportStall(ReplayWindow window, @Nullable String overQuota) {
         if (window.stats().activeFlows() == 0) {
             reportStall("the endpoint has no active consumer; " + window.describe(), BLOCKED_ALARM_DELAY);
-        } else if (quotaIsFull) {
+        } else if (overQuota != null) {
             reportStall(
-                    "the next message of " + refusedBytes + " B does not fit the quota maxMsgSpoolUsage="
+                    overQuota + " the quota maxMsgSpoolUsage="
                             + window.settings().maxSpoolBytes() + " B; " + window.describe(),
                     window.starved() ? BLOCKED_ALARM_DELAY : SLOW_ALARM_DELAY);
         } else {

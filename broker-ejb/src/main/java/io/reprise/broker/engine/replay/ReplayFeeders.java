@@ -53,7 +53,7 @@ public final class ReplayFeeders implements BackgroundTask {
                 .map(EndpointState::id)
                 .collect(Collectors.toSet()));
         feeders.keySet().retainAll(running);
-        core.replays().forgetStallsExcept(running);
+        core.replays().forgetAllExcept(running);
         running.forEach(this::wake);
     }
 }

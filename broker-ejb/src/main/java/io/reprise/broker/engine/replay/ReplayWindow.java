@@ -9,24 +9,26 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
  * its selector, or be delayed, undeliverable or in a prepared XA branch.
  *
  * @param copies the replay's copies on the endpoint, in any state
+ * @param expired the {@link ExpiredCopies}, which still count
  * @param starved whether a consumer could take a message and none is available to it
  */
-record ReplayWindow(EndpointSettings settings, DispatchMetrics stats, long copies, boolean starved) {
-    private static final int WINDOW_WITHOUT_CONSUMER = 1_000;
+record ReplayWindow(EndpointSettings settings, DispatchMetrics stats, long copies, long expired, boolean starved) {
+    static final int WITHOUT_CONSUMER = 1_000;
     private static final int MAX_PER_FLOW = 100_000;
     private static final int STEP_BEYOND_WINDOW = 1_000;
 
     /** @param maxReady how many copies may wait for a consumer to take them */
     int room(long maxReady) {
         long size = stats.activeFlows() == 0
-                ? WINDOW_WITHOUT_CONSUMER
+                ? WITHOUT_CONSUMER
                 : Math.min(MAX_PER_FLOW, settings.maxDeliveredUnackedMsgsPerFlow()) * stats.activeFlows();
         long room;
         if (starved) {
             room = copies < size ? size - copies : STEP_BEYOND_WINDOW;
         } else {
             // A few large steps cost less than many small ones.
-            room = copies > size / 2 ? 0 : Math.min(size - copies, maxReady - ready());
+            long used = copies + expired;
+            room = used > size / 2 ? 0 : Math.min(size - used, maxReady - ready());
         }
         return (int) Math.max(0, Math.min(ReplayBatch.MAX_MESSAGES, room));
     }

@@ -98,6 +98,10 @@ public final class EndpointState {
         return bytes.live();
     }
 
+    public long setAsideBytes() {
+        return bytes.bytesOf(Role.SET_ASIDE, false);
+    }
+
     public long heldBackBytes() {
         return bytes.heldBack();
     }

@@ -13,6 +13,7 @@ import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.OverflowPolicy;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
@@ -284,6 +285,91 @@ class ReplayProgressTest {
         advanceClock(Duration.ofSeconds(1));
 
         assertThat(next(consume("")).message().properties()).containsEntry("n", 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nothing", "restart", "trim"})
+    void aKeptBacklogThatFillsTheQueueWaitsUntilTheReplayedMessagesHaveLeft(String meanwhile) {
+        log(5, ReplayProgressTest::third);
+        broker.administration.messages(EndpointKind.QUEUE, "q").delete("n < 2");
+        discardOldAboveThreeMessages();
+
+        broker.administration
+                .replays()
+                .start(
+                        EndpointKind.QUEUE,
+                        "q",
+                        new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 0, "n < 2", true));
+        awaitFeederIdle();
+        if (meanwhile.equals("restart")) {
+            broker = broker.restarted();
+        } else if (meanwhile.equals("trim")) {
+            broker.publish("other", "later").orThrow();
+            broker.administration
+                    .replayLog()
+                    .trimOlderThan(broker.clock.instant().plusSeconds(1));
+        }
+        advanceClock(Duration.ofSeconds(1));
+
+        assertThat(stallsAfter(Duration.ofSeconds(10))).hasSize(1);
+        assertThat(drain(consume(""))).containsExactly(0, 1, 2, 3, 4);
+        assertThat(state()).isEqualTo(ReplayState.COMPLETE);
+    }
+
+    @Test
+    void heldBackMessagesEvictNoReplayedMessage() {
+        log(4, ReplayProgressTest::third);
+        discardOldAboveThreeMessages();
+        start(0);
+        log(3, n -> third(4 + n));
+        DeliverySession session = consume("");
+
+        assertThat(take(session, 1)).containsExactly(0);
+        advanceClock(Duration.ofSeconds(1));
+
+        assertThat(drain(session)).containsExactly(1, 2, 3, 4, 5, 6);
+    }
+
+    @Test
+    void loweringTheQuotaOfAnActiveReplayEvictsNothing() {
+        log(8, ReplayProgressTest::third);
+        broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 2L);
+        start(0);
+        awaitFeederIdle();
+
+        discardOldAboveThreeMessages();
+        advanceClock(Duration.ofSeconds(1));
+
+        assertThat(drain(consume(""))).containsExactly(0, 1, 2, 3, 4, 5, 6, 7);
+    }
+
+    /** A message that takes nearly a third of 1 MB. */
+    private static MessageBuilder third(int n) {
+        return numbered(n).text("0".repeat(300_000) + n);
+    }
+
+    private void discardOldAboveThreeMessages() {
+        broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 1L);
+        broker.change("q", EndpointAttributes.OVERFLOW_POLICY, OverflowPolicy.DISCARD_OLD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void expiryMakesNoRoomForMoreCopiesUntilAConsumerComes(boolean restarts) {
+        log(3_000, ReplayProgressTest::numbered);
+        broker.change("q", EndpointAttributes.RESPECT_TTL_ENABLED, true);
+        broker.change("q", EndpointAttributes.MAX_TTL, 1L);
+        broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 1_000L);
+        start(0);
+
+        for (int round = 0; round < 5; round++) {
+            advanceClock(Duration.ofSeconds(2));
+            broker = restarts ? broker.restarted() : broker;
+        }
+        advanceClock(Duration.ofSeconds(2));
+
+        assertThat(broker.spooled(EndpointName.DEAD_MESSAGE_QUEUE.text())).isEqualTo(1_000);
+        assertThat(drain(consume(""))).hasSize(2_000).startsWith(1_000);
     }
 
     @Test

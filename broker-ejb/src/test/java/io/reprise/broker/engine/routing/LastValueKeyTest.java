@@ -2,31 +2,43 @@ package io.reprise.broker.engine.routing;
 
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.KeyFixture;
+import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.MessageAction;
+import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.management.RetryObstacle;
 import io.reprise.broker.model.management.RetryResult;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayEnd;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A queue that keeps the newest message per key. A message's key is the first letter of its text. */
 class LastValueKeyTest extends KeyFixture {
+    private static final String DEAD = EndpointName.DEAD_MESSAGE_QUEUE.text();
+
     @BeforeEach
     void enable() {
         broker.change("q", EndpointAttributes.LAST_VALUE_KEY, "symbol");
@@ -161,7 +173,7 @@ class LastValueKeyTest extends KeyFixture {
         messages("q").deadLetter("");
         send(value("a1"));
 
-        RetryResult result = messages(EndpointName.DEAD_MESSAGE_QUEUE.text()).retry("");
+        RetryResult result = messages(DEAD).retry("");
         send(value("b1"));
 
         assertThat(result.stayed()).containsOnlyKeys(RetryObstacle.REPLACED);
@@ -175,10 +187,10 @@ class LastValueKeyTest extends KeyFixture {
             send(value("a" + version).property("version", version));
             messages("q").deadLetter("");
         }
-        messages(EndpointName.DEAD_MESSAGE_QUEUE.text()).retry("version = 1");
+        messages(DEAD).retry("version = 1");
         restart(fromCheckpoint);
 
-        RetryResult result = messages(EndpointName.DEAD_MESSAGE_QUEUE.text()).retry("");
+        RetryResult result = messages(DEAD).retry("");
 
         assertThat(drain()).containsExactly("a3");
         assertThat(result.stayed()).containsOnlyKeys(RetryObstacle.REPLACED);
@@ -202,18 +214,79 @@ class LastValueKeyTest extends KeyFixture {
         messages("q").deadLetter("");
         send(value("a1"));
 
-        assertThat(messages(EndpointName.DEAD_MESSAGE_QUEUE.text()).retry("").stayed())
-                .containsOnlyKeys(RetryObstacle.REPLACED);
+        assertThat(messages(DEAD).retry("").stayed()).containsOnlyKeys(RetryObstacle.REPLACED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"move, true", "move, false", "copy, true", "copy, false", "log, true", "log, false"})
+    void aMoveOrCopyReplacesOnlyAnOlderValue(String action, boolean byKey) {
+        if (!byKey) {
+            keepOnlyOneMessage();
+        }
+        for (String text : List.of("a0", "a1", "a2")) {
+            send(value(text));
+            messages("q").deadLetter("");
+        }
+        List<MessageView> dead = messages(DEAD).after(0, 10);
+        bringBack(action, dead.get(1));
+        restart(byKey);
+
+        assertThatThrownBy(() -> bringBack(action, dead.get(0)))
+                .hasMessageContaining("last-value queue with a newer message");
+        bringBack(action, dead.get(2));
+
+        assertThat(drain()).containsExactly("a2");
+        assertThat(broker.drain(broker.consume(DEAD))).startsWith("a0");
     }
 
     @Test
-    void aCopyReplacesTheWaitingValue() {
-        broker.createQueue("all", "t");
+    void aDeadLetterDoesNotReplaceTheValueThatAReplayHoldsBack() {
+        keepOnlyOneMessage();
         send(value("a0"), value("a1"));
+        messages("q").deadLetter("");
+        broker.administration
+                .replays()
+                .start(
+                        EndpointKind.QUEUE,
+                        "q",
+                        new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 1));
+        broker.acknowledge(next(broker.consume("q")));
+        send(value("a2"));
 
-        messages("q").copyFrom("all", next(broker.consume("all")).replicationGroupMsgId());
+        assertThat(messages(DEAD).retry("").stayed()).containsOnlyKeys(RetryObstacle.REPLACED);
+        assertThatThrownBy(() -> bringBack("move", messages(DEAD).after(0, 1).get(0)))
+                .hasMessageContaining("newer message");
+    }
 
-        assertThat(drain()).containsExactly("a0");
+    @Test
+    void deletingTheLogDuringAReplayLeavesOnlyTheNewestValue() {
+        keepOnlyOneMessage();
+        send(value("a0"), value("a1"));
+        broker.administration
+                .replays()
+                .start(
+                        EndpointKind.QUEUE,
+                        "q",
+                        new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 1));
+        send(value("a2"));
+
+        broker.administration.deleteReplayLog(ReplayLogs.NAME, -1);
+
+        assertThat(drain()).containsExactly("a2");
+        assertThat(broker.queueStatistics("q").spooledBytes()).isZero();
+    }
+
+    private void keepOnlyOneMessage() {
+        broker.change("q", EndpointAttributes.LAST_VALUE_KEY, "");
+        broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 0L);
+    }
+
+    private void bringBack(String action, MessageView dead) {
+        switch (action) {
+            case "move" -> messages(DEAD).act(dead.msgId(), new MessageAction.Move("q"), TestVpn.SOON);
+            case "copy" -> messages("q").copyFrom(DEAD, dead.replicationGroupMsgId());
+            default -> broker.administration.replays().copy(dead.replicationGroupMsgId(), EndpointKind.QUEUE, "q");
+        }
     }
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.routing;
 import static io.reprise.broker.model.message.KeyProperties.CANCEL_SCHEDULED;
 import static io.reprise.broker.model.message.KeyProperties.SCHEDULE_KEY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.KeyFixture;
@@ -14,11 +15,16 @@ import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
+import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replacing and cancelling scheduled messages. A message's key is the first letter of its text. */
@@ -164,6 +170,51 @@ class ScheduleKeyTest extends KeyFixture {
         assertThat(drainAfterAnHour()).containsExactly("b0");
     }
 
+    @ParameterizedTest
+    @CsvSource({"purge, true", "purge, false", "deadLetter, true", "recreate, false", "selector, true"})
+    void aReplaySkipsAMessageThatWasWithdrawnWhileOnNoQueue(String absence, boolean fromCheckpoint) {
+        broker.change("q", EndpointAttributes.SELECTOR, absence.equals("selector") ? "k = 1" : "");
+        send(queued("a0"), queued("b0"), queued("c0"));
+        switch (absence) {
+            case "purge" -> messages("q").delete("");
+            case "deadLetter" -> messages("q").deadLetter("");
+            case "selector" -> broker.change("q", EndpointAttributes.SELECTOR, "");
+            default -> {
+                broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q", -1);
+                broker.createQueue("q");
+            }
+        }
+        restart(fromCheckpoint);
+
+        send(Message.to(TopicName.queueTopic("q")).property(CANCEL_SCHEDULED, "a"), queued("b1"));
+        replay();
+
+        assertThat(drainAfterAnHour()).containsExactly("c0", "b1");
+    }
+
+    @Test
+    void aDeliveredMessageLeavesNoKeyBehind() {
+        send(queued("a0"));
+
+        assertThat(drainAfterAnHour()).containsExactly("a0");
+
+        assertThat(keyRows()).isEmpty();
+    }
+
+    @Test
+    void aWithdrawnMessageIsNeitherCountedInADryRunNorCopiedFromTheLog() {
+        send(reminder("a0", 1), reminder("b0", 1), cancel("a"));
+        Replays replays = broker.administration.replays();
+        ReplicationGroupMsgId cancelled =
+                broker.administration.replayLog().after(0, 1).get(0).id();
+
+        assertThatThrownBy(() -> replays.copy(cancelled, EndpointKind.QUEUE, "q"))
+                .hasMessageContaining("cancelled");
+        assertThat(replays.preview(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()))
+                        .matchingMsgs())
+                .isOne();
+    }
+
     @Test
     void withdrawnIdsAreForgottenWithTheReplayLog() {
         send(reminder("a0", 1));
@@ -195,5 +246,13 @@ class ScheduleKeyTest extends KeyFixture {
 
     private static MessageBuilder cancel(String key) {
         return message("cancellation").property(CANCEL_SCHEDULED, key);
+    }
+
+    /** A reminder that is sent straight to the queue, and so does not also wait for live subscribers. */
+    private MessageBuilder queued(String text) {
+        return Message.to(TopicName.queueTopic("q"))
+                .text(text)
+                .property(SCHEDULE_KEY, text.substring(0, 1))
+                .deliveryTimeMillis(broker.clock.millis() + HOUR.toMillis());
     }
 }

@@ -1,0 +1,75 @@
+package io.reprise.broker.engine.commit;
+
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.Effect.Replaceable;
+import io.reprise.broker.engine.log.KeyDigest;
+import io.reprise.broker.engine.log.MessageKeys;
+import io.reprise.broker.engine.state.EndpointState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Finds the value that a message would replace if it were retried, moved or copied to a last-value queue. Values are compared by the id
+ * under which they were published. Used only by the committer thread.
+ */
+public final class LastValues {
+    private LastValues() {}
+
+    /** Returns the published id of the newest waiting message with the same last-value key, or 0 if there is none. */
+    public static long withKey(EndpointConfig endpoint, MessageKeys keys, Draft draft) {
+        KeyDigest key = keys.lastValues().get(endpoint.id());
+        return key == null
+                ? 0
+                : draft.keys().replaceable(key, endpoint.id()).stream()
+                        .mapToLong(Replaceable::rootMsgId)
+                        .max()
+                        .orElse(0);
+    }
+
+    /**
+     * Returns the published id of the newest message of a queue that keeps only one, or 0 for an empty queue or another kind. It may be
+     * one that a replay has added, set aside or held back. One that this draft adds counts as newer than all others.
+     */
+    public static long ofQueue(EndpointConfig endpoint, Draft draft) {
+        EndpointState state = draft.state().endpoint(endpoint.id());
+        if (state == null || !endpoint.settings().isLastValueQueue()) {
+            return 0;
+        }
+        List<AckRef> values = published(state);
+        int copies = state.replay().generation();
+        state.forEach(copies, (lane, msgId) -> values.add(new AckRef(state.id(), copies, msgId, 0)));
+        long newest = draft.added(endpoint.id()).lastValueMsgId;
+        for (AckRef value : values) {
+            if (!draft.isRemoved(value)) {
+                long root = state.rootOf(value.generation(), value.msgId());
+                newest = Math.max(newest, root == 0 ? value.msgId() : root);
+            }
+        }
+        return newest;
+    }
+
+    /** Returns the messages that a queue which keeps only one must drop when a failed replay restores its backlog. */
+    public static List<AckRef> superseded(EndpointState state) {
+        List<AckRef> values = published(state);
+        values.sort(Comparator.comparingLong(AckRef::msgId));
+        return values.subList(0, Math.max(0, values.size() - 1));
+    }
+
+    private static List<AckRef> published(EndpointState state) {
+        List<AckRef> values = new ArrayList<>();
+        for (int generation : state.publishedGenerations()) {
+            state.forEach(
+                    generation,
+                    (lane, msgId) ->
+                            values.add(new AckRef(state.id(), generation, msgId, (int) state.bytesOfRole(generation))));
+        }
+        return values;
+    }
+
+    /** Explains why an older message is refused. */
+    public static String refusal(EndpointConfig endpoint) {
+        return endpoint.label() + " is a last-value queue with a newer message";
+    }
+}

@@ -1,0 +1,32 @@
+package io.reprise.broker.engine.replay;
+
+import io.reprise.broker.engine.commit.OverflowControl;
+import io.reprise.broker.engine.state.EndpointReplay;
+import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.replay.ReplayState;
+
+/**
+ * Decides whether a replay that has added its whole range may release the messages that wait behind it. On an endpoint that discards its
+ * oldest messages, they must not push out the replay's copies [LOG.md L21]. Used only by the committer thread.
+ */
+final class ReplayJoin {
+    private ReplayJoin() {}
+
+    /** Returns whether only the join remains to be done. */
+    static boolean isPending(EndpointReplay replay) {
+        return replay.state() == ReplayState.ACTIVE && replay.cursorMsgId() >= replay.throughMsgId();
+    }
+
+    /**
+     * Returns whether the endpoint would discard messages after the join.
+     *
+     * @param addedBytes the net bytes that the commit being built adds to it
+     */
+    static boolean overflows(EndpointSettings settings, EndpointState state, long addedBytes) {
+        long keptBytes = state.replay().scope().keepsBacklog() ? state.setAsideBytes() : 0;
+        return OverflowControl.discardsOld(settings)
+                && state.sizeBytes() + keptBytes + state.heldBackBytes() + state.reservedBytes() + addedBytes
+                        > settings.maxSpoolBytes();
+    }
+}
