@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.cluster;
 
 import io.reprise.broker.engine.owner.OwnerDirectory;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
@@ -22,6 +23,9 @@ public interface ClusterEngine {
     OwnedEpoch owned(String vpnName);
 
     OwnerDirectory owners();
+
+    /** Returns the level that this node writes. */
+    FormatLevel formatLevel();
 
     /** Returns the time without a heartbeat after which any owner is replaced. Valid once the node has joined. */
     Duration ownerSilence();

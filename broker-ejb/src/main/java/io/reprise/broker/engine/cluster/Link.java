@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.cluster;
 
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +19,9 @@ public interface Link {
     String peerNode();
 
     boolean isOpen();
+
+    /** Returns the level whose frames and values may be sent. It can rise at any time. */
+    FormatLevel formatLevel();
 
     /** Queues a one-way frame. It is dropped if the link has ended. */
     void send(ServiceId service, byte[] frame);

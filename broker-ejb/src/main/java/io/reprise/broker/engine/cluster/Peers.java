@@ -1,12 +1,13 @@
 package io.reprise.broker.engine.cluster;
 
+import io.reprise.broker.model.spi.UpgradeSpi;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** The other nodes of the cluster, for calls that go to a given node rather than to a VPN's owner. Thread-safe, and never blocks. */
 public interface Peers {
-    record Peer(String node, String address, String transactionNodeId) {}
+    record Peer(String node, String address, String transactionNodeId, UpgradeSpi.Release release) {}
 
     String node();
 

@@ -87,7 +87,7 @@ final class Committer implements Runnable {
         this.logQuota = logQuota;
         this.parked = parked;
         this.heads = dependencies.heads();
-        this.currentDraft = new Draft(state, heads, dispatch, new DraftHistory(directory, 0), 0);
+        this.currentDraft = new Draft(state, heads, dispatch, new DraftHistory(directory, 0), 0, store.formatLevel());
         this.summary = VpnSummary.of(state);
     }
 
@@ -184,8 +184,13 @@ final class Committer implements Runnable {
     }
 
     private Draft newDraft() {
-        Draft draft =
-                new Draft(state, heads, dispatch, new DraftHistory(directory, store.maxRowBytes()), clock.millis());
+        Draft draft = new Draft(
+                state,
+                heads,
+                dispatch,
+                new DraftHistory(directory, store.maxRowBytes()),
+                clock.millis(),
+                store.formatLevel());
         currentDraft = draft;
         return draft;
     }
@@ -290,6 +295,9 @@ final class Committer implements Runnable {
         }
         logQuota.trimFor(draft);
         EntryHead head = draft.head();
+        if (failIfAboveLevel(draft, head)) {
+            return true;
+        }
         LogEntry entry = entry(head, draft.body());
         long startNanos = System.nanoTime();
         AppendResult result = store.append(entry);
@@ -301,6 +309,19 @@ final class Committer implements Runnable {
             listener.committed(
                     nanos, draft.operationCount(), head.messages().size(), entry.head().length + entry.bodyBytes());
         });
+    }
+
+    /** An operation must ask for the level before it uses a new format. If one has not, the entry would close the way back. */
+    private boolean failIfAboveLevel(Draft draft, EntryHead head) {
+        try {
+            new LevelGuard(store.formatLevel()).check(head);
+            return false;
+        } catch (BrokerException e) {
+            LOG.log(System.Logger.Level.ERROR, "an entry of VPN '" + store.vpn() + "' exceeds the format level", e);
+            draft.fail(new Rejected(e.code(), String.valueOf(e.getMessage())));
+            settle(draft);
+            return true;
+        }
     }
 
     /**
@@ -382,6 +403,7 @@ final class Committer implements Runnable {
         ConfigurationPlan plan;
         try {
             plan = operation.plan(state);
+            new LevelGuard(store.formatLevel()).checkPlan(plan);
         } catch (BrokerException e) {
             operation.settle(new Rejected(e.code(), String.valueOf(e.getMessage())));
             return true;

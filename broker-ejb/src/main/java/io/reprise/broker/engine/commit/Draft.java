@@ -18,6 +18,7 @@ import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.LoggedIndex.Cut;
 import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import java.nio.ByteBuffer;
@@ -48,6 +49,7 @@ public final class Draft {
     private static final int KEY_BYTES = 160;
 
     private final VpnState state;
+    private final FormatLevel formatLevel;
     private final long nowMillis;
     private final long timeMillis;
     private final List<MessageSlot> messages = new ArrayList<>();
@@ -101,7 +103,14 @@ public final class Draft {
      * @param nowMillis the wall-clock time, from which deadlines are computed. The spooled time is the later of this
      *     and the previous entry's time, so that it never goes backwards [LOG.md L20].
      */
-    Draft(VpnState state, SubjectHeads heads, VpnDispatch dispatch, DraftHistory history, long nowMillis) {
+    Draft(
+            VpnState state,
+            SubjectHeads heads,
+            VpnDispatch dispatch,
+            DraftHistory history,
+            long nowMillis,
+            FormatLevel formatLevel) {
+        this.formatLevel = formatLevel;
         this.state = state;
         this.subjects = new DraftSubjects(heads, state);
         this.nowMillis = nowMillis;
@@ -522,5 +531,10 @@ public final class Draft {
         ByteBuffer body = ByteBuffer.allocate(bodyBytes);
         contents.forEach(body::put);
         return body.array();
+    }
+
+    /** Returns the level whose formats this entry may contain [LOG.md L37]. */
+    public FormatLevel formatLevel() {
+        return formatLevel;
     }
 }

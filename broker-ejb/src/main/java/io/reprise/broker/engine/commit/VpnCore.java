@@ -23,6 +23,7 @@ import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -156,6 +157,11 @@ public final class VpnCore {
 
     public VpnStore store() {
         return store;
+    }
+
+    /** See {@link VpnStore#formatLevel}. */
+    public FormatLevel formatLevel() {
+        return store.formatLevel();
     }
 
     public EndpointDirectory directory() {

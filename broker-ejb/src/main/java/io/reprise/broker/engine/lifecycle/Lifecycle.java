@@ -4,9 +4,11 @@ import io.reprise.broker.engine.cluster.ClusterMember;
 import io.reprise.broker.engine.configuration.Configuration;
 import io.reprise.broker.engine.configuration.EngineKeys;
 import io.reprise.broker.engine.configuration.EngineSettings;
+import io.reprise.broker.engine.configuration.UpgradeKeys;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.LibraryLogFilter;
+import io.reprise.broker.engine.store.UpgradePolicy;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineThreads;
 import io.reprise.broker.model.compat.BrokerAdapter;
@@ -78,8 +80,11 @@ public class Lifecycle implements EngineLocator, BrokerLocator {
 
     private EngineBroker open(Configuration configuration) {
         EngineSettings settings = EngineSettings.from(configuration, System.getProperty("jboss.node.name", "server"));
-        Supplier<Database> connector = EngineBroker.databaseConnector(dataSource, DatabaseOptions.from(configuration));
+        boolean hold = UpgradeKeys.holdsLevel(System.getProperties());
         Optional<ClusterMember> member = ServerCluster.member(settings.node());
+        UpgradePolicy usual = member.isPresent() ? UpgradePolicy.ROLLING : UpgradePolicy.AUTOMATIC;
+        Supplier<Database> connector = EngineBroker.databaseConnector(
+                dataSource, DatabaseOptions.from(configuration).withUpgrade(hold ? UpgradePolicy.HOLD : usual));
         boolean testMode =
                 ManagementFactory.getRuntimeMXBean().getInputArguments().contains(TestControl.JVM_OPTION);
         if (testMode && member.isPresent()) {

@@ -32,6 +32,7 @@ public final class Database implements VpnCatalog {
     private final DataSource dataSource;
     private final VpnOpener opener;
     private final OwnerTable owners;
+    private final SqlLevelTable levels;
     private final SessionFactory factory;
     private final SessionRunner sessions;
     private final VpnRows rows;
@@ -53,11 +54,12 @@ public final class Database implements VpnCatalog {
         }
         warnings.forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
         dataSource = new ConfiguredDataSource(pool, new SessionSettings(options, galera));
-        SchemaMigration.run(dataSource, galera);
+        levels = new SqlLevelTable(dataSource, galera, options.upgrade());
+        levels.migrateAtStart();
         factory = sessionFactory(dataSource);
         sessions = new SessionRunner(factory);
         rows = new VpnRows(sessions);
-        opener = new VpnOpener(dataSource, factory, options, schema, galera);
+        opener = new VpnOpener(dataSource, factory, options, schema, galera, levels);
         owners = new JpaOwnerTable(dataSource, opener, options.ownerSilence(), galera);
         try {
             rows.createIfAbsent(Broker.DEFAULT_VPN, VpnSettings.DEFAULTS);
@@ -163,6 +165,11 @@ public final class Database implements VpnCatalog {
     @Override
     public OwnerTable owners() {
         return owners;
+    }
+
+    @Override
+    public LevelTable levels() {
+        return levels;
     }
 
     @Override

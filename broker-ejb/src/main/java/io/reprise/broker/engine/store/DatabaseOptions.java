@@ -5,7 +5,7 @@ import io.reprise.broker.engine.configuration.EngineKeys;
 import java.time.Duration;
 
 /**
- * The timeouts of the store.
+ * The timeouts of the store, and when it raises the format level.
  *
  * @param liveOwnerWait how long a start waits for the current owner to release the VPN, for example one that was just
  *     killed [LOG.md L10]
@@ -15,7 +15,16 @@ import java.time.Duration;
  *     it back [LOG.md L1]; whole seconds
  */
 public record DatabaseOptions(
-        Duration liveOwnerWait, Duration ownerSilence, Duration answerTimeout, Duration idleTransaction) {
+        Duration liveOwnerWait,
+        Duration ownerSilence,
+        Duration answerTimeout,
+        Duration idleTransaction,
+        UpgradePolicy upgrade) {
+    public DatabaseOptions(
+            Duration liveOwnerWait, Duration ownerSilence, Duration answerTimeout, Duration idleTransaction) {
+        this(liveOwnerWait, ownerSilence, answerTimeout, idleTransaction, UpgradePolicy.AUTOMATIC);
+    }
+
     public static DatabaseOptions defaults() {
         return from(Configuration.defaults());
     }
@@ -29,18 +38,22 @@ public record DatabaseOptions(
     }
 
     public DatabaseOptions withLiveOwnerWait(Duration value) {
-        return new DatabaseOptions(value, ownerSilence, answerTimeout, idleTransaction);
+        return new DatabaseOptions(value, ownerSilence, answerTimeout, idleTransaction, upgrade);
     }
 
     public DatabaseOptions withOwnerSilence(Duration value) {
-        return new DatabaseOptions(liveOwnerWait, value, answerTimeout, idleTransaction);
+        return new DatabaseOptions(liveOwnerWait, value, answerTimeout, idleTransaction, upgrade);
     }
 
     public DatabaseOptions withAnswerTimeout(Duration value) {
-        return new DatabaseOptions(liveOwnerWait, ownerSilence, value, idleTransaction);
+        return new DatabaseOptions(liveOwnerWait, ownerSilence, value, idleTransaction, upgrade);
     }
 
     public DatabaseOptions withIdleTransaction(Duration value) {
-        return new DatabaseOptions(liveOwnerWait, ownerSilence, answerTimeout, value);
+        return new DatabaseOptions(liveOwnerWait, ownerSilence, answerTimeout, value, upgrade);
+    }
+
+    public DatabaseOptions withUpgrade(UpgradePolicy value) {
+        return new DatabaseOptions(liveOwnerWait, ownerSilence, answerTimeout, idleTransaction, value);
     }
 }

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.store;
 
 import io.reprise.broker.engine.log.UploadRef;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.store.VpnTakeover;
 import java.util.List;
@@ -25,13 +26,16 @@ class JpaVpnStore implements VpnStore {
     private final CheckpointStore checkpoints;
     private final MessageHistoryTable messageHistory;
     private final SlotStore slots;
+    private final LevelTable levels;
 
     JpaVpnStore(
             OwnerWrites writes,
             Set<Long> openingCommitNos,
             SessionRunner sessions,
             CommitterConnection connection,
-            Liveness liveness) {
+            Liveness liveness,
+            LevelTable levels) {
+        this.levels = levels;
         this.vpn = writes.vpn();
         this.openingEntry = writes.opening();
         this.status = writes.status();
@@ -200,6 +204,11 @@ class JpaVpnStore implements VpnStore {
     @Override
     public SlotStore slots() {
         return slots;
+    }
+
+    @Override
+    public FormatLevel formatLevel() {
+        return levels.level();
     }
 
     @Override

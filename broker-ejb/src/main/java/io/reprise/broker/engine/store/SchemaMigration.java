@@ -2,6 +2,7 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -9,18 +10,19 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.resolver.MigrationResolver;
 
 /**
- * Migrates the schema to the current version. The migrations are listed explicitly, because scanning for them would
+ * Migrates the schema up to a given version. The migrations are listed explicitly, because scanning for them would
  * depend on each server's class loader. If two nodes start together, one waits for the other.
  */
 final class SchemaMigration {
     private static final String HISTORY_TABLE = "reprise_schema_history";
-    private static final List<String> MIGRATIONS = List.of(
+    private static final List<String> LEVEL_ONE = List.of(
             "V1__the_log_and_its_checkpoints.sql",
             "V2__deliveries_presented_and_moved.sql",
             "V3__settings_of_a_vpn.sql",
@@ -40,25 +42,55 @@ final class SchemaMigration {
             "V17__message_history.sql",
             "V18__commit_slots.sql");
 
+    /** These run while messages flow, so they must not copy or rewrite a table. */
+    private static final List<String> LEVEL_TWO = List.of("V19__format_levels.sql");
+
     private SchemaMigration() {}
+
+    private static List<String> migrations(FormatLevel level) {
+        return switch (level) {
+            case ONE -> LEVEL_ONE;
+            case TWO -> LEVEL_TWO;
+        };
+    }
+
+    static int firstVersion(FormatLevel level) {
+        return version(migrations(level).get(0));
+    }
+
+    static int lastVersion(FormatLevel level) {
+        List<String> files = migrations(level);
+        return version(files.get(files.size() - 1));
+    }
+
+    private static int version(String file) {
+        return Integer.parseInt(file.substring(1, file.indexOf("__")));
+    }
+
+    /** Runs the migrations of all levels. */
+    static void run(DataSource dataSource, boolean galera) {
+        run(dataSource, galera, lastVersion(FormatLevel.LATEST));
+    }
 
     /**
      * @throws BrokerException if the user lacks privileges, or the schema belongs to a newer version
      */
-    static void run(DataSource dataSource, boolean galera) {
+    static void run(DataSource dataSource, boolean galera, int throughVersion) {
         // Flyway's lock covers only one Galera member, and a race with another broker fails in many ways.
         Conflicts.retry(
                 failure -> galera && (SqlFailure.isDeadlock(failure) || SqlFailure.of(failure) != SqlFailure.UNCLEAR),
                 () -> {
-                    migrate(dataSource);
+                    migrate(dataSource, throughVersion);
                     return true;
                 });
     }
 
-    private static void migrate(DataSource dataSource) {
+    private static void migrate(DataSource dataSource, int throughVersion) {
         List<Connection> borrowed = new ArrayList<>();
-        MigrationResolver scripts =
-                context -> MIGRATIONS.stream().map(MigrationScript::load).toList();
+        MigrationResolver scripts = context -> Stream.of(FormatLevel.values())
+                .flatMap(level -> migrations(level).stream())
+                .map(MigrationScript::load)
+                .toList();
         try {
             forgetFailedAttempts(dataSource);
             Flyway.configure(SchemaMigration.class.getClassLoader())
@@ -69,17 +101,28 @@ final class SchemaMigration {
                     .locations(new String[0])
                     .skipDefaultResolvers(true)
                     .resolvers(scripts)
+                    .target(String.valueOf(throughVersion))
                     .load()
                     .migrate();
         } catch (FlywayException | SQLException failure) {
             // Flyway does not return a connection that broke, and repeated attempts would exhaust the pool.
             borrowed.forEach(Connections::closeQuietly);
+            keepWayBack(dataSource, failure);
             throw new BrokerException(
                     SqlFailure.of(failure) == SqlFailure.UNCLEAR
                             ? ErrorCode.DATABASE_UNAVAILABLE
                             : ErrorCode.DATABASE_ACCESS_REFUSED,
                     "The schema migration failed: " + SqlFailure.text(failure),
                     failure);
+        }
+    }
+
+    /** An older broker refuses the schema even for the record of a migration that failed. */
+    private static void keepWayBack(DataSource dataSource, Exception failure) {
+        try {
+            forgetFailedAttempts(dataSource);
+        } catch (SQLException another) {
+            failure.addSuppressed(another);
         }
     }
 
@@ -101,20 +144,34 @@ final class SchemaMigration {
     private static void forgetFailedAttempts(DataSource dataSource) throws SQLException {
         try (Connection connection = dataSource.getConnection();
                 Statement statement = connection.createStatement()) {
-            String exists = "SELECT COUNT(*) FROM information_schema.tables"
-                    + " WHERE table_schema = DATABASE() AND table_name = '" + HISTORY_TABLE + "'";
-            if (queryLong(connection, exists) > 0) {
+            if (hasHistory(connection)) {
                 requireSupported(connection);
                 statement.execute("DELETE FROM " + HISTORY_TABLE + " WHERE NOT success");
             }
         }
     }
 
+    private static boolean hasHistory(Connection connection) throws SQLException {
+        return queryLong(
+                        connection,
+                        "SELECT COUNT(*) FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = '"
+                                + HISTORY_TABLE + "'")
+                > 0;
+    }
+
+    /** Returns the version of the last complete migration, or 0. Throws if a newer broker has begun to migrate the schema. */
+    static long appliedVersion(Connection connection) throws SQLException {
+        if (!hasHistory(connection)) {
+            return 0;
+        }
+        requireSupported(connection);
+        return queryLong(connection, "SELECT MAX(CAST(version AS SIGNED)) FROM " + HISTORY_TABLE + " WHERE success");
+    }
+
     /** Flyway only warns about migrations newer than those it knows. */
-    static void requireSupported(Connection connection) throws SQLException {
+    private static void requireSupported(Connection connection) throws SQLException {
         long version = queryLong(connection, "SELECT MAX(CAST(version AS SIGNED)) FROM " + HISTORY_TABLE);
-        String last = MIGRATIONS.get(MIGRATIONS.size() - 1);
-        int latest = Integer.parseInt(last.substring(1, last.indexOf("__")));
+        int latest = lastVersion(FormatLevel.LATEST);
         if (version > latest) {
             throw new BrokerException(
                     ErrorCode.DATABASE_ACCESS_REFUSED,
@@ -123,7 +180,7 @@ final class SchemaMigration {
         }
     }
 
-    private static long queryLong(Connection connection, String query) throws SQLException {
+    static long queryLong(Connection connection, String query) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(query)) {
             row.next();

@@ -26,22 +26,22 @@ public final class SettingsJson {
     public static String write(EndpointSettings settings, Map<String, String> sources) {
         Map<String, Object> json = settings.toMap();
         sources.forEach((attribute, source) -> json.put(SOURCE_PREFIX + attribute, source));
-        return write(json);
+        return write(json, settings.values());
     }
 
     public static String write(VpnSettings settings) {
-        return write(settings.toMap());
+        return write(settings.toMap(), settings.values());
     }
 
     public static String write(ReplayLogSettings settings) {
-        return write(settings.toMap());
+        return write(settings.toMap(), settings.values());
     }
 
     public static String write(AttributeValues values) {
-        return write(values.toStoredMap());
+        return write(values.toStoredMap(), values);
     }
 
-    private static String write(Map<String, Object> settings) {
+    private static String write(Map<String, Object> settings, AttributeValues values) {
         JsonObjectBuilder object = BUILDERS.createObjectBuilder();
         settings.forEach((name, value) -> {
             if (value instanceof Boolean flag) {
@@ -52,6 +52,7 @@ public final class SettingsJson {
                 object.add(name, value.toString());
             }
         });
+        values.unusedNewAttributes().forEach(object::remove);
         return object.build().toString();
     }
 

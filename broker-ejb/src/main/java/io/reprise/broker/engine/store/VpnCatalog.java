@@ -55,6 +55,9 @@ public interface VpnCatalog extends AutoCloseable {
     /** Ownership by heartbeat, which replaces {@link #openVpn} in a cluster and on Galera. */
     OwnerTable owners();
 
+    /** Never blocks. */
+    LevelTable levels();
+
     /** Identifies the stored data. It is the same on all members of a Galera cluster, and differs for a restored dump. May block. */
     String identity();
 

@@ -32,8 +32,16 @@ final class VpnOpener {
     private final boolean galera;
     private final SessionRunner sessions;
     private final VpnRows rows;
+    private final SqlLevelTable levels;
 
-    VpnOpener(DataSource dataSource, SessionFactory factory, DatabaseOptions options, String schema, boolean galera) {
+    VpnOpener(
+            DataSource dataSource,
+            SessionFactory factory,
+            DatabaseOptions options,
+            String schema,
+            boolean galera,
+            SqlLevelTable levels) {
+        this.levels = levels;
         this.galera = galera;
         this.dataSource = dataSource;
         this.factory = factory;
@@ -88,7 +96,7 @@ final class VpnOpener {
     VpnStore rehearse() {
         String vpn = "*warm-up-" + Long.toHexString(Origins.random());
         EntryIdentity opening = WarmUpStore.runAndRollBack(sessions, session -> {
-            session.doWork(SchemaMigration::requireSupported);
+            session.doWork(levels::refresh);
             LogEntry entry = new Takeover(session, vpn, "").runWithoutExistenceCheck();
             keepCheckpointAhead(session, entry);
             return EntryIdentity.of(entry);
@@ -96,14 +104,14 @@ final class VpnOpener {
         rows.require(Broker.DEFAULT_VPN);
         OwnerWrites writes = new OwnerWrites(sessions, vpn, opening, StoreStatus.UNMONITORED);
         return new WarmUpStore(
-                writes, openingCommitNos(vpn), sessions, new CommitterConnection(dataSource, factory, vpn));
+                writes, openingCommitNos(vpn), sessions, new CommitterConnection(dataSource, factory, vpn), levels);
     }
 
     private VpnStore createStore(OwnerWrites writes, CommitterConnection committerConnection, Liveness liveness)
             throws SQLException {
         committerConnection.open();
-        VpnStore store =
-                new JpaVpnStore(writes, openingCommitNos(writes.vpn()), sessions, committerConnection, liveness);
+        VpnStore store = new JpaVpnStore(
+                writes, openingCommitNos(writes.vpn()), sessions, committerConnection, liveness, levels);
         // The commit thread's connection is newer than the takeover, and may lead to another server.
         if (!store.verifyOwnership()) {
             throw new BrokerException(
@@ -135,12 +143,13 @@ final class VpnOpener {
         }
     }
 
-    private static EntryIdentity takeOver(
+    private EntryIdentity takeOver(
             StatelessSession session, String vpn, String node, Consumer<StatelessSession> claim) {
-        // A newer broker may have migrated the schema while this one stood by.
-        session.doWork(SchemaMigration::requireSupported);
+
         claim.accept(session);
         LogEntry opening = new Takeover(session, vpn, node).run();
+        // Read once the former owner is fenced: it may have raised the level, even beyond what this broker supports.
+        session.doWork(levels::refresh);
         keepCheckpointAhead(session, opening);
         if (Origins.renewIfRestored(session, vpn, opening.commitNo())) {
             LOG.log(

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.UploadRef;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.HashMap;
 import java.util.List;
@@ -183,6 +184,9 @@ public interface VpnStore extends AutoCloseable {
 
     /** Any thread; never blocks. */
     SlotStore slots();
+
+    /** Returns the level whose formats may be written. It can rise at any time [LOG.md L37]. Any thread; never blocks. */
+    FormatLevel formatLevel();
 
     @Override
     void close();

@@ -24,16 +24,26 @@ final class WarmUpStore extends JpaVpnStore {
     private final CheckpointStore defaultVpnCheckpoints;
 
     WarmUpStore(
-            OwnerWrites writes, Set<Long> openingCommitNos, SessionRunner sessions, CommitterConnection connection) {
-        super(writes, openingCommitNos, sessions, connection, new Liveness() {
-            @Override
-            public boolean renew() {
-                return true;
-            }
+            OwnerWrites writes,
+            Set<Long> openingCommitNos,
+            SessionRunner sessions,
+            CommitterConnection connection,
+            LevelTable levels) {
+        super(
+                writes,
+                openingCommitNos,
+                sessions,
+                connection,
+                new Liveness() {
+                    @Override
+                    public boolean renew() {
+                        return true;
+                    }
 
-            @Override
-            public void release() {}
-        });
+                    @Override
+                    public void release() {}
+                },
+                levels);
         this.sessions = sessions;
         defaultVpnCheckpoints = new CheckpointStore(
                 sessions, new OwnerWrites(sessions, Broker.DEFAULT_VPN, new EntryIdentity(0, 0, 0), writes.status()));

@@ -23,11 +23,14 @@ import io.reprise.broker.engine.store.FencedException;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.engine.store.VpnCatalog;
 import io.reprise.broker.engine.testing.TestMode;
+import io.reprise.broker.engine.upgrade.SingleServerNodes;
+import io.reprise.broker.engine.upgrade.Upgrade;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.definition.BrokerDefinitions;
 import io.reprise.broker.model.definition.OnConflict;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnView;
@@ -39,6 +42,7 @@ import io.reprise.broker.model.spi.CoordinationSpi;
 import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.spi.ThreadFailures;
+import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.VpnEndListeners;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.management.Alarms;
@@ -98,10 +102,12 @@ public final class EngineBroker implements BrokerSpi {
     private final Events events = new Events();
     private final HistoryListMonitor historyMonitor;
     private final EngineDefinitions definitions;
+    private final Upgrade upgrade;
     private volatile @Nullable BootDefinitions definitionsFile;
     private volatile @Nullable ScheduledFuture<?> bootDefinitionsTask;
     private volatile @Nullable ScheduledFuture<?> vpnDiscoveryTask;
     private volatile @Nullable ScheduledFuture<?> historyCheckTask;
+    private volatile @Nullable ScheduledFuture<?> upgradeCheckTask;
     private volatile @Nullable ClusterRoutes routes;
     private volatile BrokerSpi forClients = this;
     private volatile @Nullable VpnCatalog database;
@@ -118,6 +124,8 @@ public final class EngineBroker implements BrokerSpi {
         this.historyMonitor =
                 new HistoryListMonitor(() -> requireCatalog().historyListLength(), vpns::names, alarms, clock);
         this.definitions = new EngineDefinitions(new KnownVpns(), context.clock());
+        this.upgrade = new Upgrade(new SingleServerNodes(cluster()), alarms, clock);
+        shared.put(UpgradeSpi.class, upgrade);
         shared.put(FeatureHost.class, features);
         shared.put(MemoryBudget.class, context.memory());
         shared.put(ThreadFailures.class, context.failures());
@@ -245,6 +253,7 @@ public final class EngineBroker implements BrokerSpi {
         broker.shared(Peers.class, routes::peers);
         broker.routes = routes;
         broker.forClients = new RoutedBroker(routes, broker.features);
+        broker.upgrade.join(broker.forClients.cluster(), routes.peers(), routes);
         broker.scheduleConnect(0);
         return broker;
     }
@@ -296,7 +305,7 @@ public final class EngineBroker implements BrokerSpi {
         return () -> Database.fromDataSource(dataSource, options);
     }
 
-    /** Starts polling for VPNs that other brokers create, delete or release, and InnoDB's history list. */
+    /** Starts polling for VPNs that other brokers create, delete or release, the format level, and InnoDB's history list. */
     private void startMonitoring() {
         FaultTolerantTask task =
                 new FaultTolerantTask("VPN discovery", () -> vpns.discover(STOP_TIMEOUT), this::databaseFault);
@@ -305,6 +314,15 @@ public final class EngineBroker implements BrokerSpi {
             vpns.watchOwners();
             vpnDiscoveryTask =
                     context.threads().background().scheduleWithFixedDelay(task, 0, millis, TimeUnit.MILLISECONDS);
+            if (formatLevel() != FormatLevel.LATEST) {
+                upgradeCheckTask = context.threads()
+                        .background()
+                        .scheduleWithFixedDelay(
+                                new FaultTolerantTask("format level check", upgrade::runOnce, this::databaseFault),
+                                0,
+                                millis,
+                                TimeUnit.MILLISECONDS);
+            }
             historyCheckTask = context.threads()
                     .background()
                     .scheduleWithFixedDelay(
@@ -340,6 +358,7 @@ public final class EngineBroker implements BrokerSpi {
                 catalog.close();
             }
         }
+        upgrade.connected(catalog.levels());
         database = catalog;
         databaseDetail = "connected";
         if (closed.get()) {
@@ -401,6 +420,10 @@ public final class EngineBroker implements BrokerSpi {
         if (vpns.isStandby()) {
             vpns.warmUp();
         }
+    }
+
+    FormatLevel formatLevel() {
+        return upgrade.level();
     }
 
     VpnCatalog requireCatalog() {
@@ -505,6 +528,7 @@ public final class EngineBroker implements BrokerSpi {
 
     @Override
     public VpnView createVpn(VpnName name, VpnSettings settings) {
+        settings.values().requireWritable(requireCatalog().levels().level());
         vpns.create(name, settings);
         vpns.registerAll(List.of(name.text())).forEach(VpnSupervisor::tryOpen);
         // VPN discovery may have registered it first, and may still be opening it.
@@ -597,6 +621,7 @@ public final class EngineBroker implements BrokerSpi {
         context.failures().brokerStopping();
         cancel(vpnDiscoveryTask);
         cancel(historyCheckTask);
+        cancel(upgradeCheckTask);
         cancel(bootDefinitionsTask);
         Optional<ClusterRoutes> cluster = Optional.ofNullable(routes);
         cluster.ifPresent(ClusterRoutes::beginStop);

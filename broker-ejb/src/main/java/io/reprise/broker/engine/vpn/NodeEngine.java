@@ -10,6 +10,7 @@ import io.reprise.broker.engine.routing.EngineVpn;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
 import java.time.Duration;
@@ -102,6 +103,11 @@ record NodeEngine(EngineBroker local, VpnRegistry vpns, FeatureHost features) im
         return damaged == null
                 ? null
                 : new Damaged(damaged, damaged.store().epoch(), damaged.store().openingCommitNo());
+    }
+
+    @Override
+    public FormatLevel formatLevel() {
+        return local.formatLevel();
     }
 
     @Override

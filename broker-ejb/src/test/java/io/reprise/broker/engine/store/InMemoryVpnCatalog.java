@@ -19,6 +19,7 @@ public final class InMemoryVpnCatalog implements VpnCatalog {
     private final Map<String, InMemoryVpnStore> stores = new TreeMap<>();
     private final InstantSource clock;
     private final InMemoryOwnerTable owners = new InMemoryOwnerTable(this);
+    private final InMemoryLevelTable levels = new InMemoryLevelTable();
     private final String identity = UUID.randomUUID().toString();
     private volatile PoolSize poolSize = new PoolSize(Integer.MAX_VALUE, false);
 
@@ -72,6 +73,7 @@ public final class InMemoryVpnCatalog implements VpnCatalog {
             throw new BrokerException(ErrorCode.ALREADY_EXISTS, "VPN '" + name + "' already exists");
         }
         StoreRows rows = new StoreRows();
+        rows.levels = levels;
         rows.configuration.put(
                 Vpn.class,
                 new Vpn(
@@ -105,6 +107,11 @@ public final class InMemoryVpnCatalog implements VpnCatalog {
     @Override
     public InMemoryOwnerTable owners() {
         return owners;
+    }
+
+    @Override
+    public InMemoryLevelTable levels() {
+        return levels;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.store;
 
 import io.reprise.broker.engine.log.UploadRef;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.store.Checkpoint;
 import io.reprise.broker.model.store.EndpointEntity;
@@ -99,6 +100,16 @@ public final class InMemoryVpnStore implements VpnStore {
     /** Returns a new owner of the same rows, which fences this one. */
     public InMemoryVpnStore takeOver() {
         return new InMemoryVpnStore(vpn, clock, rows);
+    }
+
+    @Override
+    public FormatLevel formatLevel() {
+        return rows.levels.level();
+    }
+
+    /** Sets the format level of the whole database. */
+    public void formatLevel(FormatLevel level) {
+        rows.levels.set(level);
     }
 
     /** Makes the next call of the given kind fail. */

@@ -42,6 +42,7 @@ final class StoreRows {
     final TreeMap<Long, MessageHistoryBlock> messageHistory = new TreeMap<>();
     final Map<Object, Object> configuration = new LinkedHashMap<>();
     final InMemorySlots slots = new InMemorySlots();
+    InMemoryLevelTable levels = new InMemoryLevelTable();
     private final Map<Object, Object> checkpointRows = new LinkedHashMap<>();
     /** Shuffles the checkpoint rows on each read, because the store guarantees no order. */
     private final Random shuffleRandom = new Random(1);

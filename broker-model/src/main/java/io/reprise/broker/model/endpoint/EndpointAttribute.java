@@ -1,5 +1,6 @@
 package io.reprise.broker.model.endpoint;
 
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
@@ -31,6 +32,12 @@ public final class EndpointAttribute<T> {
                                 declaration.text()));
             }
         });
+    }
+
+    /** See {@link Attribute#since}. */
+    EndpointAttribute<T> since(FormatLevel first) {
+        byKind.values().forEach(attribute -> attribute.since(first));
+        return this;
     }
 
     /** The attribute's name, type and default for one endpoint kind. */

@@ -1,5 +1,6 @@
 package io.reprise.broker.model.management;
 
+import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.Locale;
 
 /**
@@ -159,7 +160,13 @@ public enum AlarmCode {
     REPLAY_STALLED(
             "endpoint",
             "A replay cannot advance, and the endpoint's live messages wait behind it.",
-            "Fix the cause given in the detail: bind or resume a consumer, raise `maxMsgSpoolUsage`, or delete the messages that no consumer selects. `cancelReplay` restores the previous backlog.");
+            "Fix the cause given in the detail: bind or resume a consumer, raise `maxMsgSpoolUsage`, or delete the messages that no consumer selects. `cancelReplay` restores the previous backlog."),
+    /** Reported in the default VPN, because the format level belongs to the database. */
+    @SinceLevel(2)
+    UPGRADE_UNFINISHED(
+            "database",
+            "The database is still at the previous release's format level, so features that need the new one are refused.",
+            "When every node runs the new release and you no longer need the way back, run `reprise upgrade finalize`.");
 
     private final String scope;
     private final String text;

@@ -1,5 +1,6 @@
 package io.reprise.broker.model.settings;
 
+import io.reprise.broker.model.format.FormatLevel;
 import org.jspecify.annotations.Nullable;
 
 /** A setting with values of type T, declared in an {@link AttributeList}. Immutable; compared by identity. */
@@ -10,6 +11,7 @@ public final class Attribute<T> {
     private final String unit;
     private final T defaultValue;
     private final String text;
+    private FormatLevel level = FormatLevel.OLDEST;
 
     Attribute(int index, String name, AttributeType<T> type, String unit, T defaultValue, String text) {
         this.index = index;
@@ -18,6 +20,16 @@ public final class Attribute<T> {
         this.unit = unit;
         this.defaultValue = defaultValue;
         this.text = text;
+    }
+
+    /** Declares the format level from which a value other than the default can be stored. Part of the declaration: do not call it later. */
+    public Attribute<T> since(FormatLevel first) {
+        level = first;
+        return this;
+    }
+
+    public FormatLevel level() {
+        return level;
     }
 
     /** Returns the position in the declaring list. */

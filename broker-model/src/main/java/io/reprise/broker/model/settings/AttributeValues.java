@@ -2,6 +2,7 @@ package io.reprise.broker.model.settings;
 
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorText;
+import io.reprise.broker.model.format.FormatLevel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -100,6 +101,30 @@ public final class AttributeValues {
         Map<String, Object> result = new LinkedHashMap<>();
         list.all().forEach(attribute -> put(result, attribute));
         return result;
+    }
+
+    /** Returns the names of the attributes that are not stored, because older brokers reject them and they have their defaults. */
+    public List<String> unusedNewAttributes() {
+        return list.all().stream()
+                .filter(attribute -> attribute.level() != FormatLevel.OLDEST && isDefault(attribute))
+                .map(Attribute::name)
+                .toList();
+    }
+
+    /** Throws as {@link FormatLevel#require} does if a value needs a higher level. */
+    public void requireWritable(FormatLevel level) {
+        for (Attribute<?> attribute : list.all()) {
+            if (!isDefault(attribute)) {
+                level.require(attribute.level(), "The attribute " + attribute.name());
+                if (get(attribute) instanceof Enum<?> choice) {
+                    level.require(FormatLevel.ofConstant(choice), "This value of " + attribute.name());
+                }
+            }
+        }
+    }
+
+    private boolean isDefault(Attribute<?> attribute) {
+        return get(attribute).equals(attribute.defaultValue());
     }
 
     private <T> void put(Map<String, Object> map, Attribute<T> attribute) {

@@ -16,6 +16,7 @@ import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -29,6 +30,11 @@ public record BodyService(ClusterEngine engine) implements LinkService {
     @Override
     public ServiceId id() {
         return ServiceId.BODY;
+    }
+
+    @Override
+    public List<? extends Enum<?>> frameTypes(boolean fromOwner) {
+        return List.of(BodyRequest.values());
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.message.MalformedWireException;
@@ -85,7 +86,8 @@ final class BasicCodecs {
 
     private void addModelValues() {
         add(Message.class, BasicCodecs::writeMessage, BasicCodecs::readMessage);
-        add(AttributeValues.class, BasicCodecs::writeAttributes, BasicCodecs::readAttributes);
+        codecs.put(
+                AttributeValues.class, ValueCodec.byLevel(BasicCodecs::writeAttributes, BasicCodecs::readAttributes));
         add(Xid.class, BasicCodecs::writeXid, BasicCodecs::readXid);
         add(BranchId.class, BasicCodecs::writeXid, BasicCodecs::readXid);
         add(
@@ -94,11 +96,13 @@ final class BasicCodecs {
                 in -> in.readByte() == 0
                         ? TopicFilter.ofDirectSubscriber(in.readString())
                         : TopicFilter.of(in.readString()));
-        add(
+        codecs.put(
                 BrokerException.class,
-                (out, error) -> writeText(
-                        ValueCodec.of(ErrorCode.class).write(out, error.code()), String.valueOf(error.getMessage())),
-                in -> new BrokerException(ValueCodec.of(ErrorCode.class).read(in), readText(in)));
+                ValueCodec.<BrokerException>byLevel(
+                        (out, error, level) -> writeText(
+                                ValueCodec.of(ErrorCode.class).at(level).write(out, error.code()),
+                                String.valueOf(error.getMessage())),
+                        in -> new BrokerException(ValueCodec.of(ErrorCode.class).read(in), readText(in))));
     }
 
     private <T> void add(Class<T> type, BiConsumer<WireWriter, T> writer, Function<WireReader, T> reader) {
@@ -149,7 +153,8 @@ final class BasicCodecs {
     }
 
     /** Omits defaults, so that a node of an older version accepts settings that leave newer attributes unchanged. */
-    private static void writeAttributes(WireWriter out, AttributeValues values) {
+    private static void writeAttributes(WireWriter out, AttributeValues values, FormatLevel level) {
+        values.requireWritable(level);
         Map<String, Object> changed = values.toStoredMap();
         values.declaration().defaults().toStoredMap().forEach(changed::remove);
         TypedValues.writeMap(out.writeString(values.declaration().ofWhat()), changed);

@@ -1,11 +1,13 @@
 package io.reprise.broker.engine.cluster.codec;
 
 import io.reprise.broker.model.error.ErrorText;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.format.RecordMember;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -63,11 +65,13 @@ final class DerivedCodecs {
             return element.list();
         }
         if (container.equals(Set.class)) {
-            return new ValueCodec<Set<Object>>(element::writeAll, in -> new LinkedHashSet<>(element.readAll(in)));
+            return ValueCodec.<Set<Object>>byLevel(
+                    (out, values, level) -> element.at(level).writeAll(out, values),
+                    in -> new LinkedHashSet<>(element.readAll(in)));
         }
         if (container.equals(Optional.class)) {
-            return new ValueCodec<Optional<Object>>(
-                    (out, value) -> element.writeNullable(out, value.orElse(null)),
+            return ValueCodec.<Optional<Object>>byLevel(
+                    (out, value, level) -> element.at(level).writeNullable(out, value.orElse(null)),
                     in -> Optional.ofNullable(element.readNullable(in)));
         }
         if (container.equals(Map.class)) {
@@ -77,12 +81,16 @@ final class DerivedCodecs {
     }
 
     private static ValueCodec<Map<Object, Object>> ofMap(ValueCodec<Object> keys, ValueCodec<Object> values) {
-        return new ValueCodec<>(
-                (out, map) -> {
+        return ValueCodec.byLevel(
+                (out, map, level) -> {
                     // The source may be a view that changes while it is written.
                     Map<Object, Object> copy = new LinkedHashMap<>(map);
+                    copy.keySet()
+                            .removeIf(key ->
+                                    key instanceof Enum<?> constant && !level.allows(FormatLevel.ofConstant(constant)));
                     out.writeVarInt(copy.size());
-                    copy.forEach((key, value) -> values.writeNullable(keys.write(out, key), value));
+                    copy.forEach((key, value) ->
+                            values.at(level).writeNullable(keys.at(level).write(out, key), value));
                 },
                 in -> {
                     Map<Object, Object> map = new LinkedHashMap<>();
@@ -98,8 +106,22 @@ final class DerivedCodecs {
         for (Object constant : type.getEnumConstants()) {
             constants.put(((Enum<?>) constant).name(), (Enum<?>) constant);
         }
-        return new ValueCodec<>(
-                (out, value) -> out.writeString(value.name()), in -> named(type, constants, in.readString()));
+        return ValueCodec.byLevel(
+                (out, value, level) -> out.writeString(nameAt(level, value)),
+                in -> named(type, constants, in.readString()));
+    }
+
+    private static String nameAt(FormatLevel level, Enum<?> constant) {
+        if (level.allows(FormatLevel.ofConstant(constant))) {
+            return constant.name();
+        }
+        String fallback = FormatLevel.declarationOf(constant)
+                .getAnnotation(SinceLevel.class)
+                .fallback();
+        if (fallback.isEmpty()) {
+            level.requireConstant(constant);
+        }
+        return fallback;
     }
 
     private static ValueCodec<Object> ofSealed(Class<?> type) {
@@ -109,17 +131,17 @@ final class DerivedCodecs {
                 throw unsupported(type);
             }
         }
-        return new ValueCodec<>(
-                (out, value) -> {
+        return ValueCodec.byLevel(
+                (out, value, level) -> {
                     String name = value.getClass().getSimpleName();
-                    named(type, cases, name).write(out.writeString(name), value);
+                    named(type, cases, name).at(level).write(out.writeString(name), value);
                 },
                 in -> named(type, cases, in.readString()).read(in));
     }
 
     private static ValueCodec<Object> ofRecord(Class<?> type) {
         RecordComponent[] components = type.getRecordComponents();
-        List<Member> members = Arrays.stream(components).map(Member::of).toList();
+        List<Member> members = RecordMember.allOf(type).stream().map(Member::of).toList();
         Constructor<?> constructor;
         try {
             constructor = type.getDeclaredConstructor(
@@ -128,23 +150,43 @@ final class DerivedCodecs {
             throw new IllegalArgumentException(type + " has no canonical constructor", e);
         }
         constructor.setAccessible(true);
-        return new ValueCodec<>(
-                (out, value) -> {
-                    out.writeVarInt(members.size());
-                    members.forEach(member -> member.write(out, value));
+        FormatLevel needed = FormatLevel.of(type);
+        return ValueCodec.byLevel(
+                (out, value, level) -> {
+                    level.require(needed, type.getSimpleName());
+                    writeRecord(out, members, value, level);
                 },
                 in -> readRecord(constructor, members, in));
     }
 
+    /** Leaves out the members of higher levels, which are the last ones. */
+    private static void writeRecord(WireWriter out, List<Member> members, Object value, FormatLevel level) {
+        int count = members.size();
+        while (count > 0 && !level.allows(members.get(count - 1).declared().level())) {
+            RecordMember omitted = members.get(--count).declared();
+            if (!omitted.optional()) {
+                omitted.requireWritable(value, level);
+            }
+        }
+        out.writeVarInt(count);
+        for (Member member : members.subList(0, count)) {
+            member.codec().at(level).writeNullable(out, member.declared().valueIn(value));
+        }
+    }
+
     private static Object readRecord(Constructor<?> constructor, List<Member> members, WireReader in) {
         int count = in.readCount();
-        if (count != members.size()) {
+        if (count > members.size()
+                || (count < members.size() && members.get(count).declared().level() == FormatLevel.OLDEST)) {
             throw new MalformedWireException(
                     constructor.getName() + " has " + count + " components; expected " + members.size());
         }
-        @Nullable Object[] values = new Object[count];
-        for (int i = 0; i < count; i++) {
-            values[i] = members.get(i).codec().readNullable(in);
+        @Nullable Object[] values = new Object[members.size()];
+        for (int i = 0; i < values.length; i++) {
+            Member member = members.get(i);
+            values[i] = i < count
+                    ? member.codec().readNullable(in)
+                    : member.declared().emptyValue();
         }
         try {
             return constructor.newInstance(values);
@@ -166,19 +208,10 @@ final class DerivedCodecs {
         return new IllegalArgumentException("Cannot encode values of type " + type.getTypeName());
     }
 
-    private record Member(Method accessor, ValueCodec<Object> codec) {
-        static Member of(RecordComponent component) {
-            Method accessor = component.getAccessor();
-            accessor.setAccessible(true);
-            return new Member(accessor, DerivedCodecs.of(component.getGenericType()));
-        }
+    private record Member(RecordMember declared, ValueCodec<Object> codec) {
 
-        void write(WireWriter out, Object owner) {
-            try {
-                codec.writeNullable(out, accessor.invoke(owner));
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("Cannot read " + accessor, e);
-            }
+        static Member of(RecordMember declared) {
+            return new Member(declared, DerivedCodecs.of(declared.accessor().getGenericReturnType()));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.cluster.codec;
 
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import java.lang.reflect.Type;
@@ -17,14 +18,36 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Records, enums, sealed types, lists, sets, maps and optionals are derived by {@link DerivedCodecs}, and their members may be
  * null. {@link BasicCodecs} lists the other supported types. Reading invalid bytes throws {@code MalformedWireException}.
+ *
+ * <p>A codec reads every format level. It writes the oldest, unless it comes from {@link #at}.
  */
 public final class ValueCodec<T> {
-    private final BiConsumer<WireWriter, T> writer;
+    private final Writer<T> writer;
     private final Function<WireReader, T> reader;
+    private final FormatLevel level;
 
+    interface Writer<T> {
+        void write(WireWriter out, T value, FormatLevel level);
+    }
+
+    /** For a type that is the same at all levels. */
     ValueCodec(BiConsumer<WireWriter, T> writer, Function<WireReader, T> reader) {
+        this((out, value, any) -> writer.accept(out, value), reader, FormatLevel.OLDEST);
+    }
+
+    private ValueCodec(Writer<T> writer, Function<WireReader, T> reader, FormatLevel level) {
         this.writer = writer;
         this.reader = reader;
+        this.level = level;
+    }
+
+    static <T> ValueCodec<T> byLevel(Writer<T> writer, Function<WireReader, T> reader) {
+        return new ValueCodec<>(writer, reader, FormatLevel.OLDEST);
+    }
+
+    /** Returns a codec that writes the given level. A value that needs a higher one is refused as by {@link FormatLevel#require}. */
+    public ValueCodec<T> at(FormatLevel target) {
+        return target == level ? this : new ValueCodec<>(writer, reader, target);
     }
 
     /** Returns the codec of a class, or throws {@code IllegalArgumentException} if it cannot be encoded. */
@@ -39,11 +62,14 @@ public final class ValueCodec<T> {
     }
 
     public ValueCodec<List<T>> list() {
-        return new ValueCodec<>(this::writeAll, in -> Collections.unmodifiableList(readAll(in)));
+        return new ValueCodec<>(
+                (out, values, target) -> at(target).writeAll(out, values),
+                in -> Collections.unmodifiableList(readAll(in)),
+                level);
     }
 
     public WireWriter write(WireWriter out, T value) {
-        writer.accept(out, value);
+        writer.write(out, value, level);
         return out;
     }
 

@@ -6,12 +6,18 @@ import io.reprise.broker.engine.cluster.LinkService;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.spi.BrokerSpi;
 import java.time.InstantSource;
+import java.util.List;
 
 /** Carries flows, browsers and temporary endpoints between a consumer's node and the node that owns the VPN. */
 public record DeliveryService(InstantSource clock) implements LinkService {
     @Override
     public ServiceId id() {
         return ServiceId.DELIVERY;
+    }
+
+    @Override
+    public List<? extends Enum<?>> frameTypes(boolean fromOwner) {
+        return fromOwner ? List.of(Notice.values()) : List.of(Command.values());
     }
 
     @Override

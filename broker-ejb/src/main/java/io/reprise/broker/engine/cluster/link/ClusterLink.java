@@ -7,9 +7,11 @@ import io.reprise.broker.engine.cluster.NodeIdentity;
 import io.reprise.broker.engine.cluster.OwnedEpoch;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import java.util.EnumMap;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One end of a connection between two nodes, from its handshake on. Thread-safe. Lock order: {@code receiving}, then this object. */
@@ -44,7 +47,8 @@ public final class ClusterLink implements Link {
     private final CompletableFuture<Boolean> settled = new CompletableFuture<>();
     private final CompletableFuture<Boolean> peerEnded = new CompletableFuture<>();
     private volatile Map<ServiceId, LinkHandler> handlers = Map.of();
-    private volatile Terms terms = new Terms(new NodeIdentity("", "", ""), 0, 0, false);
+    private volatile Terms terms = new Terms(new NodeIdentity("", "", ""), 0, 0, false, ReleaseCodec.UNANNOUNCED);
+    private volatile Map<ServiceId, List<? extends Enum<?>>> frameTypes = Map.of();
     private volatile boolean established;
     private volatile @Nullable String endReason;
     private volatile long seenCommitNo;
@@ -55,7 +59,8 @@ public final class ClusterLink implements Link {
     private long lastRequestRead;
 
     /** The result of the handshake. The owner holds a {@code damaged} VPN only so that it can be repaired. */
-    public record Terms(NodeIdentity peer, long epoch, long openingCommitNo, boolean damaged) {}
+    public record Terms(
+            NodeIdentity peer, long epoch, long openingCommitNo, boolean damaged, UpgradeSpi.Release peerRelease) {}
 
     /** @param owned null except at the owner's end of a VPN's link */
     ClusterLink(Links links, long id, String member, String vpnName, @Nullable OwnedEpoch owned) {
@@ -72,7 +77,10 @@ public final class ClusterLink implements Link {
                 () -> owned == null ? 0 : owned.lastCommitNo());
         this.sentRequests = new SentRequests(outbox);
         this.receivedRequests = new ReceivedRequests(
-                outbox, links.workers(), () -> links.isStopping() || (owned != null && owned.isDeparting()));
+                outbox,
+                links.workers(),
+                () -> links.isStopping() || (owned != null && owned.isDeparting()),
+                links::formatLevel);
     }
 
     @Override
@@ -93,6 +101,11 @@ public final class ClusterLink implements Link {
     @Override
     public boolean isOpen() {
         return established && endReason == null;
+    }
+
+    @Override
+    public FormatLevel formatLevel() {
+        return links.formatLevel();
     }
 
     @Override
@@ -141,12 +154,14 @@ public final class ClusterLink implements Link {
 
     @Override
     public void send(ServiceId service, byte[] frame) {
+        requireLevel(service, frame);
         outbox.add(new Frame(Frame.Kind.ONE_WAY, service, 0, frame));
         outbox.flush();
     }
 
     @Override
     public CompletableFuture<WireReader> request(ServiceId service, byte[] frame) {
+        requireLevel(service, frame);
         CompletableFuture<WireReader> answer = sentRequests.add(service, frame);
         outbox.flush();
         return answer;
@@ -158,6 +173,18 @@ public final class ClusterLink implements Link {
             return request(service, frame).join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof BrokerException failure ? (BrokerException) failure.fillInStackTrace() : e;
+        }
+    }
+
+    /** An older node would end the link at a frame that it does not know. */
+    private void requireLevel(ServiceId service, byte[] frame) {
+        FormatLevel level = formatLevel();
+        if (level != FormatLevel.LATEST) {
+            level.requireConstant(service);
+            List<? extends Enum<?>> types = frameTypes.getOrDefault(service, List.of());
+            if (!types.isEmpty()) {
+                level.requireConstant(types.get(frame[0]));
+            }
         }
     }
 
@@ -177,6 +204,8 @@ public final class ClusterLink implements Link {
         synchronized (receiving) {
             if (endReason == null && !established) {
                 terms = agreed;
+                frameTypes = services.stream()
+                        .collect(Collectors.toMap(LinkService::id, service -> service.frameTypes(owned != null)));
                 Map<ServiceId, LinkHandler> created = new EnumMap<>(ServiceId.class);
                 services.forEach(service -> created.put(service.id(), factory.apply(service)));
                 handlers = created;

@@ -5,10 +5,12 @@ import io.reprise.broker.engine.cluster.LinkService;
 import io.reprise.broker.engine.cluster.NodeIdentity;
 import io.reprise.broker.engine.cluster.OwnedEpoch;
 import io.reprise.broker.engine.cluster.Transport;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.security.SecureRandom;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,6 +44,7 @@ public final class Links implements Transport.Listener {
     private final Map<Long, ClusterLink> links = new ConcurrentHashMap<>();
     private final Map<CallerKey, Accepted> accepted = new ConcurrentHashMap<>();
     private volatile @Nullable NodeIdentity identity;
+    private volatile UpgradeSpi.Release release = UpgradeSpi.Release.CURRENT;
     private volatile Set<String> members = Set.of();
     private volatile boolean stopping;
 
@@ -73,7 +77,12 @@ public final class Links implements Transport.Listener {
         return memory;
     }
 
-    public void start(NodeIdentity own) {
+    FormatLevel formatLevel() {
+        return engine.formatLevel();
+    }
+
+    public void start(NodeIdentity own, UpgradeSpi.Release ownRelease) {
+        release = ownRelease;
         identity = own;
         transport.start(own, this);
     }
@@ -90,7 +99,7 @@ public final class Links implements Transport.Listener {
         WireWriter greeting = PacketType.GREETING.begin(id).writeVarInt(PacketType.PROTOCOL_VERSION);
         synchronized (this) {
             register(id, link);
-            link.greet(identity().write(greeting).writeString(vpnName));
+            link.greet(ReleaseCodec.append(identity().write(greeting).writeString(vpnName), release));
         }
         return link;
     }
@@ -148,7 +157,12 @@ public final class Links implements Transport.Listener {
             case END -> link.endedByPeer(in.readString(), in.readVarLong());
             case WELCOME -> {
                 var terms = new ClusterLink.Terms(
-                        NodeIdentity.read(in), in.readVarLong(), in.readVarLong(), in.readByte() == 1);
+                        NodeIdentity.read(in),
+                        in.readVarLong(),
+                        in.readVarLong(),
+                        in.readByte() == 1,
+                        ReleaseCodec.read(in));
+                outdated(terms.peer(), terms.peerRelease()).ifPresent(link::abort);
                 link.establish(terms, services.apply(link.vpnName()), service -> service.atCaller(link));
                 changed.run();
             }
@@ -168,20 +182,37 @@ public final class Links implements Transport.Listener {
         }
         NodeIdentity caller = NodeIdentity.read(in);
         String vpnName = in.readString();
+        UpgradeSpi.Release callerRelease = ReleaseCodec.read(in);
         OwnedEpoch owned = engine.owned(vpnName);
         String conflict = identity().conflictWith(caller);
+        Optional<String> outdated = outdated(caller, callerRelease);
         if (!conflict.isEmpty()) {
             refuse(sender, id, conflict);
+        } else if (outdated.isPresent()) {
+            refuse(sender, id, outdated.get());
         } else if (stopping) {
             refuse(sender, id, self + " is stopping");
         } else if (vpnName.equals(NO_VPN)) {
-            accept(id, new ClusterLink(this, id, sender, vpnName, null), new ClusterLink.Terms(caller, 0, 0, false));
+            accept(
+                    id,
+                    new ClusterLink(this, id, sender, vpnName, null),
+                    new ClusterLink.Terms(caller, 0, 0, false, callerRelease));
         } else if (owned == null || owned.isEnding()) {
             refuse(sender, id, self + " has not opened the VPN");
         } else {
-            var terms = new ClusterLink.Terms(caller, owned.epoch(), owned.openingCommitNo(), owned.isDamaged());
+            var terms = new ClusterLink.Terms(
+                    caller, owned.epoch(), owned.openingCommitNo(), owned.isDamaged(), callerRelease);
             accept(id, new ClusterLink(this, id, sender, vpnName, owned), terms);
         }
+    }
+
+    /** Returns why a node is too old. Such a node cannot start any more, but it may have been running outside the view. */
+    private Optional<String> outdated(NodeIdentity peer, UpgradeSpi.Release peerRelease) {
+        FormatLevel level = formatLevel();
+        return peerRelease.supports(level)
+                ? Optional.empty()
+                : Optional.of("the upgrade to format level " + level.number() + " has been finalized, but "
+                        + peerRelease.describe(peer.node()));
     }
 
     /** Waits until the caller's previous link has no running operations, or a rollback could overtake a prepare sent on that link. */
@@ -203,11 +234,13 @@ public final class Links implements Transport.Listener {
         try {
             link.establish(terms, services.apply(link.vpnName()), service -> service.atOwner(link, engine.local()));
             if (link.isOpen()) {
-                link.greet(identity()
-                        .write(PacketType.WELCOME.begin(id))
-                        .writeVarLong(terms.epoch())
-                        .writeVarLong(terms.openingCommitNo())
-                        .writeByte(terms.damaged() ? 1 : 0));
+                link.greet(ReleaseCodec.append(
+                        identity()
+                                .write(PacketType.WELCOME.begin(id))
+                                .writeVarLong(terms.epoch())
+                                .writeVarLong(terms.openingCommitNo())
+                                .writeByte(terms.damaged() ? 1 : 0),
+                        release));
             }
         } catch (RuntimeException e) {
             link.abort("node '" + identity().node() + "' cannot serve it: " + e.getMessage());
@@ -233,9 +266,14 @@ public final class Links implements Transport.Listener {
         }
     }
 
-    /** Keeps the links alive and ends the silent ones. To be called once a second. */
+    /** Keeps the links alive and ends the silent and outdated ones. To be called once a second. */
     public synchronized void secondPassed() {
-        links.values().forEach(ClusterLink::secondPassed);
+        for (ClusterLink link : links.values()) {
+            link.secondPassed();
+            if (link.isOpen()) {
+                outdated(link.terms().peer(), link.terms().peerRelease()).ifPresent(link::abort);
+            }
+        }
     }
 
     /** Refuses new links. */

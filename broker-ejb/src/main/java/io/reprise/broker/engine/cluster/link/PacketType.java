@@ -10,11 +10,11 @@ import java.util.List;
  * {@link #END} and the version in {@link #GREETING} must never change, so that any two versions can reject each other.
  */
 enum PacketType {
-    /** The protocol version, the caller's identity and the VPN's name. */
+    /** The protocol version, the caller's identity, the VPN's name and the caller's release. */
     GREETING,
     /** The reason, and the number of the last request that the sender has read. */
     END,
-    /** The owner's identity, its epoch (takeover number), and the commit number of its takeover. */
+    /** The owner's identity, its epoch (takeover number), the commit number of its takeover, and its release. */
     WELCOME,
     /** A sequence number, the owner's last commit number, and pieces of frames. Without pieces, it keeps the link alive. */
     DATA;

@@ -11,6 +11,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.UpgradeSpi;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,13 +28,13 @@ public final class PeerLinks implements Peers, LinkService {
     private final Map<String, Function<byte[], CompletableFuture<byte[]>>> topics = new ConcurrentHashMap<>();
     private volatile Peer self;
 
-    public PeerLinks(String node, String transactionNodeId) {
-        self = new Peer(node, "", transactionNodeId);
+    public PeerLinks(String node, String transactionNodeId, UpgradeSpi.Release release) {
+        self = new Peer(node, "", transactionNodeId, release);
     }
 
     /** Opens a link to each member that has none. One thread at a time. */
     public void maintain(Links links, String ownAddress) {
-        self = new Peer(self.node(), ownAddress, self.transactionNodeId());
+        self = new Peer(self.node(), ownAddress, self.transactionNodeId(), self.release());
         byAddress.values().removeIf(link -> link.endReason() != null);
         for (String member : links.members()) {
             if (!member.equals(ownAddress)) {
@@ -49,8 +50,11 @@ public final class PeerLinks implements Peers, LinkService {
 
     @Override
     public List<Peer> members() {
-        Stream<Peer> others = open().map(link ->
-                new Peer(link.peerNode(), link.member(), link.terms().peer().transactionNodeId()));
+        Stream<Peer> others = open().map(link -> new Peer(
+                link.peerNode(),
+                link.member(),
+                link.terms().peer().transactionNodeId(),
+                link.terms().peerRelease()));
         return Stream.concat(Stream.of(self), others)
                 .sorted(Comparator.comparing(Peer::node))
                 .toList();

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.cluster.codec.ValueCodec;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.WireReader;
 import java.util.concurrent.CompletableFuture;
@@ -24,12 +25,14 @@ final class ReceivedRequests {
     private final Outbox outbox;
     private final Executor workers;
     private final BooleanSupplier departing;
+    private final Supplier<FormatLevel> level;
     private final CompletableFuture<Boolean> finished = new CompletableFuture<>();
     private int running;
     private boolean closed;
 
     /** @param departing whether this node is giving the VPN up */
-    ReceivedRequests(Outbox outbox, Executor workers, BooleanSupplier departing) {
+    ReceivedRequests(Outbox outbox, Executor workers, BooleanSupplier departing, Supplier<FormatLevel> level) {
+        this.level = level;
         this.outbox = outbox;
         this.workers = workers;
         this.departing = departing;
@@ -99,7 +102,9 @@ final class ReceivedRequests {
             if (cause instanceof BrokerException refusal) {
                 boolean repeatable = refusal instanceof NotExecutedException
                         || (NotExecutedException.isDeparture(refusal.code()) && departing.getAsBoolean());
-                send(repeatable ? Frame.Kind.NOT_EXECUTED : Frame.Kind.FAILURE, FAILURES.encode(refusal));
+                send(
+                        repeatable ? Frame.Kind.NOT_EXECUTED : Frame.Kind.FAILURE,
+                        FAILURES.at(level.get()).encode(refusal));
             } else {
                 LOG.log(System.Logger.Level.ERROR, "A request from another node failed", cause);
                 failInternally();

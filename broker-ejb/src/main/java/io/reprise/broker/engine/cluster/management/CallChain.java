@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.cluster.management;
 
 import io.reprise.broker.engine.cluster.codec.ValueCodec;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import java.lang.reflect.InvocationTargetException;
@@ -47,13 +48,18 @@ record CallChain(List<Step> steps) {
         return result;
     }
 
-    byte[] encode() {
+    byte[] encode(FormatLevel level) {
         WireWriter out = new WireWriter(256);
         for (Step step : steps) {
+            level.require(
+                    FormatLevel.of(step.method()),
+                    "The operation " + step.method().getName());
             out.writeString(ForwardedMethods.signature(step.method()));
             Type[] types = step.method().getGenericParameterTypes();
             for (int i = 0; i < types.length; i++) {
-                ValueCodec.ofType(types[i]).writeNullable(out, step.arguments().get(i));
+                ValueCodec.ofType(types[i])
+                        .at(level)
+                        .writeNullable(out, step.arguments().get(i));
             }
         }
         return out.toByteArray();
@@ -72,8 +78,8 @@ record CallChain(List<Step> steps) {
         return new CallChain(steps);
     }
 
-    byte[] encodeResult(@Nullable Object result) {
-        return result == null ? new byte[0] : resultCodec().encode(result);
+    byte[] encodeResult(@Nullable Object result, FormatLevel level) {
+        return result == null ? new byte[0] : resultCodec().at(level).encode(result);
     }
 
     @Nullable

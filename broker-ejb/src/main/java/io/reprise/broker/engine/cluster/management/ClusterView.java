@@ -6,12 +6,14 @@ import io.reprise.broker.engine.cluster.codec.ValueCodec;
 import io.reprise.broker.engine.owner.Owner;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.Cluster;
 import io.reprise.broker.model.management.NodeView;
 import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.spi.ClusterSpi;
+import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
@@ -57,8 +59,12 @@ public final class ClusterView implements ClusterSpi, Cluster.Calls {
         Alarms alarms = routes.local().shared(Alarms.class, Alarms::new);
         peers.serve(ALARMS_TOPIC, request -> {
             String vpn = VPN_NAME.decode(request);
-            return CompletableFuture.completedFuture(
-                    ALARMS.encode(vpn.equals(ALL_VPNS) ? alarms.list() : alarms.list(vpn)));
+            FormatLevel level = UpgradeSpi.of(routes.local()).level();
+            List<AlarmView> readable = (vpn.equals(ALL_VPNS) ? alarms.list() : alarms.list(vpn))
+                    .stream()
+                            .filter(alarm -> level.allows(FormatLevel.ofConstant(alarm.code())))
+                            .toList();
+            return CompletableFuture.completedFuture(ALARMS.at(level).encode(readable));
         });
     }
 

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The fixed list of methods that another node may call. They are identified by signature, so later versions can add methods. */
-final class ForwardedMethods {
+public final class ForwardedMethods {
     static final Set<Class<?>> INTERFACES = Set.of(
             VpnManagement.class,
             AdministrationSpi.class,
@@ -40,11 +40,11 @@ final class ForwardedMethods {
 
     private ForwardedMethods() {}
 
-    static Stream<Method> all() {
+    public static Stream<Method> all() {
         return INTERFACES.stream().flatMap(type -> Stream.of(type.getMethods())).distinct();
     }
 
-    static String signature(Method method) {
+    public static String signature(Method method) {
         return method.getDeclaringClass().getSimpleName() + "." + method.getName()
                 + Stream.of(method.getParameterTypes())
                         .map(Class::getSimpleName)

@@ -23,7 +23,7 @@ public final class ManagementService implements LinkService {
             public void requested(WireReader frame, Reply reply) {
                 reply.answerFromWorker(() -> {
                     CallChain chain = CallChain.read(frame);
-                    return chain.encodeResult(chain.run(management));
+                    return chain.encodeResult(chain.run(management), link.formatLevel());
                 });
             }
         };

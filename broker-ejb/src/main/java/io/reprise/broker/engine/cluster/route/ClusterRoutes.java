@@ -95,7 +95,7 @@ public final class ClusterRoutes implements Routes, Membership {
         workers = member.linkWorkers().apply(pools.startElastic("link"));
         timer = pools.start("cluster", 1);
         maintenance = new SerialWork(timer, this::maintain);
-        peers = new PeerLinks(settings.node(), member.transactionNodeId());
+        peers = new PeerLinks(settings.node(), member.transactionNodeId(), member.release());
         reports = new OwnerReports(engine, peers);
         List<LinkService> ofPeers = List.of(peers);
         List<LinkService> ofVpns = List.of(
@@ -127,7 +127,8 @@ public final class ClusterRoutes implements Routes, Membership {
             return true;
         }
         try {
-            links.start(new NodeIdentity(settings.node(), member.transactionNodeId(), databaseId.get()));
+            links.start(
+                    new NodeIdentity(settings.node(), member.transactionNodeId(), databaseId.get()), member.release());
         } catch (RuntimeException e) {
             if (!joinProblem.equals(e.getMessage())) {
                 joinProblem = String.valueOf(e.getMessage());

@@ -9,12 +9,18 @@ import io.reprise.broker.engine.cluster.OwnedEpoch;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.spi.BrokerSpi;
 import java.time.Duration;
+import java.util.List;
 
 /** Runs other nodes' work units and XA steps at the owner. A request stays queued for at most the timeout. */
 public record SendService(ClusterEngine engine, Duration timeout) implements LinkService {
     @Override
     public ServiceId id() {
         return ServiceId.SEND;
+    }
+
+    @Override
+    public List<? extends Enum<?>> frameTypes(boolean fromOwner) {
+        return List.of(Step.values());
     }
 
     @Override

@@ -16,8 +16,11 @@ import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.cluster.Transport;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -42,12 +45,25 @@ class LinksTest {
     private final BlockingQueue<Reply> requests = new LinkedBlockingQueue<>();
     private final BlockingQueue<ClusterLink> accepted = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> endReasons = new LinkedBlockingQueue<>();
+    private volatile List<FrameType> frameTypes = List.of();
     private final Member owner = join("a", "a", "db");
     private final Member caller = join("b", "b", "db");
 
     private record Member(Links links, InMemoryNetwork.Port port) {}
 
+    private enum FrameType {
+        RELEASED,
+        @SinceLevel(2)
+        ADDED
+    }
+
     private final class Service implements LinkService, LinkHandler {
+
+        @Override
+        public List<? extends Enum<?>> frameTypes(boolean fromOwner) {
+            return frameTypes;
+        }
+
         @Override
         public ServiceId id() {
             return ServiceId.SEND;
@@ -72,11 +88,13 @@ class LinksTest {
 
     private Member join(String node, String transactionNodeId, String database) {
         ClusterEngine withoutVpns = (ClusterEngine) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {ClusterEngine.class}, (proxy, method, arguments) -> null);
+                getClass().getClassLoader(),
+                new Class<?>[] {ClusterEngine.class},
+                (proxy, method, arguments) -> method.getName().equals("formatLevel") ? FormatLevel.ONE : null);
         InMemoryNetwork.Port port = network.port(node);
         Links links = new Links(
                 port, withoutVpns, workers, new MemoryBudget(0, task -> {}), vpn -> List.of(new Service()), () -> {});
-        links.start(new NodeIdentity(node, transactionNodeId, database));
+        links.start(new NodeIdentity(node, transactionNodeId, database), UpgradeSpi.Release.CURRENT);
         ports.add(port);
         ports.forEach(InMemoryNetwork.Port::awaitDelivered);
         return new Member(links, port);
@@ -228,5 +246,21 @@ class LinksTest {
         link.retire("stopping");
 
         assertThat(link.peerEnded()).isDone();
+    }
+
+    @Test
+    void refusesAFrameAboveTheFormatLevelAndStaysOpen() throws InterruptedException {
+        frameTypes = List.of(FrameType.values());
+        ClusterLink link = open();
+        byte[] added = {(byte) FrameType.ADDED.ordinal()};
+
+        assertThatThrownBy(() -> link.send(ServiceId.SEND, added)).hasMessageContaining("reprise upgrade finalize");
+        assertThatThrownBy(() -> link.call(ServiceId.SEND, added))
+                .hasMessageContaining("FrameType ADDED needs format level 2");
+
+        CompletableFuture<WireReader> answer =
+                link.request(ServiceId.SEND, new byte[] {(byte) FrameType.RELEASED.ordinal()});
+        requests.take().answer(EMPTY);
+        assertThat(answer.join().hasMore()).isFalse();
     }
 }

@@ -1,0 +1,111 @@
+package io.reprise.broker.engine.store;
+
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.model.format.FormatLevel;
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mariadb.jdbc.MariaDbDataSource;
+
+@NullMarked
+class L37FormatLevelTest {
+
+    private static final long RELEASED_VERSION = 18;
+
+    private final MariaDbServer server = MariaDbServer.shared();
+    private final String schema = server.newDatabase();
+
+    @Test
+    void onlyASingleServerWithoutALiveOwnerRaisesTheLevelAtItsStart() throws SQLException {
+        try (Database held = connect(UpgradePolicy.HOLD)) {
+            assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(FormatLevel.ONE);
+            try (VpnStore owned = held.openVpn("default", "active")) {
+                assertThat(owned.formatLevel()).isEqualTo(FormatLevel.ONE);
+                assertThat(levelAtStart(UpgradePolicy.AUTOMATIC)).isEqualTo(FormatLevel.ONE);
+            }
+            assertThat(recordedVersion()).isEqualTo(RELEASED_VERSION);
+            soon().until(() -> number("SELECT IS_FREE_LOCK('" + OwnerLock.name(schema, "default") + "')") == 1);
+
+            assertThat(levelAtStart(UpgradePolicy.AUTOMATIC)).isEqualTo(FormatLevel.TWO);
+
+            try (VpnStore owned = held.openVpn("default", "standby")) {
+                assertThat(owned.formatLevel()).as("a takeover reads the level").isEqualTo(FormatLevel.TWO);
+            }
+            assertThat(levelAtStart(UpgradePolicy.HOLD)).isEqualTo(FormatLevel.TWO);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 12})
+    void aClusterMigratesASchemaThatCannotRollAllTheWay(int version) throws SQLException {
+        SchemaMigration.run(dataSource(server.user(), server.password()), false, version);
+
+        assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(FormatLevel.TWO);
+    }
+
+    @Test
+    void aMissingPrivilegeLeavesTheWayBackOpen() throws SQLException {
+        levelAtStart(UpgradePolicy.HOLD);
+        server.execute("GRANT SELECT, INSERT, UPDATE, DELETE ON " + schema + ".* TO no_ddl@'%' IDENTIFIED BY 'no_ddl'");
+        LevelTable levels = new SqlLevelTable(dataSource("no_ddl", "no_ddl"), false, UpgradePolicy.HOLD);
+
+        assertThatThrownBy(levels::excludeOlderBrokers).hasMessageContaining("CREATE command denied");
+
+        assertThat(levels.excludesOlderBrokers()).isFalse();
+        assertThat(recordedVersion()).isEqualTo(RELEASED_VERSION);
+    }
+
+    @Test
+    void anInterruptedFinalizingKeepsTheOldLevelAndCanBeCompleted() {
+        try (Database first = connect(UpgradePolicy.HOLD)) {
+            first.levels().excludeOlderBrokers();
+
+            try (Database second = connect(UpgradePolicy.ROLLING)) {
+                assertThat(second.levels().level()).isEqualTo(FormatLevel.ONE);
+                assertThat(second.levels().excludesOlderBrokers()).isTrue();
+                second.levels().raise();
+            }
+
+            assertThat(first.levels().refresh()).isEqualTo(FormatLevel.TWO);
+        }
+    }
+
+    private FormatLevel levelAtStart(UpgradePolicy policy) {
+        try (Database database = connect(policy)) {
+            return database.levels().level();
+        }
+    }
+
+    private Database connect(UpgradePolicy policy) {
+        return Database.connect(
+                server.url(schema),
+                server.user(),
+                server.password(),
+                DatabaseOptions.defaults().withUpgrade(policy));
+    }
+
+    private DataSource dataSource(String user, String password) throws SQLException {
+        MariaDbDataSource dataSource = new MariaDbDataSource(server.url(schema));
+        dataSource.setUser(user);
+        dataSource.setPassword(password);
+        return dataSource;
+    }
+
+    /** The previous release decides by this query whether it may start. */
+    private long recordedVersion() throws SQLException {
+        return number("SELECT MAX(CAST(version AS SIGNED)) FROM reprise_schema_history");
+    }
+
+    private long number(String query) throws SQLException {
+        try (Connection connection = server.connect(schema)) {
+            return SchemaMigration.queryLong(connection, query);
+        }
+    }
+}

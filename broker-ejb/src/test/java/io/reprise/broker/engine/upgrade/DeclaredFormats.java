@@ -1,0 +1,195 @@
+package io.reprise.broker.engine.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import io.reprise.broker.engine.cluster.codec.ValueCodec;
+import io.reprise.broker.engine.cluster.management.ForwardedMethods;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.forwarding.SinceLevel;
+import io.reprise.broker.model.management.ReplayLogAttributes;
+import io.reprise.broker.model.management.VpnAttributes;
+import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.settings.AttributeList;
+import io.reprise.broker.model.settings.AttributeType;
+import jakarta.persistence.Entity;
+import jakarta.persistence.MappedSuperclass;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Describes the types, methods, attributes and columns that are stored or sent at the oldest format level, one per line. */
+final class DeclaredFormats {
+
+    private static final String ROOT = "io.reprise.broker.";
+
+    /** The types that hand-written codecs encode. Their enums count by ordinal. */
+    private static final List<String> HAND_WRITTEN = List.of(
+            "engine.log.EntryHead",
+            "engine.slot.SlotUnit",
+            "engine.state.BacklogRoles$Role",
+            "engine.state.KeyTable$Kind",
+            "engine.log.KeyDigest$Use",
+            "model.replay.ReplayState",
+            "model.message.DeliveryMode",
+            "model.message.BodyKind",
+            "model.message.Envelope",
+            "model.spi.consumer.DeliveryAction",
+            "engine.cluster.NodeIdentity",
+            "engine.cluster.link.PacketType",
+            "engine.cluster.link.Frame",
+            "engine.cluster.delivery.Command",
+            "engine.cluster.delivery.Notice",
+            "engine.cluster.send.Step",
+            "engine.cluster.body.BodyRequest");
+
+    /** The types whose derived codec is in no constant. */
+    private static final List<String> ANSWERS = List.of(
+            "engine.cluster.live.LiveCall$Batch",
+            "engine.cluster.live.LiveCall$CursorState",
+            "model.live.LiveStatistics");
+
+    private final Set<String> lines = new TreeSet<>();
+
+    private DeclaredFormats() {}
+
+    static Set<String> describe() throws ClassNotFoundException {
+        DeclaredFormats formats = new DeclaredFormats();
+        for (String name : HAND_WRITTEN) {
+            formats.addType(Class.forName(ROOT + name), true);
+        }
+        for (String name : ANSWERS) {
+            formats.addType(Class.forName(ROOT + name), false);
+        }
+        ForwardedMethods.all().filter(DeclaredFormats::isReleased).forEach(formats::addMethod);
+        fieldsIn("engine.cluster")
+                .filter(field -> field.getType() == ValueCodec.class)
+                .forEach(field -> formats.addType(field.getGenericType(), false));
+        fieldsIn("model.store").filter(DeclaredFormats::isColumn).forEach(formats::addColumn);
+        Stream.of(VpnAttributes.ALL, ReplayLogAttributes.ALL).forEach(formats::addAttributes);
+        releasedConstants(EndpointKind.class)
+                .forEach(kind -> formats.addAttributes(
+                        EndpointSettings.defaults((EndpointKind) kind).values().declaration()));
+        releasedConstants(ObjectKind.class).forEach(kind -> formats.addAttributes(((ObjectKind) kind).attributes()));
+        return formats.lines;
+    }
+
+    private static Stream<Field> fieldsIn(String packageName) {
+        return new ClassFileImporter()
+                .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages(ROOT + packageName).stream()
+                        .filter(type -> !type.getPackageName().endsWith(".jgroups"))
+                        .map(JavaClass::reflect)
+                        .filter(DeclaredFormats::isReleased)
+                        .flatMap(type -> Stream.of(type.getDeclaredFields()));
+    }
+
+    /** Hibernate selects every field of an entity, so none can be excused by its level. */
+    private static boolean isColumn(Field field) {
+        Class<?> owner = field.getDeclaringClass();
+        return !Modifier.isStatic(field.getModifiers())
+                && (owner.isAnnotationPresent(Entity.class) || owner.isAnnotationPresent(MappedSuperclass.class));
+    }
+
+    private void addColumn(Field field) {
+        lines.add("column " + name(field.getDeclaringClass()) + "." + field.getName() + ": " + name(field.getType()));
+    }
+
+    private void addMethod(Method method) {
+        List<Type> types = Stream.concat(
+                        Stream.of(method.getGenericParameterTypes()), Stream.of(method.getGenericReturnType()))
+                .toList();
+        lines.add("method " + ForwardedMethods.signature(method) + ": "
+                + types.stream().map(DeclaredFormats::name).toList());
+        types.forEach(type -> addType(type, false));
+    }
+
+    private void addAttributes(AttributeList list) {
+        list.all().stream()
+                .filter(attribute -> attribute.level() == FormatLevel.OLDEST)
+                .forEach(attribute -> lines.add("attribute " + list.ofWhat() + "." + attribute.name() + " = '"
+                        + list.defaults().toStoredMap().get(attribute.name()) + "': "
+                        + (attribute.type() instanceof AttributeType.Choice<?> choice
+                                ? releasedWords(choice)
+                                : attribute.allowed())));
+    }
+
+    private static <E extends Enum<E>> List<String> releasedWords(AttributeType.Choice<E> choice) {
+        return releasedConstants(choice.type())
+                .map(choice.type()::cast)
+                .map(choice.word())
+                .toList();
+    }
+
+    private void addType(Type type, boolean byOrdinal) {
+        if (type instanceof ParameterizedType generic) {
+            Stream.of(generic.getActualTypeArguments()).forEach(argument -> addType(argument, byOrdinal));
+        } else if (type instanceof Class<?> plain && isReleased(plain)) {
+            if (plain.isEnum()) {
+                addEnum(plain, byOrdinal);
+            } else if (plain.isRecord()) {
+                addRecord(plain, byOrdinal);
+            } else if (plain.isSealed()) {
+                Stream.of(plain.getPermittedSubclasses()).forEach(permitted -> addType(permitted, byOrdinal));
+            }
+        }
+    }
+
+    private void addEnum(Class<?> type, boolean byOrdinal) {
+        List<String> names = releasedConstants(type).map(Enum::name).sorted().toList();
+        lines.add("enum " + name(type) + ": "
+                + (byOrdinal
+                        ? releasedConstants(type)
+                                .map(constant -> constant.ordinal() + " " + constant.name())
+                                .toList()
+                        : names));
+        for (Field constant : type.getFields()) {
+            SinceLevel since = constant.getAnnotation(SinceLevel.class);
+            if (since != null && (type == ErrorCode.class || !since.fallback().isEmpty())) {
+                assertThat(since.fallback()).as("the fallback of %s", constant).isIn(names);
+            }
+        }
+    }
+
+    private void addRecord(Class<?> type, boolean byOrdinal) {
+        List<String> members = new ArrayList<>();
+        RecordComponent[] components = type.getRecordComponents();
+        for (int i = 0; i < components.length; i++) {
+            if (isReleased(components[i])) {
+                assertThat(members)
+                        .as("the new components of %s come last", type)
+                        .hasSize(i);
+                members.add(name(components[i].getGenericType()) + " " + components[i].getName());
+                addType(components[i].getGenericType(), byOrdinal);
+            }
+        }
+        lines.add("record " + name(type) + ": " + members);
+    }
+
+    private static Stream<Enum<?>> releasedConstants(Class<?> type) {
+        return Stream.of(type.getEnumConstants())
+                .<Enum<?>>map(constant -> (Enum<?>) constant)
+                .filter(constant -> FormatLevel.ofConstant(constant) == FormatLevel.OLDEST);
+    }
+
+    private static boolean isReleased(AnnotatedElement declaration) {
+        return FormatLevel.of(declaration) == FormatLevel.OLDEST;
+    }
+
+    private static String name(Type type) {
+        return type.getTypeName().replaceAll("\\b[a-z]+\\.", "");
+    }
+}
