@@ -30,6 +30,16 @@
       <artifactId>commonmark</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -73,7 +83,7 @@ commit.checkout=${commit.checkout}
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Test support for the other modules: documentation checks and random seeds -->
+            <!-- Test support for the other modules: documentation checks, random seeds and polling -->
             <id>documentation-tests</id>
             <goals>
               <goal>test-jar</goal>
