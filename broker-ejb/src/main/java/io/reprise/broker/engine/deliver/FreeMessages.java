@@ -20,6 +20,9 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
 final class FreeMessages {
     static final long NONE = -1;
 
+    /** Merging a range costs as much as the block of 65,536 ids that it falls in, however short the range is. */
+    private static final int MIN_MERGED_RANGE = 4_096;
+
     /** By partition, then by priority. All endpoints have a partition 0. */
     private final List<Roaring64Bitmap[]> partitions = new ArrayList<>(List.<Roaring64Bitmap[]>of(empty()));
     /**
@@ -134,12 +137,13 @@ final class FreeMessages {
 
     /**
      * Adds an inclusive range. Each block of the bitmap begins with a single id, because a block that is created from a range is
-     * run-length encoded, which makes later removals slow.
+     * run-length encoded, which makes later removals slow. A short range is added id by id.
      */
     void addRange(int lane, long firstMsgId, long lastMsgId) {
         long first = firstMsgId;
         while (first <= lastMsgId) {
-            long last = index != null || router.isUsed() ? first : Math.min(lastMsgId, first | 0xFFFF);
+            boolean singly = index != null || router.isUsed() || lastMsgId - first < MIN_MERGED_RANGE;
+            long last = singly ? first : Math.min(lastMsgId, first | 0xFFFF);
             add(lane, first);
             if (last > first) {
                 ids(lane).addRange(first, last + 1);

@@ -8,8 +8,9 @@ import io.reprise.broker.model.message.Message;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs in its own JVM, to limit the heap and to disable the engine's assertions, which keep a record per message. */
 @Tag("bench")
@@ -18,9 +19,10 @@ final class ColdBacklogTest {
     private static final int LARGE = 10_000_000;
     private static final int PER_TRANSACTION = 1_000;
 
-    @Test
+    @ParameterizedTest
+    @EnumSource
     @Timeout(900)
-    void tenMillionMessagesFitASmallHeapAndDrainAsFastAsFew() throws Exception {
+    void tenMillionMessagesFitASmallHeapAndDrainAsFastAsFew(ScalingBroker.Data data) throws Exception {
         Process child = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xms256m",
@@ -28,7 +30,8 @@ final class ColdBacklogTest {
                         "-XX:+ExitOnOutOfMemoryError",
                         "-cp",
                         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        ColdBacklogTest.class.getName())
+                        ColdBacklogTest.class.getName(),
+                        data.name())
                 .redirectErrorStream(true)
                 .start();
         try {
@@ -41,7 +44,7 @@ final class ColdBacklogTest {
     }
 
     public static void main(String[] arguments) {
-        try (ScalingBroker broker = new ScalingBroker()) {
+        try (ScalingBroker broker = new ScalingBroker(ScalingBroker.Data.valueOf(arguments[0]))) {
             broker.engine().createQueue("q");
             drainRate(broker, SMALL); // warm-up
             double small = drainRate(broker, SMALL);

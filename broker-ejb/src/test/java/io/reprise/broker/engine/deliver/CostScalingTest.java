@@ -34,7 +34,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -42,6 +44,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * leaves out the database, the JIT compiler and the garbage collector.
  */
 @Tag("bench")
+@ParameterizedClass
+@EnumSource(ScalingBroker.Data.class)
 class CostScalingTest {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final int SAMPLES = 3;
@@ -49,8 +53,12 @@ class CostScalingTest {
     private static final int SELECTED_MESSAGES = 10_000;
     private static final int BODY_BYTES = 1_500;
 
-    private final ScalingBroker broker = new ScalingBroker();
+    private final ScalingBroker broker;
     private final ExecutorService consumerThreads = Executors.newFixedThreadPool(100);
+
+    CostScalingTest(ScalingBroker.Data data) {
+        broker = new ScalingBroker(data);
+    }
 
     @AfterEach
     void close() {

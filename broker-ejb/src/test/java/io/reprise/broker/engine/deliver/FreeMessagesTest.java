@@ -2,11 +2,15 @@ package io.reprise.broker.engine.deliver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.reprise.broker.engine.state.IdRanges;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the set of an endpoint's messages that are ready for delivery ("free"). */
 class FreeMessagesTest {
@@ -35,5 +39,25 @@ class FreeMessagesTest {
                         .toArray())
                 .isEqualTo(LongStream.concat(LongStream.of(high), LongStream.of(low))
                         .toArray());
+    }
+
+    /** Merging a range into a bitmap copies the block that it falls in, so allocation shows the work without a clock. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 7, 100, 5_000})
+    void loadingInterleavedIdsDoesNotCopyTheBitmapForEachRange(int rangeLength) {
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        new FreeMessages(new Partitions()).addRange(4, 1, 200_000); // loads the classes
+        int ranges = 15_000 / rangeLength;
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        for (long range = 0; range < ranges; range++) {
+            long first = range * (rangeLength + 1) + 1;
+            free.addRange(4, first, first + rangeLength - 1);
+        }
+
+        assertThat((threads.getCurrentThreadAllocatedBytes() - before) / free.size())
+                .as("bytes per message")
+                .isLessThan(300);
+        assertThat(free.size()).isEqualTo((long) ranges * rangeLength);
     }
 }

@@ -7,8 +7,6 @@ import static io.reprise.broker.engine.fixture.ScalingBroker.seconds;
 import static io.reprise.broker.engine.fixture.ScalingBroker.toQueue;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.change.ConfigurationDraft;
-import io.reprise.broker.engine.change.EndpointSteps;
 import io.reprise.broker.engine.fixture.ScalingBroker;
 import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.log.CommitBlock;
@@ -26,25 +24,31 @@ import io.reprise.broker.model.topic.TopicName;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Measures storage operations at one size and at ten times that size; see docs/benchmarks.md. */
 @Tag("bench")
+@ParameterizedClass
+@EnumSource(ScalingBroker.Data.class)
 @Timeout(1_200)
 class StorageScalingTest {
-    private final ScalingBroker broker = new ScalingBroker();
+    private final ScalingBroker broker;
     private final Random random = new Random(Seeds.seed());
+
+    StorageScalingTest(ScalingBroker.Data data) {
+        broker = new ScalingBroker(data);
+    }
 
     @AfterEach
     void close() {
@@ -223,11 +227,7 @@ class StorageScalingTest {
     }
 
     private double temporaryQueue(int from, int to) {
-        ConfigurationDraft.commit(
-                broker.core(),
-                draft -> IntStream.range(from, to)
-                        .forEach(i -> new EndpointSteps(draft)
-                                .create(EndpointKind.QUEUE, "q" + i, TestVpn.queue(), List.of())));
+        broker.createQueues("q", from, to);
         return report(
                 to + " queues, temporary queue, us",
                 micros(

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Measures the {@link EntryIndex} of a backlog that was sent one message per commit, which is its worst case. */
 @Tag("bench")
 class EntryIndexScalingTest {
     @ParameterizedTest
-    @ValueSource(ints = {1_000_000, 10_000_000})
-    void staysSmallAndIsNotScanned(int entries) {
+    @CsvSource({"1000000, 1", "10000000, 1", "1000000, 1000", "10000000, 1000"})
+    void staysSmallAndIsNotScanned(int entries, int interleavedQueues) {
         long empty = heapBytes();
         EntryIndex index = new EntryIndex();
         for (int entry = 1; entry <= entries; entry++) {
@@ -31,7 +31,10 @@ class EntryIndexScalingTest {
         }
         long start = System.nanoTime();
         index.beginRecount(new LogTotals());
-        LongStream.rangeClosed(1, entries).forEach(index::retain);
+        for (int queue = 1; queue <= interleavedQueues; queue++) {
+            LongStream.iterate(queue, id -> id <= entries, id -> id + interleavedQueues)
+                    .forEach(index::retain);
+        }
         index.endRecount();
         double recountSeconds = (System.nanoTime() - start) / 1e9;
 

@@ -9,6 +9,7 @@ import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.testing.Seeds;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -30,11 +31,21 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Measures delivery at two sizes through Jakarta Messaging; see "Scaling" in docs/benchmarks.md. */
 @Tag("bench")
+@ParameterizedClass(name = "{0} other queues")
+@ValueSource(ints = {0, 1_000})
 class DeliveryScalingTest extends EmbeddedFixture {
     private static final String CACHE_SIZE = "reprise.engine.cacheSize";
+
+    /** Every third id belongs to one of this many other queues, each of which keeps only its newest message. */
+    @Parameter
+    int neighbours;
 
     private interface Preparation {
         void apply(MessageProducer producer, Message message, int number) throws JMSException;
@@ -49,6 +60,15 @@ class DeliveryScalingTest extends EmbeddedFixture {
     static void shrinkCache() {
         System.setProperty(CACHE_SIZE, "1");
         restart();
+    }
+
+    @BeforeParameterizedClassInvocation
+    static void createNeighbours(int count) {
+        EndpointSettings lastValue =
+                EndpointSettings.clientCreated(EndpointKind.QUEUE).with(EndpointAttributes.MAX_SPOOL_USAGE, 0L);
+        for (int i = 0; i < count; i++) {
+            broker.administration().createEndpoint(EndpointKind.QUEUE, "neighbour" + i, lastValue, List.of());
+        }
     }
 
     @AfterAll
@@ -194,10 +214,16 @@ class DeliveryScalingTest extends EmbeddedFixture {
     private void send(int count, Preparation preparation) throws JMSException {
         try (Session session = session(Session.SESSION_TRANSACTED)) {
             MessageProducer producer = session.createProducer(queue);
+            MessageProducer toNeighbours = session.createProducer(null);
+            Random random = new Random(Seeds.seed());
             for (int i = 0; i < count; i++) {
                 Message message = session.createTextMessage("m");
                 preparation.apply(producer, message, i);
                 producer.send(message);
+                if (neighbours > 0 && i % 2 == 1) {
+                    toNeighbours.send(
+                            session.createQueue("neighbour" + random.nextInt(neighbours)), session.createMessage());
+                }
                 if (i % 200 == 199) {
                     session.commit();
                 }
