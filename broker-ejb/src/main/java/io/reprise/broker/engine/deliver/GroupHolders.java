@@ -16,7 +16,7 @@ import java.util.TreeMap;
 final class GroupHolders {
     private final FreeMessages free;
     private final Claims claims;
-    private final Map<Long, Hold> byGroup = new HashMap<>(0);
+    private final TreeMap<Long, Hold> byGroup = new TreeMap<>();
 
     /** The parked messages that only one session may take, by id. No inner map is empty. */
     private final Map<EngineSession, TreeMap<Long, Hold>> offers = new HashMap<>(0);
@@ -97,6 +97,12 @@ final class GroupHolders {
         } else if (ofSession.isEmpty()) {
             offers.remove(hold.session);
         }
+    }
+
+    /** Returns the lowest held group at or above this one, or {@link FreeMessages#NONE}. */
+    long heldFrom(long group) {
+        Long held = byGroup.ceilingKey(group);
+        return held == null ? NONE : held;
     }
 
     boolean hasNextForAny() {

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.deliver;
 import static io.reprise.broker.engine.deliver.FreeMessages.NONE;
 
 import io.reprise.broker.engine.collection.PackedTable;
+import io.reprise.broker.engine.log.GroupId;
 import io.reprise.broker.engine.log.Lanes;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,6 +27,11 @@ final class GroupOrder {
     private static final int TENTATIVE = 3;
     private static final int NOT_QUEUED = 0;
 
+    /** The tables have a {@link GroupId}'s digest in the low bits, so that groups with the same checksum are neighbours. */
+    private static final int DIGEST_BITS = 31;
+
+    private static final long DIGEST_MASK = (1L << DIGEST_BITS) - 1;
+
     private final FreeMessages free;
     private final GroupHolders holders;
 
@@ -40,6 +46,8 @@ final class GroupOrder {
 
     private final Map<EngineSession, Long> examined = new HashMap<>(0);
 
+    private boolean hadGroupWithoutDigest;
+
     GroupOrder(FreeMessages free, Claims claims) {
         this.free = free;
         this.holders = new GroupHolders(free, claims);
@@ -48,7 +56,9 @@ final class GroupOrder {
     /** Records the group of a message before it is offered. Does nothing for group 0. */
     void add(long msgId, long group) {
         if (group != 0) {
-            byId.put(msgId, group, NOT_QUEUED, 0);
+            hadGroupWithoutDigest |= GroupId.digest(group) == 0;
+            long checksum = Integer.toUnsignedLong(GroupId.checksum(group));
+            byId.put(msgId, (checksum << DIGEST_BITS) | GroupId.digest(group), NOT_QUEUED, 0);
         }
     }
 
@@ -158,7 +168,22 @@ final class GroupOrder {
     }
 
     private long @Nullable [] row(long msgId) {
-        return byId.isEmpty() ? null : byId.get(msgId);
+        long[] row = byId.isEmpty() ? null : byId.get(msgId);
+        if (row != null && hadGroupWithoutDigest && row[RANK] == NOT_QUEUED) {
+            row[GROUP] = busyEquivalent(row[GROUP]);
+        }
+        return row;
+    }
+
+    /**
+     * A group has two ids while messages from both format levels wait, and only the checksum shows that they belong together.
+     * Returns the one that is already held or queued, so that the message takes its turn there.
+     */
+    private long busyEquivalent(long group) {
+        long withoutDigest = group & ~DIGEST_MASK;
+        long[] queued = queues.higher(withoutDigest, BEFORE_ALL, BEFORE_ALL);
+        long busy = FreeMessages.earlier(queued == null ? NONE : queued[0], holders.heldFrom(withoutDigest));
+        return busy == withoutDigest || (busy & ~DIGEST_MASK) == group ? busy : group;
     }
 
     /** A message that has started ranks before all that have not, whatever their priority. */

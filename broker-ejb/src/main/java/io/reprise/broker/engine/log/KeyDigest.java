@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.log;
 
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.Sha256;
 import io.reprise.broker.model.message.WireWriter;
 import java.nio.ByteBuffer;
@@ -13,7 +14,9 @@ public record KeyDigest(long high, long low) {
     enum Use {
         DUPLICATE_ID,
         SCHEDULE,
-        LAST_VALUE
+        LAST_VALUE,
+        @SinceLevel(2)
+        GROUP
     }
 
     /** @param scope the destination, or for a last value the name of its property */

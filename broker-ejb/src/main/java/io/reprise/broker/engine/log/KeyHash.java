@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** The CRC-32C of the UTF-8 form of a message's partition key. Users may rely on it, so it never changes. */
 public final class KeyHash {
     /** The key's property [JMS 3.1 §3.5.9]. */
-    private static final String PROPERTY = "JMSXGroupID";
+    static final String PROPERTY = "JMSXGroupID";
 
     private KeyHash() {}
 

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.log;
 
 import io.reprise.broker.engine.log.KeyDigest.Use;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The keys of a message, as its {@link MessageSlot} stores them. An XA commit, a replay and a move therefore need not
  * read the body [LOG.md L31].
  *
- * @param group one more than the unsigned {@link KeyHash} of its group; 0 if it has none
+ * @param group its {@link GroupId}; 0 if it has none
  * @param duplicateId its duplicate id on its destination
  * @param schedule its schedule key on its destination
  * @param cancels whether it only withdraws the message with that schedule key, and goes nowhere itself
@@ -27,17 +28,21 @@ public record MessageKeys(
         Map<Long, KeyDigest> lastValues) {
     public static final MessageKeys NONE = new MessageKeys(0, null, null, false, Map.of());
 
+    /** Returns the keys in the form that every format level can store. */
+    public static MessageKeys of(Message message, ToLongFunction<String> queueIds) {
+        return of(message, FormatLevel.ONE, queueIds);
+    }
+
     /**
      * Returns the keys that do not depend on an endpoint's settings. A direct message can only have a group.
      *
      * @param queueIds gives the endpoint id for a queue's name, so that a new queue inherits no ids from a deleted one
      */
-    public static MessageKeys of(Message message, ToLongFunction<String> queueIds) {
+    public static MessageKeys of(Message message, FormatLevel level, ToLongFunction<String> queueIds) {
         if (message.properties().isEmpty()) {
             return NONE;
         }
-        Integer hash = KeyHash.of(message);
-        long group = hash == null ? 0 : Integer.toUnsignedLong(hash) + 1;
+        long group = GroupId.of(message, level);
         String id = message.deliveryMode().isGuaranteed() ? KeyProperties.duplicateId(message) : null;
         String cancelled = KeyProperties.text(message, KeyProperties.CANCEL_SCHEDULED);
         String schedule = cancelled == null ? KeyProperties.text(message, KeyProperties.SCHEDULE_KEY) : cancelled;
@@ -71,7 +76,7 @@ public record MessageKeys(
 
     /** Returns the {@link KeyHash} of the group, or {@code otherwise} if there is none. */
     public int groupHashOr(int otherwise) {
-        return group == 0 ? otherwise : (int) (group - 1);
+        return group == 0 ? otherwise : GroupId.checksum(group);
     }
 
     public boolean isEmpty() {

@@ -15,6 +15,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
@@ -31,6 +32,46 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Order per group on a queue without partitions. A message's group is the first letter of its text. */
 class GroupOrderTest extends KeyFixture {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void groupsWithTheSameChecksumDoNotBlockEachOther(boolean fromCheckpoint) {
+        send(
+                message("a0").property("JMSXGroupID", "order-5837208255"),
+                message("a1").property("JMSXGroupID", "order-5837208255"),
+                message("b0").property("JMSXGroupID", "order-5532269985"));
+        restart(fromCheckpoint);
+
+        assertThat(nextText(broker.consume("q"))).isEqualTo("a0");
+        assertThat(drain()).containsExactly("b0");
+    }
+
+    @Test
+    void aGroupStaysInOrderWhenTheFormatLevelRises() {
+        broker.rows().formatLevel(FormatLevel.ONE);
+        publish("a0", "a1");
+        broker.rows().formatLevel(FormatLevel.TWO);
+        publish("a2", "b0", "a3");
+        restart(true);
+        Delivery running = next(broker.consume("q"));
+
+        assertThat(drain()).containsExactly("b0");
+        broker.acknowledge(running);
+        assertThat(drain()).containsExactly("a1", "a2", "a3");
+    }
+
+    @Test
+    void aMessageFromTheEarlierFormatLevelWaitsForALaterOneThatHasStarted() {
+        broker.rows().formatLevel(FormatLevel.ONE);
+        publish("a0");
+        broker.rows().formatLevel(FormatLevel.TWO);
+        send(message("urgent").property("JMSXGroupID", "a").priority(9));
+        Delivery running = next(broker.consume("q"));
+
+        assertThat(drain()).isEmpty();
+        broker.acknowledge(running);
+        assertThat(drain()).containsExactly("a0");
+    }
+
     @Test
     void aGroupWaitsForItsRunningMessageWhileOthersContinue() {
         publish("a0", "a1", "b0", "a2");
