@@ -72,7 +72,8 @@ public final class EngineKeys {
             100,
             60_000,
             1_000,
-            "Interval of the background tasks for expiry, reclaiming space, compaction and ownership checks.");
+            "Interval of the background tasks for expiry, reclaiming space, compaction and ownership checks."
+                    + " Its former name, `reprise.engine.dutyInterval`, also works.");
     public static final Attribute<Long> LEAST_MARK_AGE = number(
             "reprise.engine.leastMarkAge",
             "ms",
@@ -145,6 +146,10 @@ public final class EngineKeys {
             OnConflict.KEEP.word(),
             "How to handle an existing object that differs from the definitions file: keep it, replace "
                     + "it, or fail and apply nothing.");
+
+    static {
+        ALL.declareFormerName("reprise.engine.dutyInterval", BACKGROUND_TASK_INTERVAL);
+    }
 
     private EngineKeys() {}
 
