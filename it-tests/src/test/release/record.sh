@@ -1,21 +1,19 @@
 #!/bin/sh
-# Records the baselines of the newest release, which ReleasedApiTest and ReleasedDataTest check the current code against.
-# Each folder here is named after a released commit. Do not record one from newer code to make a test pass.
+# Records the baselines of a release, which the tests in it.release check the current code against. It writes only those that the
+# release's folder lacks. Each folder is named after a released commit. Do not record one from newer code to make a test pass.
 #
-#   git worktree add ../released c9bfaacf
+#   mvn -Dquick -DskipTests package
+#   git worktree add ../released fee60562
 #   it-tests/src/test/release/record.sh ../released
 set -eu
-release=$(cd "${1:?Usage: record.sh <checkout of the release>}" && pwd)
+release=$(cd "${1:?Usage: record.sh <checkout of the release> [folder]}" && pwd)
 cd "$(dirname "$0")/../../.."
-commit=$(git -C "$release" rev-parse --short=8 HEAD)
-mkdir -p "src/test/release/$commit"
-cp "$release/broker-ear/src/main/server/reprise-setup.cli" "src/test/release/$commit"
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+folder=${2:-$(git -C "$release" rev-parse --short=8 HEAD)}
+mkdir -p "src/test/release/$folder"
+cp "$release/broker-ear/src/main/server/reprise-setup.cli" "src/test/release/$folder"
 
-# it-tests is built last, so the file ends up with its class path.
-(cd "$release" && mvn -q -Dquick -DskipTests package dependency:build-classpath -Dmdep.outputFile="$work/classpath")
-classpath="$release/it-tests/target/it-tests.jar:$(cat "$work/classpath")"
+(cd "$release" && mvn -q -Dquick -DskipTests package dependency:build-classpath -Dmdep.outputFile=target/classpath)
 
-javac -proc:none -encoding UTF-8 -cp "$classpath" -d "$work" src/test/java/io/reprise/broker/it/release/*.java
-java -cp "$work:$classpath" io.reprise.broker.it.release.Baseline "$commit" "$release/docs/openapi.json"
+# This checkout's recorder runs on the release's classes.
+java -cp "$release/it-tests/target/it-tests.jar:$(cat "$release/it-tests/target/classpath"):target/test-classes" \
+  io.reprise.broker.it.release.Recorder "$folder" "$release"

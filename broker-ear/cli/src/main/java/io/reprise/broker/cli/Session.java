@@ -26,7 +26,8 @@ final class Session implements AutoCloseable {
             names = "--user",
             scope = ScopeType.INHERIT,
             paramLabel = "NAME",
-            description = "Default: REPRISE_USER. The password comes from REPRISE_PASSWORD or a prompt.")
+            description =
+                    "Default: REPRISE_USER. The password comes from REPRISE_PASSWORD or a prompt. A bearer token in REPRISE_TOKEN replaces both.")
     private @Nullable String user;
 
     @Option(

@@ -1,14 +1,11 @@
 package io.reprise.broker.it.release;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
@@ -21,7 +18,9 @@ import java.util.zip.GZIPOutputStream;
 enum Baseline {
     DATABASE("database.sql.gz"),
     HTTP_API("http-api.txt.gz"),
-    JAVA_API("java-api.txt.gz");
+    JAVA_API("java-api.txt.gz"),
+    SETTINGS("settings.txt.gz"),
+    NAMES("names.txt.gz");
 
     /** The commit that released schema V9. */
     static final String V9 = "5bd5ee7";
@@ -32,6 +31,8 @@ enum Baseline {
     /** The commit that released schema V18. */
     static final String V18 = "fee60562";
 
+    static final List<String> RELEASES = List.of(V9, V12, V18);
+
     private static final Path FOLDER = Path.of("src", "test", "release");
 
     private final String fileName;
@@ -40,11 +41,8 @@ enum Baseline {
         this.fileName = fileName;
     }
 
-    /** Records the release whose classes are on the class path. The arguments are its commit and its OpenAPI document. */
-    public static void main(String[] args) throws IOException, SQLException {
-        HTTP_API.write(args[0], HttpApi.describe(new ObjectMapper().readTree(new File(args[1]))));
-        JAVA_API.write(args[0], JavaApi.describe());
-        DATABASE.write(args[0], SampleData.dump());
+    boolean exists(String release) {
+        return Files.exists(FOLDER.resolve(release).resolve(fileName));
     }
 
     List<String> lines(String release) throws IOException {
@@ -54,7 +52,7 @@ enum Baseline {
         }
     }
 
-    private void write(String release, Collection<String> lines) throws IOException {
+    void write(String release, Collection<String> lines) throws IOException {
         try (OutputStream out = new GZIPOutputStream(
                 Files.newOutputStream(FOLDER.resolve(release).resolve(fileName)))) {
             out.write((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));

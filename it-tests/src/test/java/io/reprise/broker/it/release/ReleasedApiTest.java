@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** Programs written against an earlier release keep working: its APIs may grow, but nothing may disappear from them. */
 @ParameterizedClass
-@ValueSource(strings = {Baseline.V9, Baseline.V12, Baseline.V18})
+@FieldSource("io.reprise.broker.it.release.Baseline#RELEASES")
 class ReleasedApiTest {
     private final String release;
 

@@ -1,4 +1,4 @@
-/** Compatibility tests against the stored data, HTTP API and Java API of earlier releases. */
+/** Compatibility tests against the stored data, APIs, settings and other names of earlier releases. */
 @NullMarked
 package io.reprise.broker.it.release;
 

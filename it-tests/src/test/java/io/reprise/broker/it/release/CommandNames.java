@@ -1,0 +1,77 @@
+package io.reprise.broker.it.release;
+
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Lists the commands, options, defaults and exit codes of a {@code reprise-cli.jar}, as its own parser has them. The jar contains
+ * picocli, so that is reached by reflection too.
+ */
+final class CommandNames {
+    private static final String PACKAGE = "io.reprise.broker.cli.";
+
+    private final Set<String> lines = new TreeSet<>();
+
+    private CommandNames() {}
+
+    static Set<String> describe(Path jar) throws IOException, ReflectiveOperationException {
+        CommandNames names = new CommandNames();
+        try (var loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader())) {
+            names.command("command reprise", get(parser(loader), "getCommandSpec"));
+            Class<?> exitCodes = loader.loadClass(PACKAGE + "ExitCode");
+            Method value = exitCodes.getDeclaredMethod("value");
+            value.setAccessible(true);
+            for (Object code : exitCodes.getEnumConstants()) {
+                names.lines.add("exit-code " + value.invoke(code) + " " + code);
+            }
+        }
+        return names.lines;
+    }
+
+    private static Object parser(ClassLoader loader) throws ReflectiveOperationException {
+        Class<?> session = loader.loadClass(PACKAGE + "Session");
+        Constructor<?> newSession = session.getDeclaredConstructor(Map.class, loader.loadClass(PACKAGE + "Terminal"));
+        Method commands = loader.loadClass(PACKAGE + "Reprise").getDeclaredMethod("commands", session);
+        newSession.setAccessible(true);
+        commands.setAccessible(true);
+        return commands.invoke(null, newSession.newInstance(Map.of(), null));
+    }
+
+    private void command(String command, Object spec) throws ReflectiveOperationException {
+        lines.add(command);
+        for (Object option : (List<?>) get(spec, "options")) {
+            boolean flag = get(get(option, "arity"), "min").equals(0);
+            for (String name : (String[]) get(option, "names")) {
+                argument(command + " " + name + (flag ? "" : " VALUE"), option);
+            }
+        }
+        for (Object parameter : (List<?>) get(spec, "positionalParameters")) {
+            argument(command + " ARGUMENT" + get(get(parameter, "index"), "min"), parameter);
+        }
+        for (Map.Entry<?, ?> child : ((Map<?, ?>) get(spec, "subcommands")).entrySet()) {
+            command(command + " " + child.getKey(), get(child.getValue(), "getCommandSpec"));
+        }
+    }
+
+    private void argument(String argument, Object spec) throws ReflectiveOperationException {
+        lines.add(argument);
+        if (get(spec, "required").equals(false)) {
+            lines.add(argument + " defaults to " + get(spec, "defaultValueString"));
+        }
+        if (get(spec, "isMultiValue").equals(true)) {
+            lines.add(argument + " repeats");
+        }
+    }
+
+    private static Object get(Object target, String method) throws ReflectiveOperationException {
+        return target.getClass().getMethod(method).invoke(target);
+    }
+}
