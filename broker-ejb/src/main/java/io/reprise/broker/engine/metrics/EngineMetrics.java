@@ -2,11 +2,13 @@ package io.reprise.broker.engine.metrics;
 
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.prometheus.metrics.core.metrics.Info;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.reprise.broker.engine.commit.CommitListener;
 import io.reprise.broker.engine.state.StorageUsage;
+import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.management.AlarmCode;
@@ -46,6 +48,16 @@ public final class EngineMetrics {
     /** Supplies a value for each VPN during a scrape. */
     public interface Source<T> {
         void forEach(BiConsumer<String, T> action);
+    }
+
+    public EngineMetrics() {
+        Info.builder()
+                .name("reprise_build_info")
+                .help("Always 1. Its labels are this server's version and commit.")
+                .labelNames("version", "commit")
+                .register(registry)
+                .addLabelValues(
+                        BuildInfo.current().version(), BuildInfo.current().commit());
     }
 
     private <T> Source<T> cachePerScrape(Source<T> source) {

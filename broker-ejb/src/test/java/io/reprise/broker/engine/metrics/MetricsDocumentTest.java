@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.commit.CommitListener;
 import io.reprise.broker.engine.deliver.DispatchCounters;
 import io.reprise.broker.engine.state.StorageUsage;
+import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.model.documentation.CheckedInDocument;
 import io.reprise.broker.model.documentation.MarkdownTable;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -81,6 +82,15 @@ class MetricsDocumentTest {
     }
 
     @Test
+    void buildIsExportedAsLabels() throws IOException {
+        BuildInfo build = BuildInfo.current();
+
+        assertThat(scrape())
+                .contains("reprise_build_info{commit=\"%s\",version=\"%s\"} 1"
+                        .formatted(build.commit(), build.version()));
+    }
+
+    @Test
     void documentIsCurrent() throws IOException {
         Map<String, String> helps = new TreeMap<>();
         Map<String, String> types = new TreeMap<>();
@@ -98,7 +108,7 @@ class MetricsDocumentTest {
                         # Metrics of the engine
 
                         Generated from the engine's registry; do not edit. `/reprise/metrics` serves these in Prometheus
-                        text format, in base units. All except the database metrics have the label `vpn`. Alarms, events
+                        text format, in base units. A VPN's metrics have the label `vpn`. Alarms, events
                         and rejections are also labelled by name. `reprise_endpoint_*` has `kind` and `endpoint`. See also
                         [Monitoring](../monitoring.md).
 

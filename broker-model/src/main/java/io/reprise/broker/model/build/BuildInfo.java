@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Identifies a build of Reprise. A value that the build could not determine is {@code unknown}.
@@ -13,6 +15,7 @@ import java.util.Properties;
  */
 public record BuildInfo(String version, String commit) {
     private static final String UNKNOWN = "unknown";
+    private static final Pattern NUMBERS = Pattern.compile("(\\d+)\\.(\\d+)");
     private static final BuildInfo CURRENT = load();
 
     /** Returns the build that this class belongs to. */
@@ -43,6 +46,21 @@ public record BuildInfo(String version, String commit) {
             }
         }
         return new BuildInfo(version, UNKNOWN);
+    }
+
+    /** Returns the first number of the version; 0 if the version is unknown. */
+    public int majorVersion() {
+        return number(1);
+    }
+
+    /** Returns the second number of the version; 0 if the version is unknown. */
+    public int minorVersion() {
+        return number(2);
+    }
+
+    private int number(int position) {
+        Matcher numbers = NUMBERS.matcher(version);
+        return numbers.lookingAt() ? Integer.parseInt(numbers.group(position)) : 0;
     }
 
     public String describe() {

@@ -8,6 +8,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class BuildInfoTest {
     @ParameterizedTest
+    @CsvSource({"1.0.0, 1, 0", "2.13.4-SNAPSHOT, 2, 13", "unknown, 0, 0"})
+    void splitsTheVersion(String version, int major, int minor) {
+        assertThat(new BuildInfo(version, ""))
+                .returns(major, BuildInfo::majorVersion)
+                .returns(minor, BuildInfo::minorVersion);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "${reprise.commit}, $Format:%H$, 0123456789abcdef, 0123456789ab",
         "${reprise.commit}, aaaaaaa, bbbbbbb, aaaaaaa",

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.jms;
 
+import io.reprise.broker.model.build.BuildInfo;
 import jakarta.jms.ConnectionMetaData;
 import java.util.Collections;
 import java.util.Enumeration;
@@ -8,9 +9,6 @@ import java.util.List;
 /** The provider and API versions that a connection reports [JMS 3.1 §6.1.6]. */
 public final class RepriseMetaData implements ConnectionMetaData {
     public static final RepriseMetaData INSTANCE = new RepriseMetaData();
-
-    private static final int MAJOR = 0;
-    private static final int MINOR = 1;
 
     private RepriseMetaData() {}
 
@@ -36,17 +34,17 @@ public final class RepriseMetaData implements ConnectionMetaData {
 
     @Override
     public String getProviderVersion() {
-        return MAJOR + "." + MINOR;
+        return BuildInfo.current().version();
     }
 
     @Override
     public int getProviderMajorVersion() {
-        return MAJOR;
+        return BuildInfo.current().majorVersion();
     }
 
     @Override
     public int getProviderMinorVersion() {
-        return MINOR;
+        return BuildInfo.current().minorVersion();
     }
 
     @Override

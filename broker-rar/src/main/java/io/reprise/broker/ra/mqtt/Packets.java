@@ -27,6 +27,7 @@ import io.netty.handler.codec.mqtt.MqttSubAckMessage;
 import io.netty.handler.codec.mqtt.MqttSubAckPayload;
 import io.netty.handler.codec.mqtt.MqttUnsubAckMessage;
 import io.netty.handler.codec.mqtt.MqttUnsubAckPayload;
+import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.ra.wire.WireSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,10 @@ record Packets(boolean version5, long maxPacketBytes, int maxAliases, boolean wa
 
     /** An upper bound for the size of a packet without its reason string. */
     private static final int OVERHEAD_BYTES = 16;
+
+    /** An upper bound for a CONNACK with its user properties, which a client with a lower limit must not get [MQTT-3.2.2-20]. */
+    private static final int MAX_CONNACK_BYTES =
+            160 + BuildInfo.current().version().length();
 
     static Packets of(MqttConnectMessage connect, boolean version5) {
         PacketProperties properties =
@@ -74,6 +79,11 @@ record Packets(boolean version5, long maxPacketBytes, int maxAliases, boolean wa
         int keepAlive = keepAliveSeconds(request, settings);
         if (keepAlive != request.keepAliveSeconds()) {
             properties.add(new IntegerProperty(MqttProperties.SERVER_KEEP_ALIVE, keepAlive));
+        }
+        if (maxPacketBytes >= MAX_CONNACK_BYTES) {
+            properties.add(new MqttProperties.UserProperty("product", "Reprise"));
+            properties.add(new MqttProperties.UserProperty(
+                    "version", BuildInfo.current().version()));
         }
         return connAck(0, sessionPresent, properties);
     }

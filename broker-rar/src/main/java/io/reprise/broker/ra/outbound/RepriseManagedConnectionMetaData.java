@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.outbound;
 
+import io.reprise.broker.model.build.BuildInfo;
 import jakarta.resource.spi.ManagedConnectionMetaData;
 
 /** The metadata that a managed connection reports to the container. The user name may be empty. */
@@ -11,8 +12,7 @@ record RepriseManagedConnectionMetaData(String userName) implements ManagedConne
 
     @Override
     public String getEISProductVersion() {
-        String version = RepriseManagedConnectionMetaData.class.getPackage().getImplementationVersion();
-        return version == null ? "development" : version;
+        return BuildInfo.current().version();
     }
 
     /** Returns 0, which means no limit. */

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmCode;
@@ -193,6 +194,17 @@ class MqttSessionTest extends MqttFixture {
                         "1100093a80",
                         "130258",
                         "12" + text(sessions().list(VPN).get(0).clientId()));
+    }
+
+    @Test
+    void reportsTheVersionIfTheClientsPacketLimitAllows() throws IOException {
+        Packet unlimited = open(5).connect("a", "ann", "secret", CLEAN, "", "");
+        Packet limited = open(5).connect("b", "ann", "secret", CLEAN, "27 00000020", "");
+
+        assertThat(unlimited.properties())
+                .contains("26" + text("version") + text(BuildInfo.current().version()));
+        assertThat(limited).hasToString("CONNACK 0000");
+        assertThat(limited.properties()).doesNotContain(text("version"));
     }
 
     @Test
