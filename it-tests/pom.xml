@@ -30,8 +30,6 @@
     <campaign.queues>300</campaign.queues>
     <campaign.readers>5</campaign.readers>
     <bench.assertTimes>false</bench.assertTimes>
-    <!-- With several forks each class is a separate JUnit run, and Arquillian would start a server for each -->
-    <it.forks>1</it.forks>
     <reprise.ear>${project.basedir}/../broker-ear/target/broker-ear.ear</reprise.ear>
     <!-- Not target/classes, where old copies would hide the nested modules from the tests -->
     <repackaged.content>${project.build.directory}/repackaged</repackaged.content>
@@ -340,7 +338,6 @@
           <!-- The tests run against the nested modules, not against the repackaged jar -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <argLine>${test.jvm.args} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
-          <forkCount>${it.forks}</forkCount>
           <systemPropertyVariables>
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
             <reprise.wildfly.home>${reprise.wildfly.home}</reprise.wildfly.home>
@@ -374,9 +371,6 @@
   <profiles>
     <profile>
       <id>system</id>
-      <properties>
-        <it.forks>${test.forks}</it.forks>
-      </properties>
       <build>
         <plugins>
           <!-- Builds the example projects, with the current and the released coordinates, against a repository under target -->
@@ -437,7 +431,7 @@
       </build>
     </profile>
     <profile>
-      <!-- The stages stay separate here, because the default suites share one server; see it.forks -->
+      <!-- The stages stay separate here, so that the default suites run as they do in "mvn verify" -->
       <id>ci</id>
       <build>
         <plugins>
@@ -449,7 +443,6 @@
                 <id>suites</id>
                 <configuration>
                   <groups>${test.tags.default}</groups>
-                  <forkCount>1</forkCount>
                 </configuration>
               </execution>
               <execution>
