@@ -78,8 +78,13 @@ abstract class AmqpLink<L extends Link<L>> {
     }
 
     final boolean isActive() {
+        return wire.isOpen() && canAnswer();
+    }
+
+    /** Whether outcomes may be written, as they are while the connection closes. */
+    final boolean canAnswer() {
         return !stopped
-                && wire.isOpen()
+                && wire.canAnswer()
                 && proton.isLocallyOpen()
                 && proton.getConnection().isRemotelyOpen()
                 && proton.getEngine().isRunning();

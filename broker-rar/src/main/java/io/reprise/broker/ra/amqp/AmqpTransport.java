@@ -127,7 +127,7 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
         engine = created;
         created.configuration().setMaxTransfersPerDelivery(Integer.MAX_VALUE); // The message size is limited instead.
         created.outputConsumer(frame -> {
-            if (wire.isOpen()) {
+            if (wire.canAnswer()) {
                 writer.write(frame);
             }
         });
@@ -240,7 +240,7 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
 
     /** Nothing may follow a close frame [AMQP 1.0 §2.4.3]. */
     private void sendHeartbeat() {
-        if (wire.isOpen()) {
+        if (wire.canAnswer()) {
             writer.writeDirectly(null);
         }
     }
@@ -263,6 +263,11 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
     void disconnect(CloseReason reason, ErrorCondition error) {
         closeError = error;
         wire.disconnect(reason, error.getDescription());
+    }
+
+    @Override
+    public boolean owesAnswers() {
+        return connection != null && connection.commits().isPending();
     }
 
     @Override

@@ -33,6 +33,10 @@ final class Commits {
         return acceptances;
     }
 
+    boolean isPending() {
+        return pending > 0 || !acceptances.isEmpty();
+    }
+
     private void trackAcceptance(PendingOutcome commit, Runnable whenStored) {
         track(commit, 0, outcome -> {
             requireAcknowledged(outcome);
@@ -62,6 +66,7 @@ final class Commits {
                 while (pending == 0 && !waiting.isEmpty()) {
                     waiting.remove(0).run();
                 }
+                wire.answered();
             }
         });
     }

@@ -124,12 +124,18 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
 
     @Override
     public void onEnd(FlowEnd end) {
-        wire.execute(() -> {
+        BrokerException cause = new BrokerException(
+                end.code() == ErrorCode.NOT_FOUND ? ErrorCode.ENDPOINT_DELETED : end.code(), end.reason());
+        Runnable failIfActive = () -> {
             if (isActive()) {
-                fail(new BrokerException(
-                        end.code() == ErrorCode.NOT_FOUND ? ErrorCode.ENDPOINT_DELETED : end.code(), end.reason()));
+                fail(cause);
             }
-        });
+        };
+        // A detached link cannot confirm its acceptances. A closing connection waits for them itself.
+        wire.execute(
+                AmqpErrors.endsConnection(end.code())
+                        ? failIfActive
+                        : () -> connection.commits().afterAll(failIfActive));
     }
 
     @Override
@@ -244,7 +250,7 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
     }
 
     private void confirm(OutgoingDelivery transfer, @Nullable DeliveryState answer) {
-        if (isActive()) {
+        if (canAnswer()) {
             transfer.disposition(answer, true);
         }
     }

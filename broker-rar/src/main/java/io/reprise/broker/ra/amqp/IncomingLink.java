@@ -155,7 +155,7 @@ abstract class IncomingLink extends AmqpLink<Receiver> {
     final <S extends DeliveryState & org.apache.qpid.protonj2.types.messaging.Outcome> void answer(
             IncomingDelivery transfer, S outcome) {
         unanswered--;
-        if (isActive()) {
+        if (canAnswer()) {
             transfer.disposition(
                     transfer.getRemoteState() instanceof TransactionalState state
                             ? new TransactionalState()

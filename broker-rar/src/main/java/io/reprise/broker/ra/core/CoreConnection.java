@@ -128,7 +128,8 @@ final class CoreConnection {
     }
 
     void write(long channelId, Packet packet) {
-        if (wire.isOpen()) {
+        // A closing connection writes only responses. A confirmation would also cover the packets that failed.
+        if (packet.isResponse() ? wire.canAnswer() : wire.isOpen()) {
             wire.channel().writeAndFlush(Packets.encode(channelId, packet));
         }
     }

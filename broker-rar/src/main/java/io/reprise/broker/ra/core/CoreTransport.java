@@ -182,6 +182,18 @@ final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHa
         wire.channel().writeAndFlush(Packets.encode(request.getChannelID(), response));
     }
 
+    @Override
+    public boolean owesAnswers() {
+        return connection != null && connection.order.isBusy();
+    }
+
+    @Override
+    public void giveUpAnswers() {
+        if (connection != null) {
+            connection.order.answerAcknowledgement();
+        }
+    }
+
     /** The protocol's closing packet has no reason, and a client takes it for the end of the node. */
     @Override
     public void writeClosingPacket(CloseReason reason, String detail) {}

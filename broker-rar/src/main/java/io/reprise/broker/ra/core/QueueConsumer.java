@@ -7,6 +7,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.RepeatedFailures;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerHandler;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
@@ -189,8 +190,12 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
         return hurried;
     }
 
-    /** Acknowledges a delivery, alone or with all before it. Returns false if the message has gone back to its endpoint. */
-    boolean acknowledge(long deliveryId, boolean alone, @Nullable Transaction transaction) {
+    /**
+     * Acknowledges a delivery, alone or with all before it. Returns false if the message has gone back to its endpoint.
+     *
+     * @param awaited takes the acknowledgements outside a transaction; null if the client does not wait for them
+     */
+    boolean acknowledge(long deliveryId, boolean alone, @Nullable Transaction transaction, @Nullable WorkUnit awaited) {
         if (!open.containsKey(deliveryId)) {
             return receiver().isLive();
         }
@@ -201,6 +206,8 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
             long token = Objects.requireNonNull(open.remove(acknowledged)).token();
             if (transaction == null && acknowledged == streamedId) {
                 afterStream.add(() -> acceptNow(token));
+            } else if (transaction == null && awaited != null) {
+                receiver().acknowledge(token, awaited);
             } else if (transaction == null) {
                 session.connection.order.acceptances().add(receiver(), token, null);
             } else {

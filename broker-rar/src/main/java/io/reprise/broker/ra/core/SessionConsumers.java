@@ -2,6 +2,7 @@ package io.reprise.broker.ra.core;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.publish.WorkUnit;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -104,14 +105,15 @@ final class SessionConsumers {
     /** A message that is no longer open is delivered again, so a transaction that has processed it must not commit. */
     private void acknowledge(Packet request, long consumerId, long deliveryId, boolean alone) {
         Transaction transaction = session.transactions.forAcknowledgement();
+        WorkUnit awaited = session.awaitsAnswer(request) ? new WorkUnit() : null;
         boolean open = consumers.get(consumerId) instanceof QueueConsumer consumer
-                && consumer.acknowledge(deliveryId, alone, transaction);
+                && consumer.acknowledge(deliveryId, alone, transaction, awaited);
         if (!open && transaction != null && !session.options.isAutoCommitSends()) {
             transaction.refuse(
                     new BrokerException(ErrorCode.DELIVERY_LOST, "A received message has gone back to its endpoint"));
         }
-        if (session.awaitsAnswer(request)) {
-            order.afterAll(() -> session.done(request));
+        if (awaited != null) {
+            order.acknowledge(awaited, () -> session.done(request));
         }
     }
 

@@ -30,6 +30,9 @@ final class SessionSends {
     private int largeBytes;
     private boolean lossLogged;
 
+    /** A send has failed without an answer. Later ones are not confirmed either, or the client could take the gap for stored. */
+    private boolean gap;
+
     SessionSends(CoreSession session) {
         this.session = session;
         connection = session.connection;
@@ -154,11 +157,11 @@ final class SessionSends {
         boolean persistent = message.deliveryMode() == DeliveryMode.PERSISTENT;
         connection.order.track(commit, bytes, failure -> {
             connection.wire.release(bytes);
-            if (failure == null) {
-                session.done(request);
-            } else {
+            if (failure != null) {
                 connection.addresses.forgetTargets();
                 refuse(request, persistent, failure);
+            } else if (!gap) {
+                session.done(request);
             }
         });
     }
@@ -173,6 +176,7 @@ final class SessionSends {
                 || CoreErrors.endsConnection(cause.code())
                 || (persistent && transaction == null)) {
             session.refuse(request, cause);
+            gap = !connection.wire.isOpen();
         } else if (transaction == null && !lossLogged) {
             lossLogged = true;
             connection.wire.log(

@@ -60,6 +60,7 @@ final class SessionTransactions {
             if (failure == null) {
                 transaction.stored();
                 session.done(request);
+                order.wire().allowTimeToRead();
                 return;
             }
             transaction.rollBack().forEach(order::track);

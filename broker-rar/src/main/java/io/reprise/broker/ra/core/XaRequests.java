@@ -284,5 +284,6 @@ final class XaRequests {
     private void answer(int code, @Nullable String text) {
         boolean error = code != XAResource.XA_OK && code != XAResource.XA_RDONLY;
         session.write(new SessionXAResponseMessage_V2(-1, error, code, error ? text : null));
+        connection.wire.allowTimeToRead();
     }
 }

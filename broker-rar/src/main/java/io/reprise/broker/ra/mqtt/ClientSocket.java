@@ -2,6 +2,7 @@ package io.reprise.broker.ra.mqtt;
 
 import io.netty.handler.codec.mqtt.MqttConnAckMessage;
 import io.netty.handler.codec.mqtt.MqttMessage;
+import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.netty.handler.codec.mqtt.MqttPublishMessage;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
@@ -33,6 +34,7 @@ final class ClientSocket {
     private List<MqttMessage> queued = new ArrayList<>(0);
     private long queuedBytes;
     private int unfinished;
+    private int awaitingCommit;
     private long unfinishedBytes;
     private long finishedBytes;
     private boolean scheduled;
@@ -54,7 +56,7 @@ final class ClientSocket {
     }
 
     synchronized void send(MqttMessage packet, int sizeBytes) {
-        if (!closing) {
+        if (!closing || packet.fixedHeader().messageType() == MqttMessageType.PUBREL) {
             queued.add(packet);
             queuedBytes += sizeBytes;
             schedule();
@@ -82,7 +84,10 @@ final class ClientSocket {
     /** Closes the connection after the packets already sent. */
     synchronized void close(MqttException cause) {
         closing = true;
-        wire.execute(() -> closer.accept(cause));
+        wire.execute(() -> {
+            closer.accept(cause);
+            wire.answered();
+        });
     }
 
     /** Records that a packet was passed to the session. Event loop only. */
@@ -100,6 +105,19 @@ final class ClientSocket {
         unfinishedBytes -= packetBytes;
         finishedBytes += packetBytes;
         schedule();
+    }
+
+    /** Changes the number of packets that wait for a commit before they are sent. */
+    synchronized void addAwaitingCommit(int packets) {
+        awaitingCommit += packets;
+        if (awaitingCommit == 0) {
+            schedule();
+        }
+    }
+
+    /** Returns whether replies are still to come. A session that has closed its connection finishes no more packets. Event loop only. */
+    synchronized boolean owesAnswers() {
+        return accepted && (awaitingCommit > 0 || !queued.isEmpty() || (!closing && unfinished > 0));
     }
 
     /** Stops reading. Event loop only. */
@@ -146,9 +164,10 @@ final class ClientSocket {
         }
         wire.release(released);
         memory().release(written);
-        if (wire.isOpen() && !packets.isEmpty()) {
+        if (wire.canAnswer() && !packets.isEmpty()) {
             write(packets);
         }
+        wire.answered();
         updateReading();
         if (dequeued(written)) {
             onWritable.run();

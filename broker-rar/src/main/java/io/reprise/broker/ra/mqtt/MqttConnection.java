@@ -138,8 +138,13 @@ final class MqttConnection extends SimpleChannelInboundHandler<MqttMessage> impl
     }
 
     private void close(MqttException cause) {
-        reason = cause.reason();
+        reason = wire.isOpen() ? cause.reason() : reason;
         wire.disconnect(cause.reason().closeReason(), cause.text());
+    }
+
+    @Override
+    public boolean owesAnswers() {
+        return socket.owesAnswers();
     }
 
     @Override

@@ -247,6 +247,7 @@ final class Transmitter {
         });
         if (awaitsCommit) {
             afterCommit.add(ready);
+            client.socket().addAwaitingCommit(1);
         } else {
             ready.run();
         }
@@ -276,6 +277,8 @@ final class Transmitter {
             waiting.forEach(Runnable::run);
         } catch (BrokerException e) {
             close.accept(MqttException.of(e));
+        } finally {
+            client.socket().addAwaitingCommit(-waiting.size());
         }
     }
 

@@ -41,6 +41,11 @@ public final class Acceptances {
         }
     }
 
+    /** Whether everything that was added has been submitted. */
+    public boolean isEmpty() {
+        return batches.isEmpty();
+    }
+
     /** Submits what was added. Does not block, because nothing is published. */
     public void flush() {
         submitAll(false);

@@ -1,8 +1,6 @@
 package io.reprise.broker.ra.wire;
 
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderException;
@@ -30,9 +28,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -54,6 +50,7 @@ public final class WireConnection {
     private final WireContext context;
     private final String address;
     private final SocketWatch watch;
+    private final ClosingSequence closing;
     private final MemoryAccount inbound;
     private final MemoryAccount outbound;
     private final BlockingCalls calls = new BlockingCalls(this::execute, this::callsChanged);
@@ -77,6 +74,7 @@ public final class WireConnection {
         address = NetUtil.toAddressString(((InetSocketAddress) channel.remoteAddress()).getAddress());
         protocolTraffic = context.registry().traffic(listener.protocol());
         watch = new SocketWatch(this, context.settings());
+        closing = new ClosingSequence(channel);
         inbound = context.memory().open(MemoryUse.INBOUND, new Holder(() -> false));
         outbound = context.memory().open(MemoryUse.OUTBOUND, new Holder(() -> unreadBytes > 0 || watch.isBlocked()));
     }
@@ -221,7 +219,8 @@ public final class WireConnection {
     }
 
     private void updateReading() {
-        boolean read = !paused && !loggingIn && calls.size() < MAX_WAITING_CALLS;
+        // A closing connection reads and discards: closing a socket with unread input resets it.
+        boolean read = closeReason != null || (!paused && !loggingIn && calls.size() < MAX_WAITING_CALLS);
         if (channel.isOpen() && read != channel.config().isAutoRead()) {
             watch.resetIdleTime();
             channel.config().setAutoRead(read);
@@ -297,7 +296,10 @@ public final class WireConnection {
         counter.apply(protocolTraffic).add(amount);
     }
 
-    /** Sends the reason to the client and closes the socket. Thread-safe; only the first call has an effect. */
+    /**
+     * Stops taking requests, answers those that the engine has, sends the reason and closes the socket. Thread-safe; only the first call
+     * has an effect.
+     */
     public void disconnect(CloseReason reason, String detail) {
         if (!channel.eventLoop().inEventLoop()) {
             execute(() -> disconnect(reason, detail));
@@ -307,30 +309,27 @@ public final class WireConnection {
                     || reason == CloseReason.CONNECTION_LOST
                     || reason == CloseReason.SHUTDOWN;
             log(routine ? Level.DEBUG : Level.INFO, "closed (" + reason.slug() + "): " + detail);
-            try {
-                if (handler != null) {
-                    handler.writeClosingPacket(reason, detail);
-                }
-            } finally {
-                closeAfterFlush();
-            }
+            closing.begin(handler, reason, detail);
+            updateReading();
         }
     }
 
-    /** Closes the socket once pending data is written, or after one second if the peer does not read. */
-    private void closeAfterFlush() {
-        channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
-        Future<?> deadline = channel.eventLoop()
-                .schedule(
-                        () -> {
-                            channel.close();
-                        },
-                        1,
-                        TimeUnit.SECONDS);
-        channel.closeFuture().addListener(closed -> deadline.cancel(false));
+    /** Whether answers may be written, which is still the case for a while after {@link #disconnect}. */
+    public boolean canAnswer() {
+        return closing.canAnswer();
     }
 
-    /** Thread-safe. */
+    /** Reports that {@link WireHandler#owesAnswers} may have become false. */
+    public void answered() {
+        closing.answered();
+    }
+
+    /** Keeps the socket from closing until the client has had time to act on what was just written. */
+    public void allowTimeToRead() {
+        closing.allowTimeToRead();
+    }
+
+    /** Whether the connection takes requests and starts deliveries. Thread-safe. */
     public boolean isOpen() {
         return closeReason == null && channel.isOpen();
     }

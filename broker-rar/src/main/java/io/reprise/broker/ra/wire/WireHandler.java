@@ -6,4 +6,10 @@ import io.reprise.broker.model.spi.wire.CloseReason;
 public interface WireHandler {
     /** Writes the protocol's closing packet, if it has one. Called at most once, on the event loop. */
     void writeClosingPacket(CloseReason reason, String detail);
+
+    /** Whether the client waits for the outcome of work that the engine has. Call {@link WireConnection#answered} when that may have changed. */
+    boolean owesAnswers();
+
+    /** Called if the connection closes although answers are still owed. It is the last chance to write. */
+    default void giveUpAnswers() {}
 }

@@ -60,6 +60,16 @@ public final class TwoNodes implements AfterEachCallback {
         servers.put(node, listen(decorated));
     }
 
+    /** Stops the node's listeners and then its engine, as a server does. */
+    public void stop(int node) {
+        Optional.ofNullable(servers.get(node)).ifPresent(WireServer::close);
+        node(node).stop();
+    }
+
+    public void handOver(int toNode) {
+        cluster.handOver("default", node(toNode));
+    }
+
     private WireServer listen(BrokerSpi broker) {
         broker.shared(Credentials.class, Credentials::new)
                 .setCheck((user, password) -> Optional.of(ClientIdentity.inServer(user)));
@@ -71,6 +81,10 @@ public final class TwoNodes implements AfterEachCallback {
                 "reprise.wire.amqp.enabled",
                 "true",
                 "reprise.wire.amqp.port",
+                "0",
+                "reprise.wire.core.enabled",
+                "true",
+                "reprise.wire.core.port",
                 "0"));
         return closedLater(WireProtocols.start(broker, settings, WireHost.plain(Thread::new)));
     }

@@ -216,7 +216,10 @@ public final class SessionWork {
         } else if (mode == AcknowledgeMode.AUTO) {
             fail(delivery);
         }
-        outcome.orThrow();
+        // An exception would keep from the application a message that may never be delivered again.
+        if (mode != AcknowledgeMode.AUTO || !(outcome instanceof CommitOutcome.Unknown)) {
+            outcome.orThrow();
+        }
     }
 
     /**

@@ -148,6 +148,16 @@ public class AcknowledgingTest extends ClientFixture {
     }
 
     @Test
+    void receiveReturnsAMessageWhoseAutomaticAcknowledgementMayBeStored() throws JMSException {
+        put("a");
+        MessageConsumer consumer = session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders);
+        vpn.script(new CommitOutcome.Unknown("the owner failed"));
+
+        assertThat(consumer.receive(TIMEOUT_MILLIS).getJMSRedelivered()).isFalse();
+        assertThat(consumer.receive(TIMEOUT_MILLIS).getJMSRedelivered()).isTrue();
+    }
+
+    @Test
     void recoverCountsAnAttemptOnlyForReceivedMessages() throws JMSException {
         put("a", "b");
         Session session = session(Session.CLIENT_ACKNOWLEDGE);

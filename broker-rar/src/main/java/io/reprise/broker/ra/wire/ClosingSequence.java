@@ -1,0 +1,108 @@
+package io.reprise.broker.ra.wire;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.reprise.broker.model.spi.wire.CloseReason;
+import java.time.Duration;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Closes a socket without losing answers. It waits for the outcomes that the client is owed, writes the closing packet, gives the client
+ * time to read, and closes. Event loop only.
+ */
+final class ClosingSequence {
+    /** Less than {@link WireThreads#STOP_SECONDS}, so that a stopping server does not cut the wait short. */
+    private static final Duration ANSWER_WAIT = Duration.ofSeconds(5);
+
+    /**
+     * A client can lose an answer that a close follows at once. Artemis's replaces it with the failure unless the calling thread has
+     * woken, and a write to the closed socket resets the connection.
+     */
+    private static final Duration READ_GRACE = Duration.ofMillis(250);
+
+    private static final Duration FLUSH_WAIT = Duration.ofSeconds(1);
+
+    private final Channel channel;
+    private @Nullable Waiting waiting;
+    private boolean ended;
+    private long graceEndNanos = System.nanoTime();
+
+    private record Waiting(WireHandler handler, Runnable writeClosingPacket) {}
+
+    ClosingSequence(Channel channel) {
+        this.channel = channel;
+    }
+
+    void begin(@Nullable WireHandler handler, CloseReason reason, String detail) {
+        if (handler == null) {
+            end(() -> {});
+            return;
+        }
+        Runnable writeClosingPacket = () -> handler.writeClosingPacket(reason, detail);
+        if (reason == CloseReason.CLIENT_CLOSED || reason == CloseReason.CONNECTION_LOST) {
+            graceEndNanos = System.nanoTime();
+            end(writeClosingPacket);
+        } else if (handler.owesAnswers()) {
+            waiting = new Waiting(handler, writeClosingPacket);
+            unlessClosed(ANSWER_WAIT.toNanos(), this::stopWaiting);
+        } else {
+            end(writeClosingPacket);
+        }
+    }
+
+    boolean canAnswer() {
+        return !ended && channel.isOpen();
+    }
+
+    void answered() {
+        if (waiting != null && !waiting.handler().owesAnswers()) {
+            stopWaiting();
+        }
+    }
+
+    void allowTimeToRead() {
+        graceEndNanos = System.nanoTime() + READ_GRACE.toNanos();
+    }
+
+    private void stopWaiting() {
+        Waiting stopped = waiting;
+        waiting = null;
+        if (stopped != null) {
+            allowTimeToRead();
+            end(() -> {
+                if (stopped.handler().owesAnswers()) {
+                    stopped.handler().giveUpAnswers();
+                }
+                stopped.writeClosingPacket().run();
+            });
+        }
+    }
+
+    private void end(Runnable lastWrites) {
+        try {
+            lastWrites.run();
+        } finally {
+            ended = true;
+            long graceNanos = graceEndNanos - System.nanoTime();
+            if (graceNanos > 0) {
+                channel.flush();
+                unlessClosed(graceNanos, this::closeAfterFlush);
+            } else {
+                closeAfterFlush();
+            }
+        }
+    }
+
+    private void closeAfterFlush() {
+        channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+        unlessClosed(FLUSH_WAIT.toNanos(), channel::close);
+    }
+
+    private void unlessClosed(long delayNanos, Runnable task) {
+        Future<?> timer = channel.eventLoop().schedule(task, delayNanos, TimeUnit.NANOSECONDS);
+        channel.closeFuture().addListener(closed -> timer.cancel(false));
+    }
+}
