@@ -197,6 +197,7 @@ public final class ConfigurationDraft {
         List<BrokerException> problems = new ArrayList<>();
         List<Runnable> all = new ArrayList<>(checks);
         all.add(this::requireRoomForSubscriptions);
+        all.add(new ReplayRouteCheck(this));
         for (Runnable check : all) {
             try {
                 check.run();

@@ -38,14 +38,29 @@ public record ObjectSteps(ConfigurationDraft draft) {
         return put(new ObjectView(name, values, FirstVersion.next(), draft.nowMillis()));
     }
 
-    ObjectView put(ObjectView object) {
-        if (object.name().kind() == ObjectKind.DIVERT) {
-            DivertAttributes.check(object.name().label(), object.values());
-        }
+    ObjectView put(ObjectView given) {
+        ObjectView object = given.name().kind() == ObjectKind.DIVERT ? checkAndDate(given) : given;
         draft.deferCheck(
                 () -> ObjectReferences.requireReferencesExist(draft.objects(), object.name(), object.values()));
         draft.objects().put(object.name(), object);
         return object;
+    }
+
+    /**
+     * A client's replay applies a divert only to the messages since its creation. A changed divert therefore counts as new, and as later
+     * than every logged message, even one of the same millisecond.
+     */
+    private ObjectView checkAndDate(ObjectView divert) {
+        DivertAttributes.check(divert.name().label(), divert.values());
+        ObjectView before = draft.objects().find(divert.name());
+        boolean declared = divert.values().get(DivertAttributes.DECLARED);
+        long createdMillis = before != null
+                        && before.values()
+                                .with(DivertAttributes.DECLARED, declared)
+                                .equals(divert.values())
+                ? before.createdMillis()
+                : Math.max(draft.nowMillis(), draft.state().entries().logged().newestTimeMillis() + 1);
+        return new ObjectView(divert.name(), divert.values(), divert.version(), createdMillis);
     }
 
     /** Creates the built-in objects that this VPN does not have yet. */

@@ -1,13 +1,13 @@
 package io.reprise.broker.engine.endpoint;
 
+import io.reprise.broker.engine.log.ReplayRoutes;
 import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.object.ObjectDirectory;
+import io.reprise.broker.engine.object.ObjectLookup;
 import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.object.DivertAttributes;
 import io.reprise.broker.model.object.ObjectKind;
-import io.reprise.broker.model.object.ObjectView;
-import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,7 @@ public final class Diverts {
     private final long generation;
     private final Map<TopicName, List<Divert>> bySource = new HashMap<>();
 
-    private record Divert(TopicName target, @Nullable Selector selector, boolean exclusive) {
+    private record Divert(TopicName target, @Nullable Selector selector, boolean exclusive, long sinceMillis) {
         boolean selects(Message message) {
             return selector == null || selector.matches(message, 1);
         }
@@ -38,19 +39,33 @@ public final class Diverts {
 
     Diverts(ObjectDirectory objects) {
         generation = objects.generation();
-        objects.of(ObjectKind.DIVERT).stream()
-                .map(ObjectView::values)
-                .filter(values -> values.get(DivertAttributes.ENABLED))
-                .forEach(this::add);
+        enabled(objects).forEach(this::add);
     }
 
-    private void add(AttributeValues values) {
-        String selector = values.get(DivertAttributes.SELECTOR);
-        bySource.computeIfAbsent(TopicName.of(values.get(DivertAttributes.SOURCE_TOPIC)), none -> new ArrayList<>())
+    /** The diverts of a replay. */
+    public Diverts(ReplayRoutes routes) {
+        generation = 0;
+        routes.diverts().forEach(this::add);
+    }
+
+    static Stream<ReplayRoutes.Route> enabled(ObjectLookup objects) {
+        return objects.list(ObjectKind.DIVERT, "").stream()
+                .filter(divert -> divert.values().get(DivertAttributes.ENABLED))
+                .map(divert -> new ReplayRoutes.Route(
+                        divert.values().get(DivertAttributes.SOURCE_TOPIC),
+                        divert.values().get(DivertAttributes.TARGET_TOPIC),
+                        divert.values().get(DivertAttributes.SELECTOR),
+                        divert.values().get(DivertAttributes.EXCLUSIVE),
+                        divert.createdMillis()));
+    }
+
+    private void add(ReplayRoutes.Route route) {
+        bySource.computeIfAbsent(TopicName.of(route.source()), none -> new ArrayList<>())
                 .add(new Divert(
-                        TopicName.of(values.get(DivertAttributes.TARGET_TOPIC)),
-                        selector.isBlank() ? null : Selector.compile(selector),
-                        values.get(DivertAttributes.EXCLUSIVE)));
+                        TopicName.of(route.target()),
+                        route.selector().isBlank() ? null : Selector.compile(route.selector()),
+                        route.exclusive(),
+                        route.sinceMillis()));
     }
 
     long generation() {
@@ -83,21 +98,28 @@ public final class Diverts {
     }
 
     private Set<TopicName> destinations(TopicName topic, Predicate<Divert> selects, RoutingTable routing) {
-        Walk walk = new Walk(selects, routing);
+        return walk(topic, divert -> !routing.addressesMissingQueue(divert.target()) && selects.test(divert));
+    }
+
+    /** Like {@link #destinations}, by the diverts that existed at a time. All their targets count as existing. */
+    public Set<TopicName> destinationsAt(long timeMillis, TopicName topic, Message message) {
+        return walk(topic, divert -> divert.sinceMillis() <= timeMillis && divert.selects(message));
+    }
+
+    private Set<TopicName> walk(TopicName topic, Predicate<Divert> selects) {
+        Walk walk = new Walk(selects);
         walk.visit(topic);
         return walk.destinations;
     }
 
     private final class Walk {
         private final Predicate<Divert> selects;
-        private final RoutingTable routing;
         private final Set<TopicName> visited = new HashSet<>();
         private final Set<TopicName> path = new HashSet<>();
         private final Set<TopicName> destinations = new LinkedHashSet<>();
 
-        Walk(Predicate<Divert> selects, RoutingTable routing) {
+        Walk(Predicate<Divert> selects) {
             this.selects = selects;
-            this.routing = routing;
         }
 
         void visit(TopicName topic) {
@@ -119,10 +141,7 @@ public final class Diverts {
         }
 
         private boolean applies(Divert divert) {
-            return path.size() <= MAX_HOPS
-                    && !path.contains(divert.target())
-                    && !routing.addressesMissingQueue(divert.target())
-                    && selects.test(divert);
+            return path.size() <= MAX_HOPS && !path.contains(divert.target()) && selects.test(divert);
         }
     }
 }

@@ -164,6 +164,11 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
     }
 
     @Override
+    public boolean isWithdrawn(long msgId) {
+        return access().core().callOnCommitter(state -> state.keys().isWithdrawn(msgId));
+    }
+
+    @Override
     public long trimOlderThan(Instant time) {
         return trim(access().core(), logged -> logged.olderThan(time.toEpochMilli()));
     }

@@ -99,7 +99,7 @@ final class ReplayDecider {
                 plan.ratePerSecond(),
                 endpoint.routingFilters().stream().map(TopicFilter::text).toList(),
                 draft.timeMillis(),
-                plan.scope()));
+                new StartingRoutes(core).fix(plan, endpoint)));
         draft.include(start, new Stored(0, 1));
         draft.seal();
         return true;
@@ -118,7 +118,7 @@ final class ReplayDecider {
                     "replay of " + endpoint.label() + ": message "
                             + plan.startMsgId().getAsLong() + " is no longer in the replay log");
         }
-        return null;
+        return new StartingRoutes(core).refusal(plan, endpoint).orElse(null);
     }
 
     /** Submits the next batch of copies. The outcome has the number that were added or skipped as withdrawn. */

@@ -47,10 +47,7 @@ final class ReplayFeeder {
     private ReplayRateLimiter rateLimiter = new ReplayRateLimiter(EndpointReplay.NONE);
     private long progressMillis;
 
-    /** The originals of the kept messages that have a new id, read once for the replay with {@link #keptRootsGeneration}. */
-    private Roaring64Bitmap keptRoots = new Roaring64Bitmap();
-
-    private int keptRootsGeneration;
+    private @Nullable Selected selected;
 
     /** The size of the next message if the quota had no room for it, and otherwise 0. */
     private int refusedBytes;
@@ -73,6 +70,13 @@ final class ReplayFeeder {
             EndpointReplay replay, long copies, long sizeBytes, long trimmedThroughMsgId, boolean joinOverflows) {
         static final FeederState NONE = new FeederState(EndpointReplay.NONE, 0, 0, 0, false);
     }
+
+    /**
+     * What is read once for each replay.
+     *
+     * @param waitingRoots the originals of the set-aside messages that have a new id
+     */
+    private record Selected(int generation, ReplaySelection selection, Roaring64Bitmap waitingRoots) {}
 
     private record ScanResult(List<MessageSlot> messages, long throughMsgId, List<LoggedEntry> lost) {}
 
@@ -123,7 +127,13 @@ final class ReplayFeeder {
             setTimer(wake);
             return false;
         }
-        return feed(replay, scan(replay, Math.min(room, allowedByRate), freeBytes(window.settings(), feederState)));
+        return feed(
+                replay,
+                scan(
+                        replay,
+                        select(replay, dispatch.config()),
+                        Math.min(room, allowedByRate),
+                        freeBytes(window.settings(), feederState)));
     }
 
     private boolean join(FeederState feederState, ReplayWindow window) {
@@ -222,13 +232,8 @@ final class ReplayFeeder {
     }
 
     /** Finds up to {@code maxMessages} messages, and stops at the first one that exceeds {@code freeBytes}. */
-    private ScanResult scan(EndpointReplay replay, int maxMessages, long freeBytes) {
-        ReplaySelection selection = new ReplaySelection(
-                core,
-                core.directory().byId(endpointId),
-                replay.filters().stream().map(TopicFilter::of).toList(),
-                replay.scope());
-        readKeptRoots(replay);
+    private ScanResult scan(EndpointReplay replay, Selected current, int maxMessages, long freeBytes) {
+        ReplaySelection selection = current.selection();
         List<MessageSlot> messages = new ArrayList<>();
         List<LoggedEntry> lost = new ArrayList<>();
         long scannedThroughMsgId = replay.cursorMsgId();
@@ -238,9 +243,9 @@ final class ReplayFeeder {
             lost.addAll(page.lost());
             scannedThroughMsgId = page.scannedThroughMsgId();
             // A set-aside backlog never grows, so a copy cannot share its id with a kept message.
-            Set<Long> kept = replay.scope().keepsBacklog() ? selection.inBacklog(page.slots()) : Set.of();
+            Set<Long> waiting = selection.needsBacklog() ? selection.inBacklog(page.slots()) : Set.of();
             for (MessageSlot slot : page.slots()) {
-                if (selection.selects(slot, kept, keptRoots.contains(slot.msgId()))) {
+                if (selection.selects(slot, waiting, current.waitingRoots().contains(slot.msgId()))) {
                     messages.add(selection.withPartitionKey(slot));
                     bytes += slot.sizeBytes();
                     if (messages.size() == maxMessages || bytes > freeBytes) {
@@ -252,14 +257,20 @@ final class ReplayFeeder {
         return new ScanResult(messages, scannedThroughMsgId, lost);
     }
 
-    private void readKeptRoots(EndpointReplay replay) {
-        if (keptRootsGeneration != replay.generation()) {
-            keptRoots = replay.scope().keepsBacklog()
+    private Selected select(EndpointReplay replay, EndpointConfig endpoint) {
+        if (selected == null || selected.generation() != replay.generation()) {
+            ReplaySelection selection = new ReplaySelection(
+                    core,
+                    endpoint,
+                    replay.filters().stream().map(TopicFilter::of).toList(),
+                    replay.scope());
+            Roaring64Bitmap roots = selection.needsBacklog()
                     ? core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpointId))
                             .map(EndpointState::setAsideRoots)
                             .orElseGet(Roaring64Bitmap::new))
                     : new Roaring64Bitmap();
-            keptRootsGeneration = replay.generation();
+            selected = new Selected(replay.generation(), selection, roots);
         }
+        return selected;
     }
 }

@@ -36,7 +36,11 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
      *     {@code INVALID_PARAMETER}
      */
     public ReplayPlan locate(
-            @Nullable ReplayLogConfig config, EndpointConfig endpoint, String replayId, ReplayRequest request) {
+            @Nullable ReplayLogConfig config,
+            EndpointConfig endpoint,
+            String replayId,
+            ReplayRequest request,
+            boolean byClient) {
         String description = "replay of " + endpoint.label();
         if (endpoint.isTemporary()) {
             throw BrokerException.refused(
@@ -73,12 +77,20 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
                     OptionalLong.of(msgId),
                     throughMsgId,
                     request.ratePerSecond(),
-                    scope);
+                    scope,
+                    byClient);
         }
         long fromMsgId =
                 request.from() instanceof ReplayStart.FromTime from ? msgIdBefore(description, config, from.time()) : 0;
         return new ReplayPlan(
-                endpoint.id(), replayId, fromMsgId, OptionalLong.empty(), throughMsgId, request.ratePerSecond(), scope);
+                endpoint.id(),
+                replayId,
+                fromMsgId,
+                OptionalLong.empty(),
+                throughMsgId,
+                request.ratePerSecond(),
+                scope,
+                byClient);
     }
 
     /** Throws {@code INVALID_PARAMETER} for another VPN's id, or {@code REPLAY_START_MESSAGE_UNAVAILABLE}. */

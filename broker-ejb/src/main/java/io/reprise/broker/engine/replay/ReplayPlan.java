@@ -12,6 +12,7 @@ import java.util.OptionalLong;
  * @param startMsgId the message after which the replay must start, which must still be in the log; empty for other kinds of start
  * @param throughMsgId the end of the range, inclusive; the commit thread limits it to the last assigned id
  * @param ratePerSecond the maximum rate; 0 means unlimited
+ * @param byClient whether someone other than an administrator asks, who must not get messages through a later divert
  */
 public record ReplayPlan(
         long endpointId,
@@ -20,4 +21,5 @@ public record ReplayPlan(
         OptionalLong startMsgId,
         long throughMsgId,
         int ratePerSecond,
-        ReplayScope scope) {}
+        ReplayScope scope,
+        boolean byClient) {}

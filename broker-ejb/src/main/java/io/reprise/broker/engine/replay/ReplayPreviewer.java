@@ -3,7 +3,9 @@ package io.reprise.broker.engine.replay;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.replay.ReplayPreview;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,10 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
     public ReplayPreview preview(EndpointConfig endpoint, ReplayPlan plan, boolean topicFilterEnabled) {
         long lastMsgId = core.summary().lastMsgId();
         long throughMsgId = Math.min(plan.throughMsgId(), lastMsgId);
-        ReplaySelection selection = new ReplaySelection(core, endpoint, endpoint.routingFilters(), plan.scope());
+        StartingRoutes routes = new StartingRoutes(core);
+        core.callOnCommitter(state -> routes.refusal(plan, endpoint)).ifPresent(Rejected::orThrow);
+        ReplayScope scope = core.callOnCommitter(state -> routes.fix(plan, endpoint));
+        ReplaySelection selection = new ReplaySelection(core, endpoint, endpoint.routingFilters(), scope);
         Backlog backlog = core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
                 .map((EndpointState found) -> new Backlog(found.publishedMessages(), found.aliasesByRoot()))
                 .orElse(new Backlog(0, Map.of())));

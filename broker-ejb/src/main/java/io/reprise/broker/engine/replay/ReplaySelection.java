@@ -6,45 +6,68 @@ import io.reprise.broker.engine.endpoint.Diverts;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.log.ReplayRoutes;
 import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.store.StoreUnavailableException;
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
-/** Selects the logged messages for an endpoint's replay: by topic, by the current diverts, and by the selectors of the endpoint and the replay. */
+/** Selects the logged messages for an endpoint's replay: by topic, by diverts, and by the selectors of the endpoint and the replay. */
 final class ReplaySelection {
     private static final System.Logger LOG = SafeLogger.of(ReplaySelection.class);
 
     private static final long ENDPOINT_ID = 1;
 
     private final VpnCore core;
-    private final @Nullable EndpointConfig endpoint;
-    private final @Nullable Selector selector;
+    private final EndpointConfig endpoint;
+    private final List<Selector> selectors = new ArrayList<>(2);
+    private final Diverts diverts;
+    private final boolean hasDatedDiverts;
     private final boolean keepsBacklog;
     /** A routing table with a single endpoint, so that matching time does not depend on the number of filters. */
     private final RoutingTable filters = new RoutingTable();
 
-    /**
-     * @param endpoint null if it has been deleted
-     */
-    ReplaySelection(VpnCore core, @Nullable EndpointConfig endpoint, List<TopicFilter> filters, ReplayScope scope) {
-        this.selector = scope.selector().isEmpty() ? null : Selector.compile(scope.selector());
+    /** Waits for the committer. */
+    ReplaySelection(VpnCore core, EndpointConfig endpoint, List<TopicFilter> filters, ReplayScope scope) {
+        ReplayRoutes routes = core.callOnCommitter(state -> new StartingRoutes(core).of(scope, endpoint, filters));
+        addSelector(scope.selector());
+        addSelector(routes.selector());
+        this.diverts = new Diverts(routes);
+        this.hasDatedDiverts = routes.diverts().stream().anyMatch(divert -> divert.sinceMillis() != 0);
         this.keepsBacklog = scope.keepsBacklog();
         this.core = core;
         this.endpoint = endpoint;
         this.filters.addTopicEndpoint(ENDPOINT_ID, filters);
+    }
+
+    /** An invalid selector that an earlier version stored for the endpoint keeps all messages, as it does for new ones. */
+    private void addSelector(String text) {
+        try {
+            if (!text.isBlank()) {
+                selectors.add(Selector.compile(text));
+            }
+        } catch (BrokerException invalid) {
+            LOG.log(System.Logger.Level.WARNING, "A replay ignores its endpoint's invalid selector", invalid);
+        }
+    }
+
+    /** Returns whether {@link #selects} depends on what the endpoint's backlog holds. */
+    boolean needsBacklog() {
+        return keepsBacklog || hasDatedDiverts;
     }
 
     /**
@@ -54,31 +77,31 @@ final class ReplaySelection {
      * @param isRetried whether the backlog has the message under a new id
      */
     boolean selects(MessageSlot slot, Set<Long> inBacklog, boolean isRetried) {
-        if (keepsBacklog && (isRetried || inBacklog.contains(slot.msgId()))) {
+        boolean isWaiting = isRetried || inBacklog.contains(slot.msgId());
+        if (keepsBacklog && isWaiting) {
             return false;
         }
         TopicName topic = TopicName.of(slot.topic());
-        Diverts diverts = core.directory().diverts();
         if (diverts.startAt(topic)) {
             return test(
                     slot,
                     matches(topic),
-                    message -> diverts.destinations(topic, message, core.routing()).stream()
-                                    .anyMatch(this::matches)
-                            && matchesSelector(message));
+                    message -> isRoutedHere(slot, topic, message, isWaiting) && matchesSelector(message));
         }
-        return matches(topic) && (!hasSelector() || test(slot, true, this::matchesSelector));
+        return matches(topic) && (selectors.isEmpty() || test(slot, true, this::matchesSelector));
     }
 
-    private boolean hasSelector() {
-        return selector != null
-                || (endpoint != null && !endpoint.settings().selector().isBlank());
+    /** A waiting message may have come through an earlier version of a divert. It is no secret, and must not be discarded. */
+    private boolean isRoutedHere(MessageSlot slot, TopicName topic, Message message, boolean isWaiting) {
+        LongPredicate arrives = timeMillis ->
+                diverts.destinationsAt(timeMillis, topic, message).stream().anyMatch(this::matches);
+        return arrives.test(slot.spooledTimeMillis()) || (isWaiting && arrives.test(Long.MAX_VALUE));
     }
 
     /** Returns the ids of those messages that are in the endpoint's own backlog, as opposed to a replay's copies. */
     Set<Long> inBacklog(List<MessageSlot> slots) {
         return core.callOnCommitter(state -> {
-            EndpointState found = endpoint == null ? null : state.endpoint(endpoint.id());
+            EndpointState found = state.endpoint(endpoint.id());
             return slots.stream()
                     .map(MessageSlot::msgId)
                     .filter(msgId -> found != null && found.holdsPublished(msgId))
@@ -91,9 +114,7 @@ final class ReplaySelection {
      * any, so the message is read in both cases.
      */
     MessageSlot withPartitionKey(MessageSlot slot) {
-        if (endpoint == null
-                || endpoint.settings().partitionCount() == 0
-                || !slot.keys().isEmpty()) {
+        if (endpoint.settings().partitionCount() == 0 || !slot.keys().isEmpty()) {
             return slot;
         }
         return read(slot)
@@ -107,8 +128,7 @@ final class ReplaySelection {
     }
 
     private boolean matchesSelector(Message message) {
-        return (selector == null || selector.matches(message, 1))
-                && (endpoint == null || core.directory().matchesSelector(endpoint, message));
+        return selectors.stream().allMatch(selector -> selector.matches(message, 1));
     }
 
     /** An unreadable message is judged by its topic alone, so that delivery reports the damage. */

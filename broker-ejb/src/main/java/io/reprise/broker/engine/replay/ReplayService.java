@@ -54,7 +54,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
     }
 
     /** The objects that one call needs, all from the same opening of the VPN. */
-    private record ReplayAccess(VpnCore core, LogReader log, ReplayLocator locator) {}
+    private record ReplayAccess(VpnCore core, LogReader log, ReplayLocator locator, boolean byClient) {}
 
     private ReplayAccess replayAccess(Caller caller) {
         VpnEpoch epoch = host().scope(caller).epoch();
@@ -67,7 +67,8 @@ public class ReplayService extends Feature<Replay> implements Replay {
                         log,
                         epoch.originBits(),
                         core.clock(),
-                        () -> core.summary().lastMsgId()));
+                        () -> core.summary().lastMsgId()),
+                !host().scope(caller).access().client().administrator());
     }
 
     @Override
@@ -82,7 +83,9 @@ public class ReplayService extends Feature<Replay> implements Replay {
         VpnCore core = replayAccess.core();
 
         try {
-            ReplayPlan plan = replayAccess.locator().locate(core.directory().replayLog(), endpoint, replayId, request);
+            ReplayPlan plan = replayAccess
+                    .locator()
+                    .locate(core.directory().replayLog(), endpoint, replayId, request, replayAccess.byClient());
             if (!new ReplayDecider(core).start(plan)) {
                 return Optional.empty();
             }
@@ -125,7 +128,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
         VpnCore core = replayAccess.core();
         EndpointConfig endpoint = requireReplayable(caller, kind, endpointName);
         ReplayLogConfig config = core.directory().replayLog();
-        ReplayPlan plan = replayAccess.locator().locate(config, endpoint, "", request);
+        ReplayPlan plan = replayAccess.locator().locate(config, endpoint, "", request, replayAccess.byClient());
         return new ReplayPreviewer(core, replayAccess.log(), replayAccess.locator())
                 .preview(endpoint, plan, config != null && config.settings().topicFilterEnabled());
     }

@@ -22,7 +22,7 @@ final class WrittenFormats {
     private static final List<String> MODULES = List.of("broker-model", "broker-ejb", "broker-rar", "broker-web");
 
     /** An annotated declaration with a body, up to the closing brace at the same indentation. */
-    private static final Pattern NEWER = Pattern.compile("(?ms)^( *)@SinceLevel\\([^;{]*\\{$.*?^\\1}");
+    private static final Pattern NEWER = Pattern.compile("(?ms)^( *)@SinceLevel\\([^)]*\\)$[^;{]*\\{$.*?^\\1}");
 
     private static final Pattern CODEC =
             Pattern.compile("WireWriter|ValueCodec|\\bCodecs\\.|\\b(Command|Notice|BodyRequest)\\.[A-Z]");

@@ -4,6 +4,7 @@ import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
 import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
 
 import io.reprise.broker.model.forwarding.Forwarded;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.search.MessageSearch;
@@ -65,6 +66,13 @@ public interface ReplayLog {
     /** Returns a message with its properties and body; empty if it is not in the log. */
     @Forwarded(QUERY)
     Optional<Message> message(long msgId);
+
+    /** Returns whether a logged message was cancelled or replaced by its schedule key, so that replays and exports skip it. */
+    @Forwarded(QUERY)
+    @SinceLevel(2)
+    default boolean isWithdrawn(long msgId) {
+        throw new UnsupportedOperationException("isWithdrawn");
+    }
 
     /** Removes the messages accepted strictly before a time, and returns the number removed. */
     @Forwarded(CHANGE)

@@ -12,4 +12,7 @@ public interface ReplayLogSpi extends ReplayLog {
 
     @Override
     LoggedMatches search(MessageSearch search, boolean descending);
+
+    @Override
+    boolean isWithdrawn(long msgId);
 }

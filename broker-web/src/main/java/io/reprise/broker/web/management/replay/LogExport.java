@@ -3,6 +3,7 @@ package io.reprise.broker.web.management.replay;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.json.MessageLineWriter;
+import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayLog;
@@ -93,6 +94,12 @@ record LogExport(ReplayLog log, long afterMsgId, long throughMsgId, List<TopicFi
                 index = -1;
             } else if (matches(TopicName.of(logged.topic()))) {
                 Optional<Message> message = log.message(logged.msgId());
+                if (message.isPresent() && message.get().properties().containsKey(KeyProperties.SCHEDULE_KEY)) {
+                    if (log.isWithdrawn(logged.msgId())) {
+                        continue;
+                    }
+                    message = log.message(logged.msgId()); // Trimming also forgets that a message was withdrawn.
+                }
                 if (message.isPresent()) {
                     out.write(message.get(), logged.id().format(), logged.spooledTimeMillis());
                     started = true;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.json.StrictJson;
 import io.reprise.broker.model.management.ReplayLogSettings;
+import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.ReplayLogSpi;
 import io.reprise.broker.model.topic.TopicName;
@@ -73,6 +74,17 @@ class LogExportTest {
     }
 
     @Test
+    void leavesOutCancelledAndReplacedReminders() {
+        server.engine().publish(reminder("cancelled", "x"), reminder("replaced", "y"), reminder("current", "y"));
+        server.engine()
+                .publish(Message.to(TopicName.of("t"))
+                        .property(KeyProperties.CANCEL_SCHEDULED, "x")
+                        .build());
+
+        assertThat(bodies("")).containsExactly("a", "b", "c", "current");
+    }
+
+    @Test
     void trimmingBeforeTheFirstMessageOnlyMovesTheStart() {
         server.engine().beforeNext(ReplayLogSpi.class, "message", this::trimAllButTheLast);
 
@@ -110,5 +122,13 @@ class LogExportTest {
 
     private static Message message(String name) {
         return Message.to(TopicName.of("t/" + name)).text(name).build();
+    }
+
+    private static Message reminder(String text, String key) {
+        return Message.to(TopicName.of("t"))
+                .text(text)
+                .property(KeyProperties.SCHEDULE_KEY, key)
+                .deliveryTimeMillis(1_700_003_600_000L)
+                .build();
     }
 }

@@ -1,0 +1,40 @@
+package io.reprise.broker.engine.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** Pins the bytes that replays store from format level 2 on. Databases hold them, so the files never change. */
+class StoredReplayFormat2Test {
+    private static final long TIME = 1_700_000_000_000L;
+
+    @Test
+    void readsAndWritesTheRoutesOfAStart() throws IOException {
+        ReplayRoutes routes =
+                new ReplayRoutes("kü = 1", List.of(new ReplayRoutes.Route("a", "b", "n > 2", true, TIME)));
+
+        assertStoredAs("replay-routes-format-2.hex", start(ReplayScope.REPLACE.with(routes)));
+    }
+
+    private static Effect start(ReplayScope scope) {
+        return new Effect.ReplayStarted(300, 2, 3, 901, List.of(), "", 7, 900, 0, List.of("b"), TIME, scope);
+    }
+
+    private void assertStoredAs(String name, Effect effect) throws IOException {
+        EntryHead head = new EntryHead(900, TIME, 0, 0, List.of(), List.of(effect));
+        try (InputStream file = Objects.requireNonNull(getClass().getResourceAsStream(name))) {
+            String golden = new String(file.readAllBytes(), StandardCharsets.US_ASCII).strip();
+
+            assertThat(HexFormat.of().formatHex(EntryCodec.encode(head))).isEqualTo(golden);
+            assertThat(EntryCodec.decode(HexFormat.of().parseHex(golden)))
+                    .usingRecursiveComparison()
+                    .isEqualTo(head);
+        }
+    }
+}
