@@ -133,6 +133,19 @@ public final class ClientAccess {
         }
     }
 
+    /**
+     * Returns whether the client may read a message that is on an endpoint. A subscription can hold topics outside its filters: after a
+     * divert, a copy or a change of the filters. ACL profiles do not cover the topics of queues, so an administrator who diverts a queue
+     * to a topic opens its messages to that topic's subscribers.
+     */
+    public boolean mayRead(EndpointDirectory directory, EndpointConfig endpoint, String topic) {
+        if (!endpoint.isSubscription() || topic.startsWith(TopicName.RESERVED_PREFIX)) {
+            return true;
+        }
+        TopicRule rule = rules(directory.objects()).subscribe();
+        return rule.allowsEverything() || rule.allows(TopicName.of(topic));
+    }
+
     /** @throws BrokerException {@code ACCESS_DENIED} unless the client may subscribe to the topic */
     public void requireRead(EndpointDirectory directory, TopicName topic) {
         AccessRules rules = requireConnectAndGetRules(directory);

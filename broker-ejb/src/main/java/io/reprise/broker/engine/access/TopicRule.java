@@ -20,6 +20,10 @@ final class TopicRule {
         this.exceptions = List.copyOf(exceptions);
     }
 
+    boolean allowsEverything() {
+        return allowedByDefault && exceptions.isEmpty();
+    }
+
     boolean allows(TopicName topic) {
         if (exceptions.isEmpty()) {
             return allowedByDefault;

@@ -145,6 +145,15 @@ public abstract class EngineFlow implements ConsumerFlow, WebhookFlow, Revocable
         return request.prefetch().over(config.settings().prefetch()).ahead(config.kind());
     }
 
+    /** Whether the consumer's access rules let it read a message of this topic from the endpoint. */
+    protected abstract boolean mayRead(String topic);
+
+    /** Ends the flow now if its client has lost the right to consume, instead of at the next periodic check. */
+    protected abstract void recheckAccess();
+
+    /** Whether a message of this topic is kept for the endpoint's owner although no bound consumer may read it. */
+    protected abstract boolean isKeptForOwner(String topic);
+
     /** Creates the consumer's policy for this version of the endpoint's configuration. */
     protected abstract DeliveryPolicy createPolicy(EndpointConfig config);
 

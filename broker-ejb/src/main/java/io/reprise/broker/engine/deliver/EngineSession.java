@@ -264,6 +264,10 @@ final class EngineSession implements ConsumerSession {
             }
             return null;
         }
+        if (!flow.mayRead(slot.topic())) {
+            dispatcher.forbidden().skip(this, slot);
+            return null;
+        }
         return dispatcher.keyGate().admits(this, slot.msgId(), message)
                 ? take(slot, placement, claimInfo, message)
                 : null;

@@ -53,11 +53,11 @@ final class RemoteDeliveryHistory {
 
     /** Counts a release, and returns how often this session has released the message. */
     int released(EngineDelivery delivery) {
-        return ++refusalsOf(delivery).releases;
+        return ++refusalsOf(delivery.session(), delivery.msgId()).releases;
     }
 
-    void withhold(EngineDelivery delivery) {
-        refusalsOf(delivery).withheld = true;
+    void withhold(EngineSession session, long msgId) {
+        refusalsOf(session, msgId).withheld = true;
     }
 
     boolean isWithheld(EngineSession session, long msgId) {
@@ -91,8 +91,7 @@ final class RemoteDeliveryHistory {
         refusals.values().removeIf(bySession -> bySession.remove(session) != null && bySession.isEmpty());
     }
 
-    private Refusals refusalsOf(EngineDelivery delivery) {
-        return refusals.computeIfAbsent(delivery.msgId(), id -> new HashMap<>(2))
-                .computeIfAbsent(delivery.session(), session -> new Refusals());
+    private Refusals refusalsOf(EngineSession session, long msgId) {
+        return refusals.computeIfAbsent(msgId, id -> new HashMap<>(2)).computeIfAbsent(session, none -> new Refusals());
     }
 }

@@ -68,7 +68,7 @@ record RemoteReturns(DispatchMonitor monitor, OfferTimer timer) {
             delivery.release();
         } else if (monitor.config().settings().partitionCount() == 0) {
             release(delivery, messages -> {
-                messages.remoteHistory().withhold(delivery);
+                messages.remoteHistory().withhold(delivery.session(), delivery.msgId());
                 delivery.session().flow().beginScanning(messages);
             });
         }

@@ -183,6 +183,10 @@ final class SessionDispatcher {
         }
     }
 
+    ForbiddenMessages forbidden() {
+        return new ForbiddenMessages(monitor);
+    }
+
     KeyOrderCheck keyGate() {
         return keyGate;
     }

@@ -25,6 +25,9 @@ public interface SettlementSink {
     /** Dead-letters messages reserved on {@code source}: each is moved, deleted, or kept without being delivered. */
     PendingOutcome deadLetter(EndpointDispatch source, List<MessageSlot> messages, DeathReason reason);
 
+    /** Deletes a message reserved on {@code source} as rejected. It is not dead-lettered, where its consumer could read it. */
+    void discard(EndpointDispatch source, MessageSlot message);
+
     /** Reports the time from a message's arrival to its first delivery. Not called for replayed copies. */
     void delivered(long millis);
 }

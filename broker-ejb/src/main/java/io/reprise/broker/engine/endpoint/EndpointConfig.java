@@ -61,9 +61,14 @@ public record EndpointConfig(
         return isTemporary() || EndpointName.isMqtt(name);
     }
 
+    /** Returns whether its readers need the right to subscribe to its topics, besides the permission. */
+    public boolean isSubscription() {
+        return kind == EndpointKind.TOPIC_ENDPOINT || belongsToSession();
+    }
+
     /** Returns whether it stores direct messages. An MQTT session's queue does not: its client gets them at once. */
     public boolean acceptsDirect() {
-        return !EndpointName.isMqtt(name) || name.startsWith(EndpointName.MQTT_SHARE_PREFIX);
+        return !EndpointName.isMqttSession(name);
     }
 
     /** Returns whether it orders the groups of new messages one by one. Partitions keep that order by themselves. */

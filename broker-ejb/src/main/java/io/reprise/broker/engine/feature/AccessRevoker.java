@@ -42,7 +42,8 @@ public final class AccessRevoker implements BackgroundTask {
         }
     }
 
-    private static boolean isRevoked(Revocable revocable, Runnable check) {
+    /** Runs a check, and revokes the flow or subscription if it fails. */
+    public static boolean isRevoked(Revocable revocable, Runnable check) {
         try {
             check.run();
             return false;

@@ -11,6 +11,7 @@ import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.Collection;
+import java.util.function.Predicate;
 
 /** A caller with its VPN and access rules. Every check uses the current rules, also after the VPN has been reopened. Thread-safe. */
 public record CallScope(FeatureHost host, Caller caller, LocalVpn vpn, ClientAccess access) {
@@ -42,7 +43,7 @@ public record CallScope(FeatureHost host, Caller caller, LocalVpn vpn, ClientAcc
      */
     public EndpointConfig require(EndpointKind kind, String name, Permission required) {
         EndpointConfig endpoint = requirePermissionOnly(kind, name, required);
-        if (kind == EndpointKind.TOPIC_ENDPOINT || endpoint.belongsToSession()) {
+        if (endpoint.isSubscription()) {
             requireSubscribe(endpoint.subscriptions());
         }
         return endpoint;
@@ -54,6 +55,12 @@ public record CallScope(FeatureHost host, Caller caller, LocalVpn vpn, ClientAcc
         EndpointConfig endpoint = core.endpoint(kind, name);
         access.requirePermission(core.directory(), endpoint, required);
         return endpoint;
+    }
+
+    /** Tests the topics of an endpoint's messages; see {@link ClientAccess#mayRead}. */
+    public Predicate<String> readableTopics(EndpointConfig endpoint) {
+        EndpointDirectory directory = directory();
+        return topic -> access.mayRead(directory, endpoint, topic);
     }
 
     public void requireSubscribe(Collection<TopicFilter> filters) {

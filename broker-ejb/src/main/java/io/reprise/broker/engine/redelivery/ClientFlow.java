@@ -1,11 +1,15 @@
 package io.reprise.broker.engine.redelivery;
 
+import io.reprise.broker.engine.access.ClientAccess;
 import io.reprise.broker.engine.commit.CommitListener;
 import io.reprise.broker.engine.deliver.DeliveryPolicy;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.EngineFlow;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.endpoint.EndpointDirectory;
+import io.reprise.broker.engine.feature.AccessRevoker;
 import io.reprise.broker.engine.feature.CallScope;
+import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.Permission;
@@ -14,6 +18,8 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.topic.FilterSet;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Replay;
 import java.util.Optional;
 
@@ -22,12 +28,16 @@ final class ClientFlow extends EngineFlow {
     private final CallScope scope;
     private final BindRequest request;
     private final CommitListener listener;
+    private final EndpointDispatch dispatch;
+    private final EndpointDirectory directory;
 
     ClientFlow(CallScope scope, EndpointDispatch dispatch, BindRequest request) {
         super(dispatch, request, scope.statistics(request.clientName()));
         this.scope = scope;
         this.request = request;
         this.listener = scope.core().listener();
+        this.dispatch = dispatch;
+        this.directory = scope.directory();
     }
 
     /** Returns the endpoint if the caller may consume from it. */
@@ -35,6 +45,27 @@ final class ClientFlow extends EngineFlow {
         EndpointConfig endpoint = scope.require(request.kind(), request.endpointName(), Permission.CONSUME);
         scope.requireSubscribe(request.topics());
         return endpoint;
+    }
+
+    @Override
+    protected boolean mayRead(String topic) {
+        return scope.access().mayRead(directory, dispatch.config(), topic);
+    }
+
+    @Override
+    protected void recheckAccess() {
+        AccessRevoker.isRevoked(this, () -> authorize(scope, request));
+    }
+
+    /** An endpoint without an owner is an administrator's. The subscribed topics wait until a lost right is granted again. */
+    @Override
+    protected boolean isKeptForOwner(String topic) {
+        EndpointConfig endpoint = dispatch.config();
+        String owner = endpoint.settings().owner();
+        return owner.isEmpty()
+                || new FilterSet(endpoint.subscriptions()).matches(TopicName.of(topic))
+                || new ClientAccess(scope.caller().vpnName(), ClientIdentity.inServer(owner))
+                        .mayRead(directory, endpoint, topic);
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,14 +34,21 @@ final class EngineBrowse implements Browse {
     private final long endpointId;
     private final @Nullable Selector selector;
     private final @Nullable IdSearch search;
+    private final Predicate<String> readableTopics;
     private final BrowseCursor cursor;
     private final ArrayDeque<BrowseItem> page = new ArrayDeque<>();
 
-    EngineBrowse(VpnCore core, long originBits, long endpointId, @Nullable Selector selector) {
+    EngineBrowse(
+            VpnCore core,
+            long originBits,
+            long endpointId,
+            @Nullable Selector selector,
+            Predicate<String> readableTopics) {
         this.core = core;
         this.originBits = originBits;
         this.endpointId = endpointId;
         this.selector = selector;
+        this.readableTopics = readableTopics;
         Set<String> ids = selector == null ? Set.of() : selector.requiredIds();
         EndpointDispatch dispatch = core.dispatch().endpoint(endpointId);
         this.search = ids.isEmpty() || dispatch == null ? null : dispatch.search(ids);
@@ -64,7 +72,10 @@ final class EngineBrowse implements Browse {
             BrowsedMessage message = visit(item);
             page.remove();
             cursor.advancePast(item);
-            if (message != null && isVisible(item, message) && matchesSelector(message)) {
+            if (message != null
+                    && readableTopics.test(message.message().topic().text())
+                    && isVisible(item, message)
+                    && matchesSelector(message)) {
                 return message;
             }
             item = nextItem();

@@ -188,8 +188,8 @@ record EngineMessages(CallScope scope, EndpointKind kind, String name) implement
         VpnEpoch epoch = scope.epoch();
         EndpointConfig endpoint = scope.require(kind, name, Permission.READ_ONLY);
         EndpointDispatch dispatch = epoch.core().dispatchOf(endpoint);
-        return translatingReadFailures(
-                () -> work.apply(new MessageListing(epoch.core(), epoch.originBits(), endpoint, dispatch)));
+        return translatingReadFailures(() -> work.apply(new MessageListing(
+                epoch.core(), epoch.originBits(), endpoint, dispatch, scope.readableTopics(endpoint))));
     }
 
     private <T> T withActions(Function<MessageActions, T> work) {

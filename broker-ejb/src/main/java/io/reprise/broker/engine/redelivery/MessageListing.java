@@ -19,9 +19,15 @@ import io.reprise.broker.model.search.SearchProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
-/** Lists an endpoint's messages for an administrator. Only {@link #content} and {@link #search} read bodies. Not thread-safe. */
-record MessageListing(VpnCore core, long originBits, EndpointConfig endpoint, EndpointDispatch dispatch) {
+/** Lists the messages of an endpoint that the caller may read. Only {@link #content} and {@link #search} read bodies. Not thread-safe. */
+record MessageListing(
+        VpnCore core,
+        long originBits,
+        EndpointConfig endpoint,
+        EndpointDispatch dispatch,
+        Predicate<String> readableTopics) {
 
     long count() {
         return core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
@@ -44,6 +50,7 @@ record MessageListing(VpnCore core, long originBits, EndpointConfig endpoint, En
             ids.forEach(id -> Optional.ofNullable(core.reader().slot(id))
                     .map(this::view)
                     .or(() -> damagedView(id))
+                    .filter(view -> view.topic().isEmpty() || readableTopics.test(view.topic()))
                     .ifPresent(views::add));
             if (ids.size() < remaining) {
                 return views;
@@ -72,6 +79,7 @@ record MessageListing(VpnCore core, long originBits, EndpointConfig endpoint, En
 
     Optional<Message> content(long msgId) {
         return Optional.ofNullable(isPresent(msgId) ? core.reader().read(msgId) : null)
+                .filter(stored -> readableTopics.test(stored.slot().topic()))
                 .map(core.reader()::decode);
     }
 

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.Feature;
 import io.reprise.broker.engine.feature.VpnEpoch;
@@ -43,6 +44,7 @@ public class RedeliveryService extends Feature<RedeliverySpi> implements Redeliv
     public ConsumerFlow bindFlow(Caller caller, BindRequest request) {
         CallScope scope = host().scope(caller);
         EndpointDispatch dispatch = scope.core().dispatchOf(ClientFlow.authorize(scope, request));
+        SessionBacklog.requireReadable(scope, dispatch.config(), request.clientName());
         ClientFlow flow = new ClientFlow(scope, dispatch, request);
         dispatch.bind(flow);
         scope.watch(flow, () -> ClientFlow.authorize(scope, request));
@@ -52,10 +54,11 @@ public class RedeliveryService extends Feature<RedeliverySpi> implements Redeliv
     @Override
     public Browse browse(Caller caller, EndpointKind kind, String endpointName, String selector) {
         CallScope scope = host().scope(caller);
-        long endpointId =
-                scope.require(kind, endpointName, Permission.READ_ONLY).id();
+        EndpointConfig endpoint = scope.require(kind, endpointName, Permission.READ_ONLY);
+        SessionBacklog.requireReadable(scope, endpoint, "");
         Selector wanted = selector.isBlank() ? null : Selector.compile(selector);
-        Browse browse = new EngineBrowse(scope.core(), scope.epoch().originBits(), endpointId, wanted);
+        Browse browse = new EngineBrowse(
+                scope.core(), scope.epoch().originBits(), endpoint.id(), wanted, scope.readableTopics(endpoint));
         return () -> {
             if (scope.directory().byName(kind, endpointName) == null) {
                 return null;

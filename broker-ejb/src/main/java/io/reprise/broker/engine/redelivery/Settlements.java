@@ -10,6 +10,7 @@ import io.reprise.broker.engine.deliver.SettlementSink;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.Presented;
+import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;
@@ -52,6 +53,12 @@ public record Settlements(VpnCore core) implements SettlementSink {
     @Override
     public PendingOutcome deadLetter(EndpointDispatch source, List<MessageSlot> messages, DeathReason reason) {
         return core.offer(new DeadLetterOperation(source, messages, reason, core));
+    }
+
+    @Override
+    public void discard(EndpointDispatch source, MessageSlot message) {
+        List<AckRef> refs = List.of(source.ref(message.msgId(), message.sizeBytes()));
+        core.offer(new RemoveOperation(source, refs, Removal.REJECTED, core.timeoutMillis()));
     }
 
     @Override

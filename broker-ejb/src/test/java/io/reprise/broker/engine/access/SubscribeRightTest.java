@@ -28,9 +28,11 @@ import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.LiveTap;
+import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -248,5 +250,22 @@ public class SubscribeRightTest {
                 .orThrow();
 
         assertThat(engine.administration().replayLog().after(0, 10)).isEmpty();
+    }
+
+    @Test
+    void aTopicEndpointListsOnlyTheMessagesThatTheClientMayRead() {
+        ReplayLogs.enable(engine.administration());
+        bob.endpoints().createEndpoint(TOPIC_ENDPOINT, "s", TestVpn.topicEndpoint(), List.of());
+        Acl.publish(bob, "secret").orThrow();
+        ReplicationGroupMsgId logged =
+                engine.administration().replayLog().after(0, 1).get(0).id();
+        broker.replay().copy(Caller.management(Broker.DEFAULT_VPN), logged, TOPIC_ENDPOINT, "s");
+        EndpointMessages messages = broker.redelivery().messages(caller, TOPIC_ENDPOINT, "s");
+        long msgId = messages.after(0, 1).get(0).msgId();
+
+        denyAllTopics();
+
+        assertThat(messages.after(0, 1)).isEmpty();
+        assertThat(messages.content(msgId)).isEmpty();
     }
 }

@@ -1,6 +1,7 @@
 package io.reprise.broker.model.endpoint;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.message.Sha256;
 import io.reprise.broker.model.settings.NameRule;
 
 /**
@@ -21,6 +22,7 @@ public record EndpointName(String text) implements Comparable<EndpointName> {
 
     public static final String MQTT_SHARE_PREFIX = MQTT_PREFIX + "share/";
 
+    private static final int MQTT_HASH_BYTES = 16;
     private static final String TEMPORARY_PREFIX = "#TEMP/";
 
     public EndpointName {
@@ -60,6 +62,21 @@ public record EndpointName(String text) implements Comparable<EndpointName> {
     /** Returns whether the MQTT listener creates and deletes the queue of that name. */
     public static boolean isMqtt(String text) {
         return text.startsWith(MQTT_PREFIX);
+    }
+
+    /** Returns whether this names the queue of one MQTT session, as opposed to a shared subscription's. */
+    public static boolean isMqttSession(String text) {
+        return isMqtt(text) && !text.startsWith(MQTT_SHARE_PREFIX);
+    }
+
+    /** Returns the name of an MQTT session's queue. */
+    public static EndpointName ofMqttSession(String clientId) {
+        return new EndpointName(MQTT_PREFIX + Sha256.hex(clientId, MQTT_HASH_BYTES));
+    }
+
+    /** Returns the name of the queue for {@code $share/group/filter}. */
+    public static EndpointName ofMqttShare(String filter) {
+        return new EndpointName(MQTT_SHARE_PREFIX + Sha256.hex(filter, MQTT_HASH_BYTES));
     }
 
     static boolean isValid(String text) {

@@ -52,7 +52,7 @@ final class ConnectedSession {
                 .change(header(0))
                 .change(will == null ? store.remove(SessionStore.WILL) : store.set(SessionStore.WILL, will.encode())));
         inbound.restore();
-        subscriptions.restore();
+        boolean lostRights = subscriptions.restore();
         client.socket()
                 .send(client.packets()
                         .accepted(
@@ -61,7 +61,7 @@ final class ConnectedSession {
                                 expirySeconds,
                                 context.wire().settings()));
         keepsWill = true;
-        outbound.restore();
+        outbound.restore(lostRights);
     }
 
     boolean serves(Client other) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveTap;
@@ -43,17 +44,29 @@ final class Outbound {
         this.transmitter = transmitter;
     }
 
-    void restore() {
+    /** @param lostRights whether the access rules have removed a subscription, whose messages the engine will not deliver again */
+    void restore(boolean lostRights) {
         SessionStore store = context.store();
         for (MessageRef message : transmitter.restore()) {
             if (message.isRetained()) {
                 interrupted.add(message);
             } else if (!store.broker()
-                    .administration(store.id().vpn())
-                    .isQueued(SessionQueues.nameOf(store.id().clientId()), message.id(), message.replay())) {
+                            .administration(store.id().vpn())
+                            .isQueued(SessionQueues.nameOf(store.id().clientId()), message.id(), message.replay())
+                    || (lostRights && !mayRead(message))) {
                 transmitter.abandon(message);
             }
         }
+    }
+
+    private boolean mayRead(MessageRef message) {
+        Client client = context.client();
+        return context.store()
+                .broker()
+                .redelivery()
+                .messages(client.caller(), EndpointKind.QUEUE, SessionQueues.nameOf(client.id()))
+                .content(message.id())
+                .isPresent();
     }
 
     /** Starts sending the retained messages after {@code afterTopic}, the last one sent before; empty for all. */
@@ -144,7 +157,8 @@ final class Outbound {
 
     private List<Subscription> matching(Sources.PendingDelivery pending) {
         if (!pending.isOwn()) {
-            return List.of(requireNonNull(routes.get(pending.sharedFilter())));
+            Subscription shared = requireNonNull(routes.get(pending.sharedFilter()));
+            return routes.accepts(shared, pending.delivery().message()) ? List.of(shared) : List.of();
         }
         Routes.Match match =
                 routes.match(pending.delivery().message(), pending.delivery().msgId());

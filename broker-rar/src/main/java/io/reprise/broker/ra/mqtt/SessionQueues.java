@@ -9,7 +9,6 @@ import io.reprise.broker.model.endpoint.RejectToSender;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.message.LargeBody;
-import io.reprise.broker.model.message.Sha256;
 import io.reprise.broker.model.spi.CoordinationSpi;
 import io.reprise.broker.model.spi.LockSpi;
 import io.reprise.broker.model.spi.QueueChange;
@@ -31,7 +30,6 @@ import java.util.stream.Stream;
  * group's lock is taken after the session's, so it is valid for as long as the session's is. Thread-safe; all methods block.
  */
 final class SessionQueues {
-    private static final int HASH_BYTES = 16;
     private static final Duration LOCK_RETRY = Duration.ofMillis(5);
 
     /** Keeps a slow member of a group from taking the whole backlog. */
@@ -48,15 +46,11 @@ final class SessionQueues {
     }
 
     static String nameOf(String clientId) {
-        return EndpointName.MQTT_PREFIX + hash(clientId);
+        return EndpointName.ofMqttSession(clientId).text();
     }
 
     static String nameOf(MqttFilter shared) {
-        return EndpointName.MQTT_SHARE_PREFIX + hash(shared.text());
-    }
-
-    private static String hash(String text) {
-        return Sha256.hex(text, HASH_BYTES);
+        return EndpointName.ofMqttShare(shared.text()).text();
     }
 
     /** Throws if the queue is missing and the client's user may not own another one. */

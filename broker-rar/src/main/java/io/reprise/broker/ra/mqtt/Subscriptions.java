@@ -51,11 +51,12 @@ final class Subscriptions {
         store = context.store();
     }
 
-    /** Resumes the stored subscriptions that the access rules still allow. */
-    void restore() {
+    /** Resumes the stored subscriptions that the access rules still allow. Returns whether they removed or narrowed any. */
+    boolean restore() {
+        List<Subscription> before = store.subscriptions();
         List<Subscription> allowed = new ArrayList<>();
         WorkUnit unit = new WorkUnit();
-        for (Subscription stored : store.subscriptions()) {
+        for (Subscription stored : before) {
             try {
                 allowed.add(stored.withFilter(permitted(stored.filter())));
             } catch (BrokerException e) {
@@ -85,6 +86,7 @@ final class Subscriptions {
             unit.change(store.remove(SessionStore.RETAINED + filter));
         });
         store.commit(unit);
+        return !allowed.equals(before);
     }
 
     void subscribe(MqttSubscribeMessage packet) {
