@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +42,12 @@ public final class DefinitionsReader {
      * @throws BrokerException {@code PARSE_ERROR} if the input is not a JSON object
      */
     public static DefinitionsDocument read(byte[] utf8, String source) {
-        return read(StrictJson.toMap(StrictJson.parse(utf8, source)));
+        return read(utf8, source, bytes -> {});
+    }
+
+    /** Like {@link #read(byte[], String)}, but reports the heap that each parsed value takes. */
+    public static DefinitionsDocument read(byte[] utf8, String source, IntConsumer heapBytes) {
+        return read(StrictJson.toMap(StrictJson.parse(utf8, source, heapBytes)));
     }
 
     /** Reads a document from plain Java values: Boolean, Number, String, null, and lists and maps of these. */

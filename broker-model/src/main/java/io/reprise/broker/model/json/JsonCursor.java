@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonCursor implements AutoCloseable {
     /** The estimated heap of a parsed value with its name and map entry, without their characters. An object or array takes twice that. */
-    private static final int VALUE_BYTES = 128;
+    static final int VALUE_BYTES = 128;
 
     private static final byte[] BYTE_ORDER_MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
 
@@ -57,11 +57,16 @@ public final class JsonCursor implements AutoCloseable {
         if (isBlank(utf8, start)) {
             throw StrictJson.unreadable(source, "it is empty");
         }
-        parser = PARSERS.createParser(new InputStreamReader(
-                new ByteArrayInputStream(utf8, start, utf8.length - start), StandardCharsets.UTF_8.newDecoder()));
+        parser = openParser(utf8, start);
         if (parse(parser::next) != Event.START_OBJECT) {
             throw StrictJson.unreadable(source, "it does not begin with {");
         }
+    }
+
+    /** Opens a parser without a size limit, which fails on bytes that are not UTF-8. */
+    public static JsonParser openParser(byte[] utf8, int start) {
+        return PARSERS.createParser(new InputStreamReader(
+                new ByteArrayInputStream(utf8, start, utf8.length - start), StandardCharsets.UTF_8.newDecoder()));
     }
 
     /** A parser may ignore a byte order mark [RFC 8259 §8.1]. */

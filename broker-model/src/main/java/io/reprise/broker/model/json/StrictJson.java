@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 public final class StrictJson {
     /** Parsson's default of 15,000,000 characters is less than a message may have. Callers bound their input. */
     static final String SIZE_LIMIT = "org.eclipse.parsson.maxParsingLimit";
+
+    private static final int MAX_UNCOUNTED_VALUES = 32_768;
 
     private static final JsonReaderFactory READERS = Json.createReaderFactory(
             Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE, SIZE_LIMIT, Integer.MAX_VALUE));
@@ -83,19 +85,19 @@ public final class StrictJson {
         }
     }
 
-    /** Parses one JSON object from UTF-8 to plain values, as {@link #toMap} does. Blank input is an empty object. */
+    /**
+     * Parses one JSON object from UTF-8 to plain values, as {@link #toMap} does. Blank input is an empty object. No memory budget counts the
+     * result, so it may have only {@value #MAX_UNCOUNTED_VALUES} values, of which an object or array takes two.
+     */
     public static Map<String, @Nullable Object> parseOrEmpty(byte[] utf8, String source) {
-        return decode(utf8, source).isBlank() ? new LinkedHashMap<>() : toMap(parse(utf8, source));
-    }
-
-    /** Parses one JSON value of any type. Returns empty if the bytes are not valid JSON or are nested too deeply. */
-    public static Optional<JsonValue> parseValue(byte[] utf8) {
-        try {
-            JsonObject read = parse("{\"value\":" + decode(utf8, "") + "}", "");
-            return Optional.ofNullable(read.get("value")).filter(value -> read.size() == 1);
-        } catch (BrokerException invalid) {
-            return Optional.empty();
-        }
+        AtomicInteger heapBytes = new AtomicInteger();
+        IntConsumer limit = bytes -> {
+            if (heapBytes.addAndGet(bytes) > MAX_UNCOUNTED_VALUES * JsonCursor.VALUE_BYTES) {
+                throw BrokerException.refused(
+                        ErrorCode.PARSE_ERROR, source, "too many JSON values", "at most " + MAX_UNCOUNTED_VALUES);
+            }
+        };
+        return decode(utf8, source).isBlank() ? new LinkedHashMap<>() : toMap(parse(utf8, source, limit));
     }
 
     /** Parses a single JSON object. */

@@ -90,7 +90,8 @@ public final class TypedValues {
         }
     }
 
-    private static @Nullable Object read(WireReader in) {
+    /** Reads one value, such as an item of a list. */
+    public static @Nullable Object read(WireReader in) {
         int tag = in.readByte();
         return switch (tag) {
             case 0 -> null;

@@ -1,10 +1,10 @@
 package io.reprise.broker.web.cloudevents;
 
-import io.reprise.broker.model.json.StrictJson;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.Utf8Text;
+import io.reprise.broker.web.json.EmbeddedJson;
 import io.reprise.broker.web.request.PayloadType;
 import io.reprise.broker.web.request.Problems;
 import jakarta.json.JsonNumber;
@@ -134,7 +134,7 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
     private static Optional<Object> textData(Message message) {
         return PayloadType.of("contentType", message.contentType(), new Problems())
                         .isJson()
-                ? StrictJson.parseValue(message.body()).map(Object.class::cast)
+                ? EmbeddedJson.of(message.body()).map(Object.class::cast)
                 : Optional.of(new String(message.body(), StandardCharsets.UTF_8));
     }
 }

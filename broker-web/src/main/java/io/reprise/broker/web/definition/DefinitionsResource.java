@@ -7,6 +7,7 @@ import io.reprise.broker.model.definition.ImportPlan;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.condition.Preconditions;
@@ -15,6 +16,7 @@ import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.SempCall;
 import io.reprise.broker.web.semp.SempResponses;
+import io.reprise.broker.web.undertow.ChargedBody;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -152,6 +154,13 @@ public final class DefinitionsResource extends EngineResource {
         return Optional.of(current);
     }
 
+    private static DefinitionsDocument readDocument(InputStream json, BrokerSpi broker) {
+        try (ChargedBody body = new ChargedBody(json, MemoryBudget.of(broker))) {
+            byte[] bytes = JsonFields.readBytes(body, Definitions.MAX_BYTES);
+            return DefinitionsReader.read(bytes, JsonFields.BODY, body::charge);
+        }
+    }
+
     /** {@code vpns} returns the VPNs whose definitions the document replaces. */
     private Response importDefinitions(
             SempCall call,
@@ -162,8 +171,7 @@ public final class DefinitionsResource extends EngineResource {
         BrokerSpi broker = broker();
         Problems problems = new Problems();
         ImportQuery query = ImportQuery.read(call.parameters(), problems);
-        DefinitionsDocument document =
-                DefinitionsReader.read(JsonFields.readBytes(json, Definitions.MAX_BYTES), JsonFields.BODY);
+        DefinitionsDocument document = readDocument(json, broker);
         problems.check(() -> check.accept(document));
         problems.throwIfAny();
         Optional<Definitions> expected = expectedDefinitions(conditions, broker, vpns.apply(broker));

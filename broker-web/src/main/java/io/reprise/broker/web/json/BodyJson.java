@@ -1,17 +1,18 @@
 package io.reprise.broker.web.json;
 
+import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.TypedValues;
 import io.reprise.broker.model.message.WireReader;
+import jakarta.json.stream.JsonGenerator;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,17 +51,42 @@ public final class BodyJson {
         decodeTyped(message).ifPresentOrElse(body -> json.put(BODY, body), () -> putBase64(json, message));
     }
 
-    /** Decodes a map body to a map and a stream body to a list. Returns empty for any other or malformed body. */
-    private static Optional<Object> decodeTyped(Message message) {
-        WireReader in = new WireReader(message.body());
+    /** Returns a map body as an object and a stream body as an array. Returns empty for any other or malformed body. */
+    private static Optional<StreamedJson> decodeTyped(Message message) {
+        return isTyped(message) ? Optional.of(out -> writeTyped(message, out)) : Optional.empty();
+    }
+
+    /** Returns whether the body is a well-formed map or stream. */
+    public static boolean isTyped(Message message) {
+        if (message.bodyKind() != BodyKind.MAP && message.bodyKind() != BodyKind.STREAM) {
+            return false;
+        }
         try {
-            return switch (message.bodyKind()) {
-                case MAP -> Optional.of(map(TypedValues.readMap(in)));
-                case STREAM -> Optional.of(list(TypedValues.readList(in)));
-                default -> Optional.empty();
-            };
+            DistinctNames names = new DistinctNames();
+            readTyped(message, names::add, value -> {});
+            return !names.hasRepetition();
         } catch (MalformedWireException malformed) {
-            return Optional.empty();
+            return false;
+        }
+    }
+
+    private static void writeTyped(Message message, JsonGenerator out) {
+        if (message.bodyKind() == BodyKind.MAP) {
+            out.writeStartObject();
+        } else {
+            out.writeStartArray();
+        }
+        readTyped(message, out::writeKey, value -> JsonText.write(value(value), out));
+        out.writeEnd();
+    }
+
+    private static void readTyped(Message message, Consumer<String> names, Consumer<@Nullable Object> values) {
+        WireReader in = new WireReader(message.body());
+        for (int left = in.readCount(); left > 0; left--) {
+            if (message.bodyKind() == BodyKind.MAP) {
+                names.accept(in.readString());
+            }
+            values.accept(TypedValues.read(in));
         }
     }
 
@@ -73,22 +99,7 @@ public final class BodyJson {
 
     /** Returns a map or stream body as UTF-8 JSON, or empty for any other body. */
     public static Optional<byte[]> typedText(Message message) {
-        return decodeTyped(message)
-                .map(body -> body instanceof Map<?, ?> map
-                        ? JsonText.writeObject(withStringKeys(map))
-                        : JsonText.writeList((List<?>) body));
-    }
-
-    private static Map<String, @Nullable Object> withStringKeys(Map<?, ?> map) {
-        Map<String, @Nullable Object> result = new LinkedHashMap<>();
-        map.forEach((name, value) -> result.put(String.valueOf(name), value));
-        return result;
-    }
-
-    private static List<@Nullable Object> list(List<@Nullable Object> values) {
-        List<@Nullable Object> json = new ArrayList<>();
-        values.forEach(value -> json.add(value(value)));
-        return json;
+        return decodeTyped(message).map(JsonText::writeValue);
     }
 
     private static @Nullable Object value(@Nullable Object value) {

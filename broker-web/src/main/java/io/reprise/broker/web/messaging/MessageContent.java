@@ -34,8 +34,9 @@ sealed interface MessageContent {
             return new Payload(event, PayloadType.read(headers, problems), body, contentLength);
         }
         PayloadType.rejectContentEncoding(headers, problems);
-        StructuredEvent event = StructuredEvent.read(
-                StrictJson.parse(PayloadType.readBytes(body, contentLength), JsonFields.BODY, body::charge), problems);
+        byte[] json = PayloadType.readBytes(body, contentLength);
+        body.charge(2 * json.length); // The text is held again in the parsed values, and as the event's data.
+        StructuredEvent event = StructuredEvent.read(StrictJson.parse(json, JsonFields.BODY, body::charge), problems);
         BinaryEvent.attributes(headers, problems)
                 .forEach((name, value) -> requireSame(name, value, event.event(), problems));
         return new Structured(event);

@@ -221,12 +221,11 @@ final class DeliveryPoint {
                 target, binding, delivery, deadline, List.of(counters, target.counters(), binding.counters()), memory);
         posts.add(post);
         post.begin();
-        memory.relieve();
         try {
-            post.setAbortAction(services.poster()
-                    .post(
-                            target.request(address, binding, delivery),
-                            outcome -> submit(() -> onResponse(post, outcome))));
+            PostRequest request = target.request(address, binding, delivery);
+            post.charge(request);
+            memory.relieve();
+            post.setAbortAction(services.poster().post(request, outcome -> submit(() -> onResponse(post, outcome))));
         } catch (RuntimeException | Error fault) {
             LOG.log(System.Logger.Level.ERROR, "message " + delivery.msgId() + " can't be posted", fault);
             fail(post, "cannot be converted to an HTTP request: " + fault);

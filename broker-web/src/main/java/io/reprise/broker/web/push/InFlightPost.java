@@ -18,6 +18,7 @@ final class InFlightPost {
     private final MemoryAccount memory;
     private Runnable abortAction = () -> {};
     private boolean abortedForMemory;
+    private int convertedBytes;
 
     InFlightPost(
             WebhookTarget target,
@@ -61,6 +62,12 @@ final class InFlightPost {
         counters.forEach(PushCounters::recordStarted);
     }
 
+    /** Counts the request's body if it is a conversion of the message's, such as the JSON of a map. */
+    void charge(PostRequest request) {
+        convertedBytes = request.body() == delivery.message().body() ? 0 : request.body().length;
+        memory.add(convertedBytes);
+    }
+
     void setAbortAction(Runnable aborter) {
         abortAction = aborter;
     }
@@ -80,7 +87,7 @@ final class InFlightPost {
     }
 
     void end() {
-        memory.release(MessageMemory.bytes(delivery.message()));
+        memory.release(MessageMemory.bytes(delivery.message()) + (long) convertedBytes);
         target.requestFinished();
         binding.requestFinished();
     }

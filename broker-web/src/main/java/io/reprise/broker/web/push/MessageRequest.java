@@ -73,8 +73,7 @@ final class MessageRequest {
         BodyKind kind = message.bodyKind();
         if (contentType != null) {
             put("Content-Type", contentType);
-        } else if ((kind == BodyKind.MAP || kind == BodyKind.STREAM)
-                && BodyJson.typedText(message).isPresent()) {
+        } else if (BodyJson.isTyped(message)) {
             put("Content-Type", "application/json");
         } else if (kind != BodyKind.NONE) {
             put("Content-Type", kind == BodyKind.TEXT ? "text/plain; charset=UTF-8" : "application/octet-stream");
