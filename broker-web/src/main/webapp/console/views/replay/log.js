@@ -124,7 +124,7 @@ function LoggedMessages({ path }) {
   return h(
     Card,
     { title: "Newest first" },
-    h(MessageSearch, null),
+    can("browse") && h(MessageSearch, null),
     h(PagedTable, {
       page: usePagedList(`${path}/msgs`, { ...searchQuery(), order: "desc", select: "msgId,topic,size,spooledTime" }),
       rowKey: "msgId",

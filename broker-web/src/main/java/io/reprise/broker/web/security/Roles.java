@@ -8,10 +8,10 @@ public final class Roles {
     /** May run actions, and read configuration and statistics. */
     public static final String OPERATOR = "reprise-operator";
 
-    /** Has read-only access, without message payloads. */
+    /** Has read-only access, without the payloads, headers and properties of messages. */
     public static final String MONITOR = "reprise-monitor";
 
-    /** May see the payloads of the messages that its other roles can list. */
+    /** May see and search the content of the messages that its other roles can list. */
     public static final String BROWSE = "reprise-browse";
 
     /** May publish and consume, and start replays on endpoints from which it may consume. */

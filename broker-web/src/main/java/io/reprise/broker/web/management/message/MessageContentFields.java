@@ -20,13 +20,13 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The attributes that require reading a message: headers, properties and, if allowed, a payload preview. */
+/** The attributes that require reading a message: the kind and size of its body and, if allowed, its content. */
 public final class MessageContentFields {
     private static final int PREVIEW_BYTES = 256;
 
-    private static final AttributeTable<Message> HEADERS = headers();
-    private static final AttributeTable<Message> WITH_PREVIEW =
-            headers().text("payloadPreview", MessageContentFields::preview);
+    private static final AttributeTable<Message> WITHOUT_CONTENT = addBodySummary(new AttributeTable<>());
+    private static final AttributeTable<Message> WITH_CONTENT =
+            addBodySummary(headers()).text("payloadPreview", MessageContentFields::preview);
 
     private MessageContentFields() {}
 
@@ -42,7 +42,7 @@ public final class MessageContentFields {
     }
 
     private static AttributeTable<Message> attributes(boolean showsPayloads) {
-        return showsPayloads ? WITH_PREVIEW : HEADERS;
+        return showsPayloads ? WITH_CONTENT : WITHOUT_CONTENT;
     }
 
     private static AttributeTable<Message> headers() {
@@ -52,9 +52,11 @@ public final class MessageContentFields {
                 .text("type", message -> text(message.type()))
                 .text("contentType", message -> text(message.contentType()))
                 .text("replyTo", message -> text(message.replyTo()))
-                .add("properties", Map.class, message -> BodyJson.map(message.properties()))
-                .text("bodyKind", BodyJson::kind)
-                .number("payloadSize", Message::bodyLength);
+                .add("properties", Map.class, message -> BodyJson.map(message.properties()));
+    }
+
+    private static AttributeTable<Message> addBodySummary(AttributeTable<Message> table) {
+        return table.text("bodyKind", BodyJson::kind).number("payloadSize", Message::bodyLength);
     }
 
     private static String text(@Nullable Object value) {

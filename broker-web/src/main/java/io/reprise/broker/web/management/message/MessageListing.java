@@ -61,11 +61,7 @@ public record MessageListing(
     @Override
     public Listing selecting(String selector) {
         SearchQuery query = Objects.requireNonNull(search).and(selector);
-        // The matches of a selector reveal the headers and properties that it tests.
-        if (!query.selector().isEmpty()) {
-            Payloads.requireAccess(call);
-        }
-        return query.applyTo(this, () -> 0, request -> {
+        return query.applyTo(call, this, () -> 0, request -> {
             MessageMatches matches = messages.search(request);
             return new SearchQuery.Found(
                     matches.messages().stream()

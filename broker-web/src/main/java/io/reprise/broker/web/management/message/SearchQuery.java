@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.model.search.SearchProgress;
 import io.reprise.broker.model.selector.SelectorParser;
+import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
 import io.reprise.broker.web.semp.Columns;
@@ -55,7 +56,11 @@ public record SearchQuery(String selector, boolean hasTimeLimit, SearchTime time
     }
 
     /** Returns the search of a listing, or the listing itself if the request asks for none. {@code start} is exclusive. */
-    public Listing applyTo(Listing all, LongSupplier start, Function<MessageSearch, Found> engine) {
+    public Listing applyTo(VpnCall call, Listing all, LongSupplier start, Function<MessageSearch, Found> engine) {
+        // The matches of a selector reveal the headers and properties that it tests.
+        if (!selector.isEmpty()) {
+            Payloads.requireAccess(call);
+        }
         return selector.isEmpty() && !hasTimeLimit ? all : new Search(all, selector, time, start, engine);
     }
 

@@ -111,7 +111,7 @@ record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder ord
 
     @Override
     public Listing selecting(String selector) {
-        return search.and(selector).applyTo(this, this::start, request -> {
+        return search.and(selector).applyTo(rows.call(), this, this::start, request -> {
             LoggedMatches matches = log.search(request, order.descending());
             return new SearchQuery.Found(
                     matches.messages().stream().map(rows::row).toList(), matches.progress());

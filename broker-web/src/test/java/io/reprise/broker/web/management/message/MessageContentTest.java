@@ -95,4 +95,38 @@ class MessageContentTest {
         assertThat(server.as("operator").get(path).text()).doesNotContain("\"lastExceptionMessage\":");
         assertThat(server.as("operator").get(path).status()).isEqualTo(suffix.startsWith("?") ? 400 : 200);
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"queues/q/msgs/2", "replayLogs/all/msgs", "replayLogs/all/msgs/2", "snapshots", "snapshots/t"})
+    void showsHeadersAndPropertiesOnlyWithTheBrowseRole(String path) {
+        server.queue()
+                .put(Message.to(TopicName.of("t"))
+                        .retained(true)
+                        .messageId("private")
+                        .correlationId("private")
+                        .type("private")
+                        .contentType("text/private")
+                        .replyTo(TopicName.of("private"))
+                        .property("private", 1)
+                        .text("x")
+                        .build());
+
+        assertThat(server.as("browser").get(VPN + path).text()).contains("private");
+        assertThat(server.as("monitor").get(VPN + path).text())
+                .contains("spooledTime")
+                .doesNotContain("private");
+        assertThat(server.as("operator").get(VPN + path + "?select=*").text())
+                .contains("spooledTime")
+                .doesNotContain("private");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"selector=n%3D1", "where=correlationId==a*", "where=messageId!=a"})
+    void searchesTheReplayLogOnlyWithTheBrowseRole(String query) {
+        String path = VPN + "replayLogs/all/msgs?" + query;
+
+        assertThat(server.as("browser").get(path).status()).isEqualTo(200);
+        assertThat(server.as("monitor").get(path).status()).isEqualTo(403);
+    }
 }
