@@ -5,9 +5,11 @@ import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.SpecialProperties;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -97,7 +99,12 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
     }
 
     private Message shift(Message message) {
-        long dueMillis = message.deliveryTimeMillis();
+        long dueMillis;
+        try {
+            dueMillis = SpecialProperties.apply(message).deliveryTimeMillis();
+        } catch (BrokerException invalid) {
+            return message; // The engine rejects it, and counts the rejection.
+        }
         // The maximum keeps a time that would overflow.
         return dueMillis == 0
                 ? message

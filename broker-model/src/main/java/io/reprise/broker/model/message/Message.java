@@ -238,12 +238,16 @@ public record Message(
     }
 
     public Message withDeliveryTimeMillis(long millis) {
-        return copyWith(deliveryMode, millis, properties, publisher, body, largeBody);
+        return copyWith(deliveryMode, millis, dmqEligible, properties, publisher, body, largeBody);
     }
 
     /** Returns a copy with other user properties. The map is not copied. */
     public Message withProperties(Map<String, Object> values) {
-        return copyWith(deliveryMode, deliveryTimeMillis, values, publisher, body, largeBody);
+        return copyWith(deliveryMode, deliveryTimeMillis, dmqEligible, values, publisher, body, largeBody);
+    }
+
+    Message withoutDmqEligibility() {
+        return copyWith(deliveryMode, deliveryTimeMillis, false, properties, publisher, body, largeBody);
     }
 
     public Message withDeliveryMode(DeliveryMode mode) {
@@ -263,12 +267,13 @@ public record Message(
 
     private Message copyWith(
             DeliveryMode mode, @Nullable PublisherStamp stamp, byte[] bytes, @Nullable LargeBody chunks) {
-        return copyWith(mode, deliveryTimeMillis, properties, stamp, bytes, chunks);
+        return copyWith(mode, deliveryTimeMillis, dmqEligible, properties, stamp, bytes, chunks);
     }
 
     private Message copyWith(
             DeliveryMode mode,
             long dueMillis,
+            boolean eligible,
             Map<String, Object> values,
             @Nullable PublisherStamp stamp,
             byte[] bytes,
@@ -279,7 +284,7 @@ public record Message(
                 priority,
                 ttlMillis,
                 dueMillis,
-                dmqEligible,
+                eligible,
                 retained,
                 messageId,
                 senderTimestampMillis,

@@ -17,16 +17,13 @@ import io.netty.handler.codec.mqtt.MqttProperties.StringProperty;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Envelope;
-import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.ra.jms.message.CorrelationId;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between MQTT and broker messages. The {@link Envelope} holds only what the common fields cannot. */
@@ -52,31 +49,17 @@ final class MessageMapping {
                 "The payload is declared as UTF-8, but is not");
         long expirySeconds = properties.number(PUBLICATION_EXPIRY_INTERVAL, -1);
         String responseTopic = properties.text(RESPONSE_TOPIC);
-        List<StringPair> pairs = properties.userProperties();
-        Map<String, Object> common = commonProperties(pairs);
-        return Message.to(ResponseTopics.decode(topic))
-                .deliveryMode(qos == 0 ? DeliveryMode.DIRECT : DeliveryMode.PERSISTENT)
+        MessageBuilder message = Message.to(ResponseTopics.decode(topic));
+        List<StringPair> pairs = UserProperties.apply(properties.userProperties(), message);
+        return message.deliveryMode(qos == 0 ? DeliveryMode.DIRECT : DeliveryMode.PERSISTENT)
                 .qos(qos)
                 .retained(retain)
                 .ttlMillis(expirySeconds < 0 ? 0 : Math.max(MIN_TTL_MILLIS, expirySeconds * 1000))
                 .contentType(properties.text(CONTENT_TYPE))
                 .replyTo(responseTopic == null ? null : ResponseTopics.decode(responseTopic))
                 .correlationId(correlationId(properties.bytes(CORRELATION_DATA)))
-                .properties(common)
-                .envelope(envelope(format == 0, common.size() == pairs.size() ? List.of() : pairs))
+                .envelope(envelope(format == 0, pairs))
                 .body(format == 1 ? BodyKind.TEXT : BodyKind.BYTES, payload);
-    }
-
-    /** Returns the first value of each name, except for names that Jakarta Messaging reserves [JMS 3.1 §3.5.1]. */
-    private static Map<String, Object> commonProperties(List<StringPair> pairs) {
-        Map<String, Object> common = new LinkedHashMap<>();
-        for (StringPair pair : pairs) {
-            boolean isKey = pair.key.equals("JMSXGroupID") || KeyProperties.VENDOR_NAMES.contains(pair.key);
-            if (!pair.key.isEmpty() && (isKey || !pair.key.startsWith("JMS"))) {
-                common.putIfAbsent(pair.key, pair.value);
-            }
-        }
-        return common;
     }
 
     private static Envelope envelope(boolean declaredBinary, List<StringPair> pairs) {

@@ -29,7 +29,8 @@ record UserProperty(String name, Object value) {
         String name = switch (sentName) {
             case "jmsxgroupid" -> "JMSXGroupID";
             case "jmsxgroupseq" -> "JMSXGroupSeq";
-            case "_amq_dupl_id", "_amq_lvq_name" -> sentName.toUpperCase(Locale.ROOT);
+            case "_amq_dupl_id", "_amq_lvq_name", "_amq_sched_delivery", "_amq_group_id" ->
+                sentName.toUpperCase(Locale.ROOT);
             default -> sentName;
         };
         String description = "user property '" + name + "'";

@@ -6,6 +6,7 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.PublisherStamp;
+import io.reprise.broker.model.message.SpecialProperties;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Map;
 import org.apache.qpid.jms.JmsDestination;
@@ -50,7 +51,7 @@ public final class OutboundMessages {
     public static void applyProperties(MessageBuilder builder, Map<String, Object> values) {
         values.forEach(VendorProperty::check);
         MessageProperties properties = new MessageProperties(values, null);
-        apply(builder.deliveryTimeMillis(ArtemisProperties.scheduledTimeMillis(properties)), properties);
+        apply(builder.deliveryTimeMillis(scheduledTimeMillis(properties)), properties);
     }
 
     private static void apply(MessageBuilder builder, MessageProperties properties) {
@@ -60,7 +61,7 @@ public final class OutboundMessages {
         if (properties.get(VendorProperty.CONTENT_TYPE.propertyName()) instanceof String contentType) {
             builder.contentType(contentType);
         }
-        builder.dmqEligible(dmqEligible(properties))
+        builder.dmqEligible(SpecialProperties.isDmqEligible(properties.get(SpecialProperties.PRESERVE_UNDELIVERED)))
                 .retained(Boolean.TRUE.equals(properties.get(VendorProperty.RETAINED.propertyName())))
                 .closure((String) properties.get(VendorProperty.CLOSURE.propertyName()))
                 .publisher(stamp(properties))
@@ -70,7 +71,7 @@ public final class OutboundMessages {
     /** Returns the delivery time: 0 if the message is not delayed, {@code Long.MAX_VALUE} after an overflow. */
     private static long deliveryTimeMillis(MessageHeaders headers, MessageProperties properties) {
         if (!headers.delayed) {
-            return ArtemisProperties.scheduledTimeMillis(properties);
+            return scheduledTimeMillis(properties);
         }
         return headers.deliveryTimeMillis < 0 ? Long.MAX_VALUE : headers.deliveryTimeMillis;
     }
@@ -91,10 +92,8 @@ public final class OutboundMessages {
         return properties.getExplicit(VendorProperty.DELIVERY_MODE.propertyName());
     }
 
-    /** Returns true unless the property is explicitly false. */
-    private static boolean dmqEligible(MessageProperties properties) {
-        Object preserve = properties.get(VendorProperty.PRESERVE_UNDELIVERED);
-        return !(Boolean.FALSE.equals(preserve) || (preserve instanceof String text && text.equalsIgnoreCase("false")));
+    private static long scheduledTimeMillis(MessageProperties properties) {
+        return SpecialProperties.scheduledTimeMillis(properties.getExplicit(SpecialProperties.SCHEDULED_DELIVERY));
     }
 
     private static @Nullable PublisherStamp stamp(MessageProperties properties) {

@@ -5,6 +5,7 @@ import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.SpecialProperties;
 import io.reprise.broker.model.spi.artemis.OriginProperties;
 import io.reprise.broker.ra.live.LiveDelivery;
 import java.util.Set;
@@ -26,7 +27,7 @@ public record ReceivedProperties(StoredMessage delivery) {
     Object value(String name) {
         VendorProperty property = VendorProperty.find(name);
         if (property == null) {
-            return name.equals(VendorProperty.PRESERVE_UNDELIVERED)
+            return name.equals(SpecialProperties.PRESERVE_UNDELIVERED)
                             && !message().dmqEligible()
                     ? false
                     : null;
@@ -92,7 +93,7 @@ public record ReceivedProperties(StoredMessage delivery) {
         }
         OriginProperties.NAMES.stream().filter(name -> origin(name) != null).forEach(names::add);
         if (!message().dmqEligible()) {
-            names.add(VendorProperty.PRESERVE_UNDELIVERED);
+            names.add(SpecialProperties.PRESERVE_UNDELIVERED);
         }
     }
 }

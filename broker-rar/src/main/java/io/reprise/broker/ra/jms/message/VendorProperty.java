@@ -44,9 +44,6 @@ public enum VendorProperty {
     /** The prefix of all vendor properties. An unknown property with this prefix is rejected. */
     private static final String PREFIX = "JMS_Reprise_";
 
-    /** A TIBCO property, stored as a user property. False makes a message ineligible for a dead message queue. */
-    static final String PRESERVE_UNDELIVERED = "JMS_TIBCO_PRESERVE_UNDELIVERED";
-
     private final String propertyName;
     private final Class<?> type;
     private final boolean listed;
