@@ -112,6 +112,13 @@ public final class InMemoryVpnStore implements VpnStore {
         rows.levels.set(level);
     }
 
+    /** Reports each entry that this or a later owner appends, before any other write can follow it. */
+    public void onAppend(Consumer<LogEntry> listener) {
+        synchronized (rows) {
+            rows.onAppend = listener;
+        }
+    }
+
     /** Makes the next call of the given kind fail. */
     public void failNext(Call call, Fault fault) {
         synchronized (rows) {
@@ -291,6 +298,7 @@ public final class InMemoryVpnStore implements VpnStore {
             if (fault != Fault.NOT_DONE) {
                 inSameTransaction.run();
                 rows.log.put(entry.commitNo(), entry);
+                rows.onAppend.accept(entry);
             }
             return fault == null
                     ? AppendResult.committed()

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +55,7 @@ final class StoreRows {
 
     long epoch;
     long uploadCount;
+    Consumer<LogEntry> onAppend = entry -> {};
 
     /** Returns the primary key of a row of any table. */
     static Object keyOf(Object row) {
