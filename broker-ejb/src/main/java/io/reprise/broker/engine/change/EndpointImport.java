@@ -57,9 +57,19 @@ record EndpointImport(
 
     private void delete(EndpointConfig removed) {
         EndpointState endpointState = draft.endpointState(removed);
-        long messages = endpointState == null ? 0 : endpointState.messages() + endpointState.reservedMessages();
+        long messages = endpointState == null ? 0 : countMessages(endpointState);
         planBuilder.addDeletion(changeTarget(removed.kind(), removed.name()), messages, "on it");
         planBuilder.tryStep(() -> steps().delete(removed.kind(), removed.name(), -1));
+    }
+
+    /** Includes the messages that a replay has set aside or holds back. A message and its replayed copy count as one. */
+    private static long countMessages(EndpointState state) {
+        long[] count = {state.publishedMessages() + state.reservedMessages()};
+        if (state.replay().state().isRunning()) {
+            state.forEach(
+                    state.replay().generation(), (lane, msgId) -> count[0] += state.holdsPublished(msgId) ? 0 : 1);
+        }
+        return count[0];
     }
 
     private void importEndpoint(EndpointDefinition endpoint) {
