@@ -2,6 +2,7 @@ package io.reprise.broker.ra.amqp;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
@@ -49,6 +50,8 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
     private static final Map<Symbol, Object> PROPERTIES = Map.of(
             Symbol.valueOf("product"),
             "Reprise",
+            Symbol.valueOf("version"),
+            BuildInfo.current().version(),
             Symbol.valueOf("queue-prefix"),
             Address.QUEUE_PREFIX,
             Symbol.valueOf("topic-prefix"),

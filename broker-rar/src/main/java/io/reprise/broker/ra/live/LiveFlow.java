@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adapts a live subscription (a topic subscription without a queue) to the {@link Flow} interface. Its sessions take turns reading one
+ * Adapts a live subscription (a topic subscription without a queue) to {@link ConsumerFlow}. Its sessions take turns reading one
  * stream, and the messages are never acknowledged or redelivered. If the broker ends the stream because the subscriber is too slow, the
  * flow subscribes again and recovers the missed messages. If that fails, the flow ends. Thread-safe.
  */

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.amqp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import java.io.IOException;
 import java.util.List;
@@ -39,6 +40,7 @@ import org.apache.qpid.protonj2.types.transport.Close;
 import org.apache.qpid.protonj2.types.transport.Detach;
 import org.apache.qpid.protonj2.types.transport.Disposition;
 import org.apache.qpid.protonj2.types.transport.Flow;
+import org.apache.qpid.protonj2.types.transport.Open;
 import org.apache.qpid.protonj2.types.transport.Role;
 import org.apache.qpid.protonj2.types.transport.Transfer;
 import org.junit.jupiter.api.Test;
@@ -78,6 +80,17 @@ class ConformanceTest extends AmqpFixture {
     private static Binary declare(RawPeer peer) throws IOException {
         peer.send(RawPeer.producerAttach("").setTarget(new Coordinator())).expect(Flow.class);
         return ((Declared) peer.publish(RawPeer.encode(new AmqpValue<>(new Declare())))).getTxnId();
+    }
+
+    @Test
+    void openReportsTheVersion() throws IOException {
+        RawPeer peer = socket();
+        peer.login("alice", "secret");
+
+        peer.send(new Open().setContainerId("raw")).header();
+
+        assertThat(peer.expect(Open.class).getProperties())
+                .containsEntry(Symbol.valueOf("version"), BuildInfo.current().version());
     }
 
     @ParameterizedTest

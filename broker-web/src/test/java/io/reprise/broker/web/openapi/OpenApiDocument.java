@@ -1,5 +1,6 @@
 package io.reprise.broker.web.openapi;
 
+import io.reprise.broker.model.build.BuildInfo;
 import io.swagger.v3.core.util.Json;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.OpenAPI;
@@ -89,7 +90,7 @@ final class OpenApiDocument {
                 .openapi("3.0.3")
                 .info(new Info()
                         .title("Reprise")
-                        .version("0.1")
+                        .version(BuildInfo.current().version())
                         .description("Management modelled on SEMP v2, messaging, metrics and health "
                                 + "checks. See the manual at docs/README.md. Each operation lists "
                                 + "its roles under x-roles."))
