@@ -62,6 +62,8 @@
           <displayName>Reprise</displayName>
           <defaultLibBundleDir>lib</defaultLibBundleDir>
           <initializeInOrder>true</initializeInOrder>
+          <!-- Every module sees lib anyway, and rewriting a module's manifest would record the time zone -->
+          <skipClassPathModification>true</skipClassPathModification>
           <!-- The adapter's name in the server is broker-ear.ear#broker-rar.rar: no versions in these names (WILDFLY.md 21) -->
           <modules>
             <!-- Modules stop in reverse order. The engine and its datasource must outlive the adapter. -->
@@ -85,16 +87,37 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- The administrator's scripts, for a running server and, in offline/, for one that is stopped -->
+        <!-- The administrator's scripts, for a running server and, in offline/, for one that is stopped; then the archive -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <id>server-scripts</id>
+            <!-- The EAR plugin normalises the permissions of every file but this one -->
+            <id>descriptor-permissions</id>
+            <phase>prepare-package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <chmod dir="${project.build.directory}" includes="application.xml broker-ear/META-INF/application.xml" perm="644"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>distribution</id>
             <phase>package</phase>
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
+                <!-- Zip entries hold local time. Ant reads this form as local time too, so the time zone has no effect -->
+                <loadresource property="entry.time">
+                  <string value="${project.build.outputTimestamp}"/>
+                  <filterchain>
+                    <replaceregex pattern="(\d+)-(\d+)-(\d+).*" replace="\2/\3/\1 04:00 AM"/>
+                  </filterchain>
+                </loadresource>
+                <delete>
+                  <fileset dir="${project.build.directory}" includes="reprise-*.zip*"/>
+                </delete>
                 <copy todir="${project.build.directory}/server">
                   <fileset dir="src/main/server"/>
                 </copy>
@@ -117,19 +140,11 @@
                 <copy file="${io.reprise.broker:reprise-cli:jar}" tofile="${project.build.directory}/server/reprise-cli.jar"/>
                 <copy file="cli/src/main/bin/reprise" todir="${project.build.directory}/server"/>
                 <chmod file="${project.build.directory}/server/reprise" perm="755"/>
-                <zip destfile="${project.build.directory}/reprise-server.zip">
+                <zip destfile="${project.build.directory}/reprise-server.zip" modificationtime="${entry.time}">
                   <fileset dir="${project.build.directory}/server" excludes="reprise"/>
                   <zipfileset file="cli/src/main/bin/reprise" filemode="755"/>
                 </zip>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <id>distribution</id>
-            <phase>package</phase>
-            <goals><goal>run</goal></goals>
-            <configuration>
-              <target>
+
                 <property name="top" value="reprise-${project.version}"/>
                 <property name="notices.folder" value="${project.build.directory}/licenses"/>
                 <property name="libraries" value="${project.build.directory}/libraries"/>
@@ -138,10 +153,10 @@
                   <file file="${project.build.directory}/broker-ear.ear"/>
                   <file file="${io.reprise.broker:broker-rar:rar}"/>
                   <file file="${io.reprise.broker:broker-web:war}"/>
-                  <patternset includes="**/*.jar" excludes="**/*broker-* **/netty-*"/>
+                  <patternset includes="**/*.jar" excludes="**/*broker-*"/>
                   <flattenmapper/>
                 </unzip>
-                <!-- The libraries that carry their own licence or notice; DistributionIT finds any that is missing -->
+                <!-- The libraries that carry their own licence or notice; ArchiveIT finds any that is missing -->
                 <macrodef name="notices">
                   <attribute name="of"/>
                   <sequential>
@@ -166,14 +181,45 @@
                   <cutdirsmapper dirs="2"/>
                 </unzip>
                 <copy file="${org.mariadb.jdbc:mariadb-java-client:jar}" tofile="${project.build.directory}/lib/mariadb-java-client.jar"/>
-                <zip destfile="${project.build.directory}/${top}.zip" level="1">
+                <copy todir="${libraries}">
+                  <fileset dir="cli/target/libraries" excludes="broker-*"/>
+                  <file file="${org.mariadb.jdbc:mariadb-java-client:jar}"/>
+                </copy>
+                <java sourcefile="${project.basedir}/src/main/build/BillOfMaterials.java" fork="true" failonerror="true">
+                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
+                  <arg file="${libraries}"/>
+                  <arg file="src/main/licenses/THIRD-PARTY.txt"/>
+                  <arg value="${project.version}"/>
+                  <arg file="${project.build.directory}/reprise.cdx.json"/>
+                </java>
+                <!-- Links into the source tree must lead to the archive's copies; ArchiveIT finds any that is dead -->
+                <property name="manual" value="${project.build.directory}/manual"/>
+                <property name="demonstration.data" value="it-tests/launcher/src/main/resources/io/reprise/broker/it/demo/README.md"/>
+                <property name="semp.defaults" value="broker-model/src/main/resources/io/reprise/broker/model/settings/semp-defaults.properties"/>
+                <delete dir="${manual}"/>
+                <copy todir="${manual}">
+                  <fileset dir=".." includes="LICENSE *.md docs/**"/>
+                  <fileset dir="../it-tests" includes="examples/**" excludes="examples/settings.xml **/target/**"/>
+                </copy>
+                <copy file="../${demonstration.data}" tofile="${manual}/docs/demonstration-data.md"/>
+                <copy file="../${semp.defaults}" todir="${manual}/docs/reference"/>
+                <replace dir="${manual}" includes="**/*.md" encoding="UTF-8">
+                  <replacefilter token="../${demonstration.data}" value="../docs/demonstration-data.md"/>
+                  <replacefilter token="../${semp.defaults}" value="../docs/reference/semp-defaults.properties"/>
+                  <replacefilter token="../broker-ear/src/main/monitoring" value="../monitoring"/>
+                  <replacefilter token="../it-tests/examples" value="../examples"/>
+                </replace>
+                <zip destfile="${project.build.directory}/${top}.zip" level="1" encoding="UTF-8" modificationtime="${entry.time}">
                   <zipfileset dir="${project.build.directory}/server" prefix="${top}" excludes="reprise"/>
                   <zipfileset file="cli/src/main/bin/reprise" prefix="${top}" filemode="755"/>
-                  <zipfileset dir="${project.build.directory}" prefix="${top}" includes="broker-ear.ear lib/* licenses/**"/>
+                  <zipfileset dir="${project.build.directory}" prefix="${top}" includes="broker-ear.ear reprise.cdx.json lib/* licenses/**"/>
                   <zipfileset dir="src/main" prefix="${top}" includes="monitoring/** licenses/*"/>
-                  <zipfileset dir="${project.basedir}/.." prefix="${top}" includes="LICENSE *.md docs/**"/>
+                  <zipfileset dir="${manual}" prefix="${top}"/>
                   <zipfileset file="${project.basedir}/../LICENSE" fullpath="${top}/licenses/Apache-2.0.txt"/>
                 </zip>
+                <checksum file="${project.build.directory}/${top}.zip" algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}"/>
+                <attachartifact file="${project.build.directory}/${top}.zip" classifier="distribution" type="zip"/>
+                <attachartifact file="${project.build.directory}/${top}.zip.sha256" classifier="distribution" type="zip.sha256"/>
               </target>
             </configuration>
           </execution>

@@ -62,10 +62,13 @@
                   <arg value="--git-dir=${project.basedir}/../.git"/>
                   <arg line="rev-parse HEAD"/>
                 </exec>
+                <!-- A checkout and its git archive must give the same file -->
+                <condition property="commit.source" value="${commit.archived}" else="${commit.checkout}">
+                  <matches string="${commit.archived}" pattern="^[0-9a-f]+$"/>
+                </condition>
                 <echo file="${project.build.directory}/build-info/build.properties">version=${project.version}
 commit.given=${reprise.commit}
-commit.archived=${commit.archived}
-commit.checkout=${commit.checkout}
+commit.checkout=${commit.source}
 </echo>
                 <!-- Rewriting an unchanged file would rebuild every module -->
                 <copy todir="${project.build.outputDirectory}/io/reprise/broker/model/build" overwrite="true">

@@ -198,6 +198,10 @@
       <artifactId>jqwik</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+    </dependency>
     <!-- The rest of Artemis's client -->
     <dependency>
       <groupId>org.apache.activemq</groupId>
@@ -271,6 +275,8 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <classesDirectory>${repackaged.content}</classesDirectory>
+          <!-- The unpacked files have fixed dates, so an outdated jar could pass for current -->
+          <forceCreation>true</forceCreation>
         </configuration>
         <executions>
           <execution>

@@ -69,6 +69,7 @@
             <configuration>
               <target>
                 <delete dir="${executable.content}"/>
+                <delete dir="${project.build.directory}/libraries"/>
                 <copy todir="${executable.content}" preservelastmodified="true">
                   <fileset dir="${project.build.outputDirectory}"/>
                 </copy>
@@ -83,6 +84,8 @@
                         <identitymapper/>
                       </firstmatchmapper>
                     </unzip>
+                    <!-- For the archive's bill of materials -->
+                    <copy file="${@{group}:@{name}:jar}" todir="${project.build.directory}/libraries"/>
                   </sequential>
                 </macrodef>
                 <library group="io.reprise.broker" name="broker-model"/>
@@ -105,6 +108,8 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <classesDirectory>${executable.content}</classesDirectory>
+          <!-- The unpacked files have fixed dates, so an outdated jar could pass for current -->
+          <forceCreation>true</forceCreation>
           <archive>
             <addMavenDescriptor>false</addMavenDescriptor>
             <manifest>

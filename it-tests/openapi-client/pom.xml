@@ -17,6 +17,7 @@
   <properties>
     <!-- Error Prone does not check generated code -->
     <errorprone.args>-proc:none</errorprone.args>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <dependencies>

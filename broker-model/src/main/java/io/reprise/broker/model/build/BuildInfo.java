@@ -36,10 +36,10 @@ public record BuildInfo(String version, String commit) {
         return of(values);
     }
 
-    /** Takes the first commit that is known: the one given to Maven, the one of a source archive, or the checkout's. */
+    /** Takes the first commit that is known: the one given to Maven, or that of the checkout or source archive. */
     static BuildInfo of(Properties values) {
         String version = values.getProperty("version", UNKNOWN);
-        for (String source : new String[] {"commit.given", "commit.archived", "commit.checkout"}) {
+        for (String source : new String[] {"commit.given", "commit.checkout"}) {
             String commit = values.getProperty(source, "").strip();
             if (commit.matches("\\p{XDigit}{4,}")) {
                 return new BuildInfo(version, commit.substring(0, Math.min(commit.length(), 12)));

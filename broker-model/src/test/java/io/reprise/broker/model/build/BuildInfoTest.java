@@ -17,16 +17,14 @@ class BuildInfoTest {
 
     @ParameterizedTest
     @CsvSource({
-        "${reprise.commit}, $Format:%H$, 0123456789abcdef, 0123456789ab",
-        "${reprise.commit}, aaaaaaa, bbbbbbb, aaaaaaa",
-        "ccccccc, aaaaaaa, bbbbbbb, ccccccc",
-        "${reprise.commit}, $Format:%H$, '', unknown"
+        "${reprise.commit}, 0123456789abcdef, 0123456789ab",
+        "ccccccc, bbbbbbb, ccccccc",
+        "${reprise.commit}, '', unknown"
     })
-    void takesTheFirstCommitThatIsKnown(String given, String archived, String checkout, String expected) {
+    void takesTheFirstCommitThatIsKnown(String given, String checkout, String expected) {
         Properties values = new Properties();
         values.setProperty("version", "1.2");
         values.setProperty("commit.given", given);
-        values.setProperty("commit.archived", archived);
         values.setProperty("commit.checkout", checkout);
 
         assertThat(BuildInfo.of(values).describe()).isEqualTo("1.2 (commit " + expected + ")");

@@ -19,12 +19,12 @@ import org.jspecify.annotations.NullMarked;
 
 /** The relative links and heading anchors of a Markdown file. Links to other sites are ignored. */
 @NullMarked
-final class MarkdownPage {
+public final class MarkdownPage {
     private final Path file;
     private final List<URI> links = new ArrayList<>();
     private final Set<String> anchors = new HashSet<>();
 
-    MarkdownPage(Path file) {
+    public MarkdownPage(Path file) {
         this.file = file;
         try {
             Parser.builder().build().parse(Files.readString(file)).accept(new Collector());
@@ -38,7 +38,7 @@ final class MarkdownPage {
     }
 
     /** Returns the links whose file or heading does not exist. */
-    List<String> brokenLinks() {
+    public List<String> brokenLinks() {
         return links.stream().filter(link -> !resolves(link)).map(URI::toString).toList();
     }
 

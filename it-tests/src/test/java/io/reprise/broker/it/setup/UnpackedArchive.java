@@ -21,8 +21,7 @@ final class UnpackedArchive {
 
     UnpackedArchive(Path parent) throws IOException {
         folder = parent.resolve(NAME);
-        Path archive = BrokerEar.file().resolveSibling(NAME + ".zip");
-        try (FileSystem zip = FileSystems.newFileSystem(archive, Map.of("enablePosixFileAttributes", true));
+        try (FileSystem zip = FileSystems.newFileSystem(file(), Map.of("enablePosixFileAttributes", true));
                 Stream<Path> entries = Files.walk(zip.getPath(NAME))) {
             for (Path entry : entries.filter(Files::isRegularFile).toList()) {
                 Path file = parent.resolve(entry.toString());
@@ -30,6 +29,10 @@ final class UnpackedArchive {
                 Files.setPosixFilePermissions(Files.copy(entry, file), Files.getPosixFilePermissions(entry));
             }
         }
+    }
+
+    static Path file() {
+        return BrokerEar.file().resolveSibling(NAME + ".zip");
     }
 
     Path folder() {
