@@ -48,7 +48,15 @@ record ActOnMessage(String name, int index, MessageAction action, Optional<Outco
                 || target(copy)
                         .filter(queue -> queue != copy.endpoint && queue.kind() == EndpointKind.QUEUE)
                         .filter(EndpointSteps::acceptsEverything)
+                        .filter(queue -> !hasNewerValue(queue, copy))
                         .isPresent();
+    }
+
+    /** The broker refuses such a move, which the {@link Audit} checks. */
+    private static boolean hasNewerValue(EndpointLedger queue, ExpectedCopy copy) {
+        return KeySteps.currentValue(queue, copy.sent)
+                .filter(value -> value.sent.msgId() > copy.sent.msgId())
+                .isPresent();
     }
 
     private Optional<EndpointLedger> target(ExpectedCopy copy) {

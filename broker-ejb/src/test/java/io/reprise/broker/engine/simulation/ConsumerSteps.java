@@ -5,6 +5,7 @@ import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.StoredMessage;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.BrokerException;
@@ -53,11 +54,9 @@ final class ConsumerSteps {
                     .ifPresent(target -> bind(world, target, clientSession, session));
         }
 
-        private void bind(World world, EndpointLedger target, String clientSession, Function<Binding, Client> session) {
-            boolean allowed = target.settings.egressEnabled() && (!restricted || Binding.isPermitted(target));
-            MessageVpn vpn = world.connect(node, restricted);
-            BindRequest request = new BindRequest(
-                    target.kind(),
+        BindRequest toRequest(EndpointKind endpointKind, String clientSession) {
+            return new BindRequest(
+                    endpointKind,
                     endpoint,
                     "consumer " + slot,
                     selection.text,
@@ -65,9 +64,15 @@ final class ConsumerSteps {
                     RedeliveryOverride.NONE,
                     List.of(),
                     clientSession);
+        }
+
+        private void bind(World world, EndpointLedger target, String clientSession, Function<Binding, Client> session) {
+            boolean allowed = target.settings.egressEnabled() && (!restricted || Binding.isPermitted(target));
+            MessageVpn vpn = world.connect(node, restricted);
+
             Flow flow;
             try {
-                flow = vpn.bind(request);
+                flow = vpn.bind(toRequest(target.kind(), clientSession));
             } catch (BrokerException e) {
                 Violation.check(!allowed, "refused bind", "%s", e.getMessage());
                 return;

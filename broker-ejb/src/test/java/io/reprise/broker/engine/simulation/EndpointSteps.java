@@ -31,7 +31,7 @@ final class EndpointSteps {
     static List<Step> setUp(RandomChoices choices) {
         List<Step> steps = new ArrayList<>();
         for (String name : choices.endpoints()) {
-            Type type = name.equals("c")
+            Type type = name.equals(RandomChoices.TOPIC_ENDPOINT)
                     ? Type.TOPIC_ENDPOINT
                     : choices.pick(
                             Type.EXCLUSIVE,
@@ -149,14 +149,17 @@ final class EndpointSteps {
             world.ledger
                     .endpoint(name)
                     .filter(endpoint -> endpoint.kind() == EndpointKind.QUEUE)
-                    .ifPresent(queue -> {
-                        if (queue.filters.remove(topics)) {
-                            world.administration().removeSubscription(queue.kind(), name, topics);
-                        } else {
-                            queue.filters.add(topics);
-                            world.administration().addSubscription(queue.kind(), name, topics);
-                        }
-                    });
+                    .ifPresent(queue -> toggle(world, queue, topics));
+        }
+    }
+
+    static void toggle(World world, EndpointLedger endpoint, TopicFilter topics) {
+        if (endpoint.filters.contains(topics)) {
+            world.administration().removeSubscription(endpoint.kind(), endpoint.name, topics);
+            endpoint.filters.remove(topics);
+        } else {
+            world.administration().addSubscription(endpoint.kind(), endpoint.name, topics);
+            endpoint.filters.add(topics);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
  */
 final class RandomChoices {
     static final int CONSUMER_SLOTS = 4;
+    static final String TOPIC_ENDPOINT = "c";
 
     private final SplittableRandom random;
     private final Map<String, Boolean> features = new HashMap<>();
@@ -21,7 +23,7 @@ final class RandomChoices {
 
     RandomChoices(long seed) {
         random = new SplittableRandom(seed);
-        endpoints = List.of("a", "b", "c").subList(0, pick(1, 1, 2, 3));
+        endpoints = List.of("a", "b", TOPIC_ENDPOINT).subList(0, pick(1, 1, 2, 3));
         slots = 1 + below(CONSUMER_SLOTS);
     }
 
@@ -36,6 +38,10 @@ final class RandomChoices {
     @SafeVarargs
     final <T> T pick(T... choices) {
         return choices[below(choices.length)];
+    }
+
+    <T> T oneOf(Collection<T> choices) {
+        return List.copyOf(choices).get(below(choices.size()));
     }
 
     /** Whether this trace uses the feature at all. */

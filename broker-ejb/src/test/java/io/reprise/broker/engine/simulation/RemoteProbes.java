@@ -91,9 +91,16 @@ final class RemoteProbes implements Invariant {
         Violation.check(
                 pausedMillis < pauseMillis(strikes),
                 "pause too long",
-                "%s have waited %d ms at %d strikes",
+                "%s have waited %d ms at %d strikes, with %s open, for %s",
                 connection.links,
                 pausedMillis,
-                strikes);
+                strikes,
+                open.stream()
+                        .map(held -> held.copy + (held.probe ? " as a probe" : ""))
+                        .toList(),
+                connection.links.stream()
+                        .filter(Progress::isOwedMessage)
+                        .map(link -> link.binding.endpoint.copies)
+                        .toList());
     }
 }

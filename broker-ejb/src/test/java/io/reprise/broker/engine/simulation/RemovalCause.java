@@ -9,6 +9,7 @@ public enum RemovalCause {
     OVERFLOW("Overflow"),
     NEWER_VALUE("Newer value"),
     WITHDRAWN("Withdrawal"),
+    FORBIDDEN("Forbidden topic"),
     MESSAGE_ACTION("Action on messages"),
     ENDPOINT_DELETED("Deletion of the endpoint"),
     REPLAY_COMPLETED("Completed replay"),

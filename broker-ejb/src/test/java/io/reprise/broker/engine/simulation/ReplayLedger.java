@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.replay.ReplayPreview;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -44,6 +45,25 @@ final class ReplayLedger {
                                 replay.skipped::add, () -> endpoint.copies.add(ExpectedCopy.replayed(endpoint, sent)));
             }
         }
+    }
+
+    /** Checks that the dry run of a replay that has just started counted what it will deliver and discard. */
+    void checkDryRun(EndpointLedger endpoint, ReplayPreview dryRun) {
+        List<ConfirmedMessage> replayed = endpoint.copies.stream()
+                .filter(copy -> copy.replayed)
+                .map(copy -> copy.sent)
+                .toList();
+        List<ExpectedCopy> discarded =
+                setAside.stream().filter(copy -> !replayed.contains(copy.sent)).toList();
+        Violation.check(
+                dryRun.matchingMsgs() == replayed.size()
+                        && dryRun.removedMsgs() == setAside.size()
+                        && dryRun.discardedMsgs() == discarded.size(),
+                "dry run",
+                "%s, but %s are replayed and %s discarded",
+                dryRun,
+                replayed,
+                discarded);
     }
 
     /** Expects a copy of each kept message that has left, and that the broker lists nevertheless. */

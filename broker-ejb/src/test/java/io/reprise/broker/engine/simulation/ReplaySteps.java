@@ -6,6 +6,7 @@ import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayEnd;
+import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -63,10 +64,12 @@ final class ReplaySteps {
                     ratePerSecond,
                     selection.text,
                     keepBacklog);
+            ReplayPreview dryRun = world.administration().replays().preview(endpoint.kind(), name, request);
             world.administration().replays().start(endpoint.kind(), name, request);
             List<ConfirmedMessage> selected =
                     log.subList(from, to).stream().filter(selection::selects).toList();
             ReplayLedger.start(endpoint, selected, ratePerSecond, keepBacklog);
+            endpoint.replay.checkDryRun(endpoint, dryRun);
         }
     }
 

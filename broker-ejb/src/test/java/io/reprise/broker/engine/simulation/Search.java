@@ -17,12 +17,13 @@ final class Search {
     void run(Trace trace) {
         runs++;
         Simulation.run(trace).ifPresent(failure -> {
-            System.err.println("Seed " + trace.seed() + (trace.clustered() ? " in a cluster" : "") + " failed after "
+            System.err.println("Trace " + trace.mode() + ":" + trace.seed() + " failed after "
                     + failure.trace().kept().size() + " steps: "
                     + failure.violation().getMessage());
             String rule = failure.violation().rule();
             if (counts.merge(rule, 1, Integer::sum) == 1) {
-                Failure shrunk = new Shrinker(Simulation::run, trace.clustered() ? CLUSTER_SHRINK_RUNS : SHRINK_RUNS)
+                Failure shrunk = new Shrinker(
+                                Simulation::run, trace.mode().clustered() ? CLUSTER_SHRINK_RUNS : SHRINK_RUNS)
                         .shrink(failure);
                 failures.put(rule, shrunk);
                 System.err.println("Shrunk: " + shrunk);

@@ -25,6 +25,10 @@ enum Selection {
     }
 
     boolean selects(ConfirmedMessage sent) {
-        return keys.test(sent.send().key());
+        return selects(sent.send());
+    }
+
+    boolean selects(Send send) {
+        return keys.test(send.key());
     }
 }

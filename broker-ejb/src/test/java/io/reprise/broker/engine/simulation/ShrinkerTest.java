@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ShrinkerTest {
-    private final Trace fullTrace = Trace.of(1, false);
+    private final Trace fullTrace = Trace.of(1, Trace.Mode.SINGLE);
 
     /** Steps 3, 40 and 41 together break the rule "wanted". Step 3 without step 40 breaks another. */
     private static Optional<Failure> run(Trace trace) {
@@ -27,7 +27,7 @@ class ShrinkerTest {
 
     @Test
     void traceIdReproducesItsSteps() {
-        Trace part = Trace.of(7, true).keeping(List.of(0, 20, 21, 50));
+        Trace part = Trace.of(7, Trace.Mode.CLUSTER).keeping(List.of(0, 20, 21, 50));
 
         assertThat(Trace.parse(part.id()).steps()).isEqualTo(part.steps());
     }

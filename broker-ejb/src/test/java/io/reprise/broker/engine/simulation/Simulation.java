@@ -11,11 +11,24 @@ final class Simulation {
     static final int MAINTENANCE_ROUNDS = 8;
 
     private final World world;
+    private final boolean audited;
     private final List<Invariant> invariants;
 
-    private Simulation(World world, EngineErrors errors) {
+    private Simulation(World world, EngineErrors errors, boolean audited) {
         this.world = world;
-        this.invariants = List.of(
+        this.audited = audited;
+        this.invariants = audited ? List.of(errors, world.audit) : ledgerInvariants(errors);
+        if (audited) {
+            world.audit.watch(world.deployment.store());
+        }
+        world.checkWithinStep = () -> {
+            check();
+            world.ledger.beginStep();
+        };
+    }
+
+    private static List<Invariant> ledgerInvariants(EngineErrors errors) {
+        return List.of(
                 errors,
                 new ActiveConsumer(),
                 new DeliveryTimes(),
@@ -36,16 +49,12 @@ final class Simulation {
                 new DiskUsage(),
                 new ExpectedAlarms(),
                 new Progress());
-        world.checkWithinStep = () -> {
-            check();
-            world.ledger.beginStep();
-        };
     }
 
     static Optional<Failure> run(Trace trace) {
         try (EngineErrors errors = EngineErrors.capture();
-                World world = new World(trace.clustered())) {
-            Simulation simulation = new Simulation(world, errors);
+                World world = new World(trace.mode().clustered())) {
+            Simulation simulation = new Simulation(world, errors, trace.mode().audited());
             List<Step> steps = trace.steps();
             for (int i = 0; i < steps.size(); i++) {
                 Violation violation = simulation.attempt(steps.get(i));
@@ -94,6 +103,13 @@ final class Simulation {
 
     private void observe() {
         world.runUntilIdle();
+        if (!audited) {
+            updateLedger();
+        }
+        invariants.forEach(invariant -> invariant.observe(world));
+    }
+
+    private void updateLedger() {
         ReplayLogContent.reconcile(world);
         new Conservation(world).reconcile();
         for (Client client : world.clients.values()) {
@@ -101,7 +117,6 @@ final class Simulation {
                 record(client, delivery);
             }
         }
-        invariants.forEach(invariant -> invariant.observe(world));
     }
 
     private void record(Client client, Delivery delivery) {

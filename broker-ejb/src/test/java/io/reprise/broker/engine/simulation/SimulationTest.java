@@ -13,8 +13,9 @@ import org.junit.jupiter.api.Test;
 
 /** See docs/campaigns.md. */
 class SimulationTest {
-    private static final int SINGLE_RUNS = 100;
-    private static final int CLUSTER_RUNS = 5;
+    private static final int SINGLE_RUNS = 70;
+    private static final int CLUSTER_RUNS = 3;
+    private static final int AUDITED_RUNS = 40;
 
     /** A run in a cluster takes far longer, because failover is timed by the real clock. */
     private static final int CLUSTER_EVERY = 12;
@@ -23,12 +24,18 @@ class SimulationTest {
 
     @Test
     void singleServerKeepsItsGuarantees() {
-        run(SINGLE_RUNS, false);
+        run(SINGLE_RUNS, Trace.Mode.SINGLE);
     }
 
     @Test
     void clusterKeepsItsGuarantees() {
-        run(CLUSTER_RUNS, true);
+        run(CLUSTER_RUNS, Trace.Mode.CLUSTER);
+    }
+
+    @Test
+    void noChangeLosesAMessage() {
+        run(AUDITED_RUNS, Trace.Mode.AUDITED_SINGLE);
+        run(1, Trace.Mode.AUDITED_CLUSTER);
     }
 
     /** The first transaction is on the owner, and the second is leased over a link. */
@@ -42,7 +49,7 @@ class SimulationTest {
                 new SlotHandover(0, 1, List.of(send(5)), 1, false),
                 new FinalDrain());
 
-        assertThat(Simulation.run(Trace.of(0, true, steps)).map(Failure::violation))
+        assertThat(Simulation.run(Trace.of(0, Trace.Mode.CLUSTER, steps)).map(Failure::violation))
                 .isEmpty();
     }
 
@@ -51,10 +58,10 @@ class SimulationTest {
                 number, "t/0", 0, Message.DEFAULT_PRIORITY, 0, 0, 8, false, DeliveryMode.PERSISTENT, Send.KeyUse.NONE);
     }
 
-    private void run(int runs, boolean clustered) {
+    private void run(int runs, Trace.Mode mode) {
         long first = Seeds.seed();
         for (long seed = first; seed < first + runs; seed++) {
-            search.run(Trace.of(seed, clustered));
+            search.run(Trace.of(seed, mode));
         }
         search.assertClean();
     }
@@ -64,7 +71,9 @@ class SimulationTest {
     void guaranteesHoldForTheWholeCampaign() {
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.getLong("campaign.simulation", 600));
         for (long seed = Seeds.seed(); System.nanoTime() - endNanos < 0; seed++) {
-            search.run(Trace.of(seed, seed % CLUSTER_EVERY == 0));
+            boolean clustered = seed % CLUSTER_EVERY == 0;
+            search.run(Trace.of(seed, clustered ? Trace.Mode.CLUSTER : Trace.Mode.SINGLE));
+            search.run(Trace.of(seed, clustered ? Trace.Mode.AUDITED_CLUSTER : Trace.Mode.AUDITED_SINGLE));
         }
         search.assertClean();
     }

@@ -70,6 +70,9 @@ final class SingleServer implements Deployment {
 
     private void restart() {
         engine.close(Duration.ZERO);
+        // After an interrupted commit, the engine may be reopening the VPN. Without a database lock, that would fence
+        // its successor.
+        threads.awaitTasks();
         engine = open();
     }
 

@@ -40,6 +40,8 @@ final class StepCatalog {
             new Kind(ALWAYS, 4, ConsumerSteps.Stop::draw),
             new Kind("browsing", 2, ConsumerSteps.BrowseAll::draw),
             new Kind("reconfiguration", 5, EndpointSteps.Configure::draw),
+            new Kind("reconfiguration", 3, Reconfigure::drawPredicted),
+            new Kind("diverts", 3, DivertLedger::drawChange),
             new Kind("pauses", 3, EndpointSteps.Configure::drawSwitch),
             new Kind("subscriptions", 2, EndpointSteps.ToggleSubscription::draw),
             new Kind("deletion", 1, EndpointSteps.Recreate::draw),

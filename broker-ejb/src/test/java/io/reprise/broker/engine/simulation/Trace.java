@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.simulation;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -10,26 +11,54 @@ import java.util.stream.Stream;
  *
  * @param kept indexes into {@code all}
  */
-record Trace(long seed, boolean clustered, List<Step> all, List<Integer> kept) {
+record Trace(long seed, Mode mode, List<Step> all, List<Integer> kept) {
     static final String PROPERTY = "simulation.trace";
 
-    static Trace of(long seed, boolean clustered) {
-        return of(seed, clustered, StepCatalog.draw(seed, clustered));
+    /** Where a trace runs, and whether the {@link Ledger} or the {@link Audit} checks it. */
+    enum Mode {
+        SINGLE,
+        CLUSTER,
+        AUDITED_SINGLE,
+        AUDITED_CLUSTER;
+
+        boolean clustered() {
+            return this == CLUSTER || this == AUDITED_CLUSTER;
+        }
+
+        boolean audited() {
+            return this == AUDITED_SINGLE || this == AUDITED_CLUSTER;
+        }
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
     }
 
-    static Trace of(long seed, boolean clustered, List<Step> steps) {
+    static Trace of(long seed, Mode mode) {
+        return of(
+                seed,
+                mode,
+                mode.audited()
+                        ? AuditedCatalog.draw(seed, mode.clustered())
+                        : StepCatalog.draw(seed, mode.clustered()));
+    }
+
+    static Trace of(long seed, Mode mode, List<Step> steps) {
         return new Trace(
-                seed, clustered, steps, IntStream.range(0, steps.size()).boxed().toList());
+                seed, mode, steps, IntStream.range(0, steps.size()).boxed().toList());
     }
 
-    /** Parses {@code single:7} or {@code cluster:7}, optionally followed by the kept steps, as in {@code single:7:0,3,4}. */
+    /** Parses {@code single:7} or {@code audited-cluster:7}, optionally followed by the kept steps, as in {@code single:7:0,3,4}. */
     static Trace parse(String id) {
-        if (!id.matches("(single|cluster):-?\\d+(:\\d+(,\\d+)*)?")) {
+        if (!id.matches("(audited-)?(single|cluster):-?\\d+(:\\d+(,\\d+)*)?")) {
             throw new IllegalArgumentException(
                     PROPERTY + " must look like single:7 or cluster:7:0,3,4, but is '" + id + "'");
         }
         String[] parts = id.split(":");
-        Trace whole = of(Long.parseLong(parts[1]), parts[0].equals("cluster"));
+        Trace whole = of(
+                Long.parseLong(parts[1]),
+                Mode.valueOf(parts[0].toUpperCase(Locale.ROOT).replace('-', '_')));
         return parts.length == 2
                 ? whole
                 : whole.keeping(
@@ -37,7 +66,7 @@ record Trace(long seed, boolean clustered, List<Step> all, List<Integer> kept) {
     }
 
     Trace keeping(List<Integer> indexes) {
-        return new Trace(seed, clustered, all, List.copyOf(indexes));
+        return new Trace(seed, mode, all, List.copyOf(indexes));
     }
 
     List<Step> steps() {
@@ -45,8 +74,7 @@ record Trace(long seed, boolean clustered, List<Step> all, List<Integer> kept) {
     }
 
     String id() {
-        return (clustered ? "cluster:" : "single:") + seed + ":"
-                + kept.stream().map(String::valueOf).collect(Collectors.joining(","));
+        return mode + ":" + seed + ":" + kept.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
     @Override

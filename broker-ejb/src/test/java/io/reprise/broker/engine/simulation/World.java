@@ -37,6 +37,9 @@ final class World implements AutoCloseable {
     final Map<Integer, LockSteps.Held> locks = new TreeMap<>();
     final Deployment deployment;
 
+    /** Used only by audited traces, whose ledger holds just the configuration. */
+    final Audit audit = new Audit(ledger);
+
     /** Checks the invariants in the middle of a step, whose remainder then counts as the next step. */
     Runnable checkWithinStep = () -> {};
 
