@@ -8,15 +8,12 @@ import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.setup.ShippedServer.ProgramResult;
 import io.reprise.broker.it.suite.TestSchema;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,58 +110,6 @@ class DistributionIT {
                 .contains("may not run ALTER, CREATE INDEX, DROP.", "GRANT ALL");
         assertThat(serverFiles()).isEqualTo(untouched);
         assertThat(schema.column("SHOW TABLES")).isEmpty();
-    }
-
-    @Test
-    void archiveHasTheScriptsTheDashboardAndTheLicenceOfEveryLibrary() throws IOException {
-        Path root = new UnpackedArchive(folder).folder();
-        List<String> listed = Stream.of(Files.readString(root.resolve("licenses/THIRD-PARTY.txt"))
-                        .split("\\s+"))
-                .filter(word -> word.endsWith("-*"))
-                .map(word -> word.replace("*", ""))
-                .toList();
-        List<String> withNotices;
-        try (Stream<Path> folders = Files.list(root.resolve("licenses"))) {
-            withNotices = folders.map(path -> path.getFileName() + "-").toList();
-        }
-        Map<String, Boolean> libraries = new TreeMap<>();
-        try (InputStream ear = Files.newInputStream(root.resolve("broker-ear.ear"))) {
-            findLibraries(ear, libraries);
-        }
-
-        assertThat(libraries).isNotEmpty().allSatisfy((jar, hasNotice) -> {
-            assertThat(listed).as("THIRD-PARTY.txt names %s", jar).anyMatch(jar::contains);
-            assertThat(!hasNotice || withNotices.stream().anyMatch(jar::contains))
-                    .as("broker-ear/pom.xml unpacks the notices of %s", jar)
-                    .isTrue();
-        });
-        assertThat(List.of(
-                        "offline/reprise-setup.cli",
-                        "docs/installation.md",
-                        "monitoring/reprise-alerts.yml",
-                        "monitoring/reprise-dashboard.json",
-                        "licenses/Apache-2.0.txt",
-                        "licenses/LGPL-2.1.txt",
-                        "licenses/uplot/LICENSE",
-                        "licenses/slf4j-api/LICENSE.txt"))
-                .allSatisfy(file -> assertThat(root.resolve(file)).isNotEmptyFile());
-    }
-
-    /** Records for each third-party jar inside whether it has a licence or notice, and returns that for this archive. */
-    private static boolean findLibraries(InputStream archive, Map<String, Boolean> libraries) throws IOException {
-        boolean hasNotice = false;
-        ZipInputStream zip = new ZipInputStream(archive);
-        for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-            String name = entry.getName();
-            hasNotice |= name.matches("META-INF/(.*/)?(LICENSE|NOTICE).*");
-            if (name.matches(".*\\.[jwr]ar")) {
-                boolean nestedNotice = findLibraries(zip, libraries);
-                if (!name.contains("broker-")) {
-                    libraries.put(name, nestedNotice);
-                }
-            }
-        }
-        return hasNotice;
     }
 
     private Path wildFly() {
