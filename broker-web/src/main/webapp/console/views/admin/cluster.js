@@ -27,11 +27,20 @@ function Nodes() {
         title: "State",
         cell: (row) => [badge(TONES[row.state] ?? "bad", words(row.state)), row.detail && hint(row.detail)],
       },
+      textColumn("Version", "version"),
+      { title: "Format level", cell: formatLevel },
       textColumn("Transaction node ID", "transactionNodeId"),
       numberColumn("Owned VPNs", "ownedMsgVpnCount"),
     ],
     empty: placeholder("servers", "This server has not joined the cluster yet"),
   });
+}
+
+/** @param {Record<string, any>} node */
+function formatLevel(node) {
+  if (!node.formatLevel) return "Unknown";
+  const unfinished = node.maxFormatLevel > node.formatLevel;
+  return [String(node.formatLevel), unfinished && hint(`Supports ${node.maxFormatLevel}; not finalized`)];
 }
 
 function Owners() {

@@ -51,6 +51,11 @@ final class InstallCommand implements Runnable {
     @Option(names = "--driver", paramLabel = "JAR", description = "MariaDB Connector/J. Default: the bundled one.")
     private @Nullable Path driver;
 
+    @Option(
+            names = "--hold-format-level",
+            description = "Keep the database usable by the previous release until 'reprise upgrade finalize'.")
+    private boolean holdFormatLevel;
+
     private final Session session;
 
     InstallCommand(Session session) {
@@ -171,7 +176,9 @@ final class InstallCommand implements Runnable {
             return;
         }
         if (state.hasBroker() && !deployed) {
-            session.confirm("The deployed broker will be replaced, and may migrate its database. Take a backup first.");
+            boolean held = holdFormatLevel || state.isClusterNode() || Boolean.parseBoolean(state.hold());
+            session.confirm("The deployed broker will be replaced, and may migrate its database. Take a backup first."
+                    + (held ? "" : " To keep a way back, add --hold-format-level."));
         } else if (state.hasApplications() && target.runningAt().isEmpty()) {
             if (!state.isClusterNode()) {
                 session.confirm("The check starts the server for a moment, with its applications.");
@@ -194,6 +201,7 @@ final class InstallCommand implements Runnable {
             String script = Distribution.script("reprise-setup.cli");
             commands.append(script, 0, script.indexOf(END_OF_CHECKS));
         }
+        commands.append(holdCommand(state));
         boolean needsReload = target.runningAt().isPresent() && !(state.isSetUp() && state.hasBroker());
         if (needsReload && target.begin("Server", "reload")) {
             commands.append("reload\n");
@@ -214,6 +222,17 @@ final class InstallCommand implements Runnable {
                             "reprise.db.driver", DRIVER),
                     Map.of(DRIVER, database.driverJar(), ServerState.EAR, ear));
         }
+    }
+
+    private String holdCommand(ServerState state) {
+        if (Boolean.parseBoolean(state.hold())) {
+            target.report("Server", "raises the format level only at 'reprise upgrade finalize'");
+        } else if (holdFormatLevel
+                && target.begin("Server", "hold the format level until 'reprise upgrade finalize'")) {
+            return "/system-property=" + ServerState.HOLD
+                    + (state.hold().isEmpty() ? ":add(value=true)\n" : ":write-attribute(name=value, value=true)\n");
+        }
+        return "";
     }
 
     private void check(DatabaseSetup database, Administrator administrator) throws IOException, InterruptedException {

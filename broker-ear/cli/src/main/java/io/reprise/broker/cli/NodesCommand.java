@@ -13,14 +13,13 @@ record NodesCommand(Session session) implements Runnable {
         List<JsonObject> nodes = session.semp().listGlobal("/nodes");
         List<JsonObject> vpns = session.semp().listGlobal("/msgVpns?select=msgVpnName,ownerNode,state,epoch");
         session.print(Fields.object(Map.of("nodes", nodes, "msgVpns", vpns)), () -> {
-            new Table()
+            Table identities = new Table()
                     .column("NODE", "nodeName")
                     .column("STATE", "state")
                     .column("LOCAL", "local")
                     .column("VPNS", "ownedMsgVpnCount")
-                    .column("TRANSACTION ID", "transactionNodeId")
-                    .column("DETAIL", "detail")
-                    .print(nodes, session.terminal());
+                    .column("TRANSACTION ID", "transactionNodeId");
+            NodeVersions.addColumns(identities).column("DETAIL", "detail").print(nodes, session.terminal());
             new Table()
                     .column("VPN", "msgVpnName")
                     .column("OWNER", "ownerNode")

@@ -78,6 +78,7 @@ public final class Reprise {
         var root = new CommandLine(new Reprise()).addMixin("options", session);
         root.addSubcommand(new StatusCommand(session))
                 .addSubcommand(new NodesCommand(session))
+                .addSubcommand(new UpgradeCommands(session))
                 .addSubcommand(new QueueCommands(session))
                 .addSubcommand(new CommandLine(new MessageCommands(session))
                         .addSubcommand(new SearchCommand(session))

@@ -18,6 +18,7 @@ import org.xml.sax.helpers.DefaultHandler;
 /** What a server's configuration file says about Reprise. A running server keeps the file up to date. */
 record ServerState(Document file, List<String> scannedDeployments) {
     static final String EAR = "broker-ear.ear";
+    static final String HOLD = "reprise.upgrade.hold";
     private static final String DRIVER = "reprise-mariadb-driver.jar";
     private static final String DATASOURCE = "//datasource[@pool-name='RepriseDS']";
     private static final String DEPLOYMENT = "/server/deployments/deployment";
@@ -72,6 +73,11 @@ record ServerState(Document file, List<String> scannedDeployments) {
 
     boolean isClusterNode() {
         return has("//system-properties/property[@name='reprise.cluster.channelFactory']");
+    }
+
+    /** Returns the value of {@link #HOLD} as written; empty if it is not set. */
+    String hold() {
+        return text("//system-properties/property[@name='" + HOLD + "']/@value");
     }
 
     boolean hasBridge() {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "status",
         description =
-                "Show health, version, totals, queues in trouble and the active alarms of all VPNs. Exits with 4 if the broker or the VPN is not ready.")
+                "Show health, versions, the format level, totals, queues in trouble and the active alarms of all VPNs. Exits with 4 if the broker or the VPN is not ready.")
 record StatusCommand(Session session) implements Callable<Integer> {
 
     private static final int MAX_QUEUES = 100;
@@ -29,6 +29,7 @@ record StatusCommand(Session session) implements Callable<Integer> {
         Map<String, Object> fields = new LinkedHashMap<>(health);
         try {
             fields.putAll(Fields.child(session.http().get("/SEMP/v2/monitor/about"), "data"));
+            fields.put("nodes", NodeVersions.read(session).nodes());
             fields.put("alarms", alarms());
             fields.put("vpn", session.semp().monitor(""));
             fields.put("queues", session.semp().list("/queues", "condition!=ok", MAX_QUEUES));
@@ -63,6 +64,7 @@ record StatusCommand(Session session) implements Callable<Integer> {
             terminal.line("Version "
                     + new BuildInfo(Fields.text(status, "version"), Fields.text(status, "commit")).describe());
         }
+        new NodeVersions(Fields.rows(status, "nodes")).describe(terminal);
         new Table()
                 .column("CHECK", "name")
                 .column("STATUS", "status")

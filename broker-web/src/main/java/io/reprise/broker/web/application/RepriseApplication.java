@@ -49,6 +49,7 @@ import io.reprise.broker.web.management.vpn.MonitorVpns;
 import io.reprise.broker.web.management.vpn.NodeResource;
 import io.reprise.broker.web.management.vpn.RepairResource;
 import io.reprise.broker.web.management.vpn.TransactionResource;
+import io.reprise.broker.web.management.vpn.UpgradeResource;
 import io.reprise.broker.web.messaging.BatchResource;
 import io.reprise.broker.web.messaging.DestinationPath;
 import io.reprise.broker.web.messaging.PublishResource;
@@ -104,6 +105,7 @@ public final class RepriseApplication extends Application {
                 new AlarmResource(),
                 new NodeResource(),
                 new HandoverResource(),
+                new UpgradeResource(),
                 new ClientResource(),
                 new TransactionResource(messageTime),
                 new RepairResource(),

@@ -121,6 +121,12 @@ final class ActionOperations {
                         .returns("VpnMoves")
                         .failsWith(ErrorCode.NOT_ALLOWED),
                 Description.of(
+                                "UpgradeResource.finalizeUpgrade",
+                                "Raises the database's format level to that of this release. Older nodes cannot run afterwards.")
+                        .accepts("Nothing", EMPTY)
+                        .returns("FinalizedUpgrade")
+                        .failsWith(ErrorCode.NOT_ALLOWED),
+                Description.of(
                                 "MqttSessionResource.delete",
                                 "Disconnects an MQTT session, publishes its will, and deletes it with its queue.")
                         .accepts("Nothing", EMPTY),
@@ -307,6 +313,12 @@ final class ActionOperations {
                 "VpnMoves",
                 Fields.of("What a rebalance did.")
                         .list("moves", "VpnMove", "The VPNs that were handed over.")
+                        .schema());
+        schemas.put(
+                "FinalizedUpgrade",
+                Fields.of("What finalizing did. The levels are equal if there was nothing to do.")
+                        .number("previousFormatLevel", "The format level before the request.")
+                        .number("formatLevel", "The format level now.")
                         .schema());
     }
 

@@ -45,7 +45,8 @@ class DistributionIT {
                             .output())
                     .contains("reprise: Refused: replace mode needs the stock JNDI names");
 
-            assertThat(succeeded(archive.install(server, missing))).contains("a message was stored");
+            assertThat(succeeded(archive.install(server, missing, "--hold-format-level")))
+                    .contains("a message was stored");
             assertThat(archive.install(server, empty).output()).contains("is set up with the database");
 
             server.start("");
@@ -60,6 +61,11 @@ class DistributionIT {
                     .with("REPRISE_URL", ShippedServer.HTTP_URI.toString())
                     .with("REPRISE_USER", Installation.USER)
                     .with("REPRISE_PASSWORD", Installation.PASSWORD);
+            assertThat(cli.run("status").ok())
+                    .contains("Format level 1 (the upgrade is not finalized)", "upgrade-unfinished");
+            assertThat(cli.run("upgrade finalize").failed(2)).contains("Add --yes");
+            assertThat(cli.run("upgrade finalize --yes").ok()).contains("The upgrade is finalized");
+            assertThat(cli.run("upgrade finalize").ok()).contains("already at format level 2");
             cli.run("log create all").ok();
             assertThat(succeeded(archive.install(server, missing))).contains("a message was stored");
             assertThat(cli.run("log export").ok()).isEmpty();

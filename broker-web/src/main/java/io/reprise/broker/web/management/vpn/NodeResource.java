@@ -1,8 +1,11 @@
 package io.reprise.broker.web.management.vpn;
 
+import io.reprise.broker.model.build.BuildInfo;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.NodeView;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ClusterSpi;
+import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.security.Roles;
@@ -35,11 +38,17 @@ public final class NodeResource extends EngineResource {
             .text("detail", node -> node.view().detail())
             .text("address", node -> node.view().address())
             .text("transactionNodeId", node -> node.view().transactionNodeId())
-            .number("ownedMsgVpnCount", Node::ownedVpns);
+            .number("ownedMsgVpnCount", Node::ownedVpns)
+            .text("version", node -> node.release().build().version())
+            .text("commit", node -> node.release().build().commit())
+            .number("maxFormatLevel", node -> node.release().maxLevel())
+            .number("formatLevel", Node::formatLevel);
 
     public static final Columns COLUMNS = ATTRIBUTES.columns();
 
-    private record Node(NodeView view, boolean local, int ownedVpns) {}
+    private static final UpgradeSpi.Release UNKNOWN = new UpgradeSpi.Release(new BuildInfo("", ""), 0);
+
+    private record Node(NodeView view, boolean local, int ownedVpns, UpgradeSpi.Release release, int formatLevel) {}
 
     @GET
     @Path("monitor/nodes")
@@ -51,15 +60,25 @@ public final class NodeResource extends EngineResource {
         List<String> owners = broker.vpnNames().stream()
                 .flatMap(vpn -> cluster.owner(vpn).stream())
                 .toList();
+        UpgradeSpi upgrade = UpgradeSpi.of(broker);
+        Map<String, UpgradeSpi.Release> releases = upgrade.releases();
+        int level = upgrade.storedLevel().map(FormatLevel::number).orElse(0);
         List<Row> rows = cluster.nodes().stream()
-                .map(node -> row(call, node, cluster.localNode(), owners))
+                .map(node -> new Node(
+                        node,
+                        node.name().equals(cluster.localNode()),
+                        Collections.frequency(owners, node.name()),
+                        releases.getOrDefault(node.name(), UNKNOWN),
+                        level))
+                .map(node -> row(call, node))
                 .toList();
         return ListQuery.respond(call, new RowListing(COLUMNS, rows));
     }
 
-    private static Row row(SempCall call, NodeView node, String localNode, List<String> owners) {
-        Map<String, Object> attributes = ATTRIBUTES.read(
-                new Node(node, node.name().equals(localNode), Collections.frequency(owners, node.name())));
-        return new Row(node.name() + " " + node.address(), attributes, Map.of("uri", call.link("monitor", "nodes")));
+    private static Row row(SempCall call, Node node) {
+        return new Row(
+                node.view().name() + " " + node.view().address(),
+                ATTRIBUTES.read(node),
+                Map.of("uri", call.link("monitor", "nodes")));
     }
 }
