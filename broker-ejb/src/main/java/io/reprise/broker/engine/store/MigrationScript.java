@@ -51,12 +51,18 @@ record MigrationScript(String fileName, String text) implements ResolvedMigratio
     @Override
     public List<Results> execute(Context context) throws SQLException {
         try (Statement statement = context.getConnection().createStatement()) {
-            for (String sql :
-                    STATEMENT_END.split(COMMENT.matcher(text).replaceAll("").strip(), 0)) {
-                apply(statement, sql.strip());
+            for (String sql : statements()) {
+                apply(statement, sql);
             }
         }
         return List.of();
+    }
+
+    List<String> statements() {
+        return STATEMENT_END
+                .splitAsStream(COMMENT.matcher(text).replaceAll("").strip())
+                .map(String::strip)
+                .toList();
     }
 
     private static void apply(Statement statement, String sql) throws SQLException {

@@ -47,7 +47,7 @@ final class SchemaMigration {
 
     private SchemaMigration() {}
 
-    private static List<String> migrations(FormatLevel level) {
+    static List<String> migrations(FormatLevel level) {
         return switch (level) {
             case ONE -> LEVEL_ONE;
             case TWO -> LEVEL_TWO;

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the engine's settings are declared once, and validated together when they are read. */
@@ -164,9 +165,22 @@ class ConfigurationTest {
     }
 
     @Test
+    void aMistypedHoldIsRefusedInsteadOfClosingTheWayBack() {
+        assertThat(UpgradeKeys.holdsLevel(Map.of())).isFalse();
+        assertThat(UpgradeKeys.holdsLevel(Map.of("reprise.upgrade.hold", " TRUE ")))
+                .isTrue();
+        assertThatThrownBy(() -> UpgradeKeys.holdsLevel(Map.of("reprise.upgrade.hold", "yes")))
+                .hasMessageContaining("allowed: true, false");
+        assertThatThrownBy(() -> UpgradeKeys.holdsLevel(Map.of("reprise.upgrade.held", "true")))
+                .hasMessageContaining("reprise.upgrade.held");
+    }
+
+    @Test
     void documentIsCurrent() {
         MarkdownTable table = new MarkdownTable("Property", "Allowed", "Default", "Meaning");
-        for (Attribute<?> key : EngineKeys.ALL.all()) {
+        for (Attribute<?> key : Stream.of(EngineKeys.ALL, UpgradeKeys.ALL)
+                .flatMap(keys -> keys.all().stream())
+                .toList()) {
             table.row("`" + key.name() + "`", key.allowed(), "`" + key.defaultValue() + "`", key.text());
         }
 

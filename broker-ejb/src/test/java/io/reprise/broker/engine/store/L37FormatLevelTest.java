@@ -4,9 +4,17 @@ import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.configuration.EngineSettings;
+import io.reprise.broker.engine.vpn.EngineBroker;
+import io.reprise.broker.engine.vpn.EngineInternals;
+import io.reprise.broker.engine.vpn.EngineThreads;
 import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.spi.ThreadPools;
+import io.reprise.broker.model.spi.UpgradeSpi;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -75,6 +83,44 @@ class L37FormatLevelTest {
 
             assertThat(first.levels().refresh()).isEqualTo(FormatLevel.TWO);
         }
+    }
+
+    @Test
+    void aStandbyFinalizesWhenItBecomesTheActiveServer() {
+        ThreadPools pools = new ThreadPools(Thread::new);
+        EngineBroker active = EngineBroker.open(
+                () -> connect(UpgradePolicy.HOLD),
+                EngineThreads.start(pools),
+                EngineSettings.defaults("active"),
+                InstantSource.system());
+        EngineBroker standby = EngineBroker.openInBackground(
+                () -> connect(UpgradePolicy.AUTOMATIC),
+                EngineThreads.start(pools),
+                EngineSettings.defaults("standby"),
+                InstantSource.system());
+        try {
+            EngineInternals.startFeatures(standby);
+            UpgradeSpi upgrade = UpgradeSpi.of(standby);
+            soon().until(() -> upgrade.storedLevel().isPresent());
+            assertThatThrownBy(upgrade::finalizeUpgrade).hasMessageContaining("an older server may be active");
+
+            active.close(Duration.ZERO);
+
+            soon().until(() -> upgrade.level() == FormatLevel.TWO);
+        } finally {
+            standby.close(Duration.ZERO);
+            active.close(Duration.ZERO);
+            pools.close();
+        }
+    }
+
+    /** A statement that waits for a table's lock, or copies the table, holds up every commit behind it. */
+    @Test
+    void theNewLevelsMigrationsCannotHoldUpCommits() {
+        assertThat(SchemaMigration.migrations(FormatLevel.LATEST).stream()
+                        .flatMap(file -> ((MigrationScript) MigrationScript.load(file)).statements().stream()))
+                .isNotEmpty()
+                .allMatch(sql -> sql.matches("(?s)CREATE TABLE .*|ALTER TABLE \\w+ WAIT 1\\s.*ALGORITHM ?= ?INSTANT"));
     }
 
     private FormatLevel levelAtStart(UpgradePolicy policy) {

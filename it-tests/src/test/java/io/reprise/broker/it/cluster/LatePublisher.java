@@ -15,13 +15,14 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.UUID;
+import java.util.function.Supplier;
 
 /** An HTTP client that keeps sending orders to a node while that node stops, as if no load balancer had removed it. */
 final class LatePublisher {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Set<String> refusals = new HashSet<>();
+    private final Supplier<String> orders = OrderLedger.series("late");
     private final ClusterNode node;
     private final HttpRequest.Builder request;
     private final Set<String> confirmed;
@@ -32,7 +33,7 @@ final class LatePublisher {
         this.confirmed = confirmed;
         byte[] login = (user.name() + ":" + user.password()).getBytes(UTF_8);
         request = HttpRequest.newBuilder(
-                        node.server().httpUri().resolve("/reprise/rest/v1/default/QUEUE/" + OrderBean.QUEUE))
+                        node.server().httpUri().resolve("/reprise/rest/v1/default/TOPIC/" + OrderBean.TOPIC))
                 .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login))
                 .header("Content-Type", "text/plain; charset=utf-8");
     }
@@ -48,7 +49,7 @@ final class LatePublisher {
                     if (!node.server().isRunning()) {
                         return true;
                     }
-                    send("late-" + UUID.randomUUID());
+                    send(orders.get());
                     return false;
                 });
         return refusals;

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
         })
 public class OrderBean implements MessageListener {
     static final String QUEUE = "orders";
+    static final String TOPIC = "placed";
 
     @Resource(lookup = "java:jboss/datasources/Shop")
     private @Nullable DataSource shop;

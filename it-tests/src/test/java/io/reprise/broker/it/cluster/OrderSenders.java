@@ -18,6 +18,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -25,19 +26,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /** Sends orders to one node through every protocol until it is closed. A sender stops at its first failure. */
 final class OrderSenders implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(5);
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(6);
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Map<String, Throwable> failures = new ConcurrentHashMap<>();
     private final Set<String> confirmed;
     private final JMSContext amqp;
+    private final CoreClient core;
     private final Mqtt5BlockingClient mqtt;
 
     /** @param confirmed receives each order whose send returned; thread-safe */
@@ -47,15 +50,17 @@ final class OrderSenders implements AutoCloseable {
         URI application = node.server().httpUri().resolve("/orders/");
         amqp = new JmsConnectionFactory(client.awaitListener("amqp", LIMIT))
                 .createContext(user.name(), user.password());
+        core = new CoreClient(node, user);
         mqtt = connectMqtt(client.awaitListener("mqtt", LIMIT), user);
         start("jms", order -> post(application.resolve("plain?order=" + order)));
         start("xa", order -> post(application.resolve("xa?order=" + order)));
-        start("http", order -> client.sendToQueue(OrderBean.QUEUE, order));
-        start("amqp", order -> amqp.createProducer().send(amqp.createQueue(OrderBean.QUEUE), order));
+        start("http", order -> client.publish(OrderBean.TOPIC, order));
+        start("amqp", order -> amqp.createProducer().send(amqp.createTopic(OrderBean.TOPIC), order));
+        start("core", order -> core.publish(OrderBean.TOPIC, List.of(order)));
         start(
                 "mqtt",
                 order -> mqtt.publishWith()
-                        .topic(OrderBean.QUEUE)
+                        .topic(OrderBean.TOPIC)
                         .qos(MqttQos.EXACTLY_ONCE)
                         .payloadFormatIndicator(Mqtt5PayloadFormatIndicator.UTF_8)
                         .payload(order.getBytes(UTF_8))
@@ -79,9 +84,10 @@ final class OrderSenders implements AutoCloseable {
     }
 
     private void start(String protocol, ThrowingConsumer<String> send) {
+        Supplier<String> orders = OrderLedger.series(protocol);
         threads.scheduleWithFixedDelay(
                 () -> {
-                    String order = protocol + "-" + UUID.randomUUID();
+                    String order = orders.get();
                     try {
                         send.accept(order);
                         confirmed.add(order);
@@ -91,7 +97,7 @@ final class OrderSenders implements AutoCloseable {
                     }
                 },
                 0,
-                50,
+                250,
                 TimeUnit.MILLISECONDS);
     }
 
@@ -107,7 +113,8 @@ final class OrderSenders implements AutoCloseable {
     @Override
     public void close() throws InterruptedException {
         threads.shutdown();
-        try (amqp) {
+        try (amqp;
+                core) {
             assertThat(threads.awaitTermination(LIMIT.toSeconds(), TimeUnit.SECONDS))
                     .as("all sends returned")
                     .isTrue();

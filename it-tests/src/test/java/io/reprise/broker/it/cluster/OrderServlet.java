@@ -49,7 +49,7 @@ public class OrderServlet extends HttpServlet {
 
     private void send(String order) {
         try (JMSContext context = Objects.requireNonNull(factory).createContext()) {
-            context.createProducer().send(context.createQueue(OrderBean.QUEUE), order);
+            context.createProducer().send(context.createTopic(OrderBean.TOPIC), order);
         }
     }
 

@@ -28,7 +28,9 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.apache.qpid.jms.JmsConnectionFactory;
 
 /** Uses each protocol on a node that does not own the VPN. That node needs AMQP and MQTT listeners. */
@@ -53,6 +55,12 @@ public record ProtocolChecks(ClusterNode owner, ClusterNode other, ApplicationUs
                 .extracting(node -> node.asJsonObject().getString("state"))
                 .containsExactly("member", "member");
         assertThat(owner.client().depth("checks.managed")).isOne();
+        for (String view : List.of("", "/msgs", "/txFlows", "/subscriptions", "/deadLetterGroups")) {
+            call(other, "GET", "SEMP/v2/monitor/msgVpns/default/queues/checks.managed" + view, "");
+        }
+        for (String list : List.of("queues", "clients", "alarms", "replayLogs", "transactions", "mqttSessions")) {
+            call(other, "GET", "SEMP/v2/monitor/msgVpns/default/" + list, "");
+        }
         assertThat(client.purge("checks.managed")).isOne();
         client.deleteQueue("checks.managed");
         assertThat(owner.client().hasQueue("checks.managed")).isFalse();
@@ -73,6 +81,7 @@ public record ProtocolChecks(ClusterNode owner, ClusterNode other, ApplicationUs
 
         assertThat(message.getString("body")).isEqualTo(body);
         other.client().awaitDrained("checks.http", LIMIT);
+        other.client().deleteQueue("checks.http");
     }
 
     private void liveStream() throws InterruptedException {
@@ -103,16 +112,18 @@ public record ProtocolChecks(ClusterNode owner, ClusterNode other, ApplicationUs
                     .isEqualTo("ping pong");
         }
         other.client().awaitDrained("checks.amqp", LIMIT);
+        other.client().deleteQueue("checks.amqp");
     }
 
     private void mqtt() throws InterruptedException {
         URI listener = other.client().awaitListener("mqtt", LIMIT);
-        try (HiveClient client = HiveClient.connect(listener, "checks", user.name(), user.password())) {
+        String clientId = "checks-" + UUID.randomUUID();
+        try (HiveClient client = HiveClient.connect(listener, clientId, user.name(), user.password())) {
             client.subscribe("checks/mqtt");
         }
         owner.client().publish("checks/mqtt", "while offline");
 
-        try (HiveClient client = HiveClient.connect(listener, "checks", user.name(), user.password())) {
+        try (HiveClient client = HiveClient.connect(listener, clientId, user.name(), user.password())) {
             assertThat(client.nextPayload()).isEqualTo("while offline");
             client.publish("checks/mqtt", MqttQos.EXACTLY_ONCE, "online");
             assertThat(client.nextPayload()).isEqualTo("online");

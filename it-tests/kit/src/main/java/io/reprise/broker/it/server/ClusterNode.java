@@ -2,6 +2,7 @@ package io.reprise.broker.it.server;
 
 import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,12 @@ public final class ClusterNode {
 
     /** Deploys the broker, replacing a running one, and waits until it is ready. */
     public void redeploy() {
-        server.management().deploy(BrokerEar.file());
+        deployBroker(BrokerEar.file());
+    }
+
+    /** As {@link #redeploy}, with another build of {@code broker-ear.ear}. */
+    public void deployBroker(Path ear) {
+        server.management().deploy(ear);
         awaitReady();
     }
 

@@ -1,5 +1,7 @@
 package io.reprise.broker.it.server;
 
+import io.reprise.broker.it.suite.BrokerEar;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,9 +41,14 @@ public final class WildFlyCluster implements AutoCloseable {
 
     /** Starts all nodes and waits until their brokers are ready. The first node owns the VPNs that exist. */
     public void start() {
+        start(BrokerEar.file());
+    }
+
+    /** As {@link #start()}, with another build of {@code broker-ear.ear}. */
+    public void start(Path ear) {
         inParallel(node -> node.server().start());
         for (ClusterNode node : nodes) {
-            node.redeploy();
+            node.deployBroker(ear);
         }
     }
 

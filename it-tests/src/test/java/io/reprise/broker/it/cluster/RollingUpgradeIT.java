@@ -1,0 +1,183 @@
+package io.reprise.broker.it.cluster;
+
+import static io.reprise.broker.it.cluster.OrderCluster.LIMIT;
+import static io.reprise.broker.it.cluster.OrderCluster.cli;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import io.reprise.broker.it.campaign.Campaign;
+import io.reprise.broker.it.cli.Cli;
+import io.reprise.broker.it.server.ClusterNode;
+import io.reprise.broker.it.suite.SuiteUsers;
+import io.reprise.broker.it.suite.TestSchema;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.ThrowingConsumer;
+
+/** Follows docs/upgrading.md with the previous release's real EAR. During each step on one node, all protocols send to the other. */
+class RollingUpgradeIT {
+
+    private static final String FINALIZE = "upgrade finalize --yes";
+
+    private Path previous;
+    private OrderCluster cluster;
+    private ClusterNode first;
+    private ClusterNode second;
+    private RemoteConsumers consumers;
+
+    @BeforeEach
+    void startThePreviousRelease() throws Exception {
+        previous = PreviousRelease.ear();
+        Campaign.log("starting the previous release");
+        cluster = new OrderCluster("upgrade");
+        cluster.start(previous);
+        first = cluster.first;
+        second = cluster.second;
+        consumers = new RemoteConsumers(first);
+    }
+
+    @AfterEach
+    void stop() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @Test
+    @Tag("system")
+    void nothingIsLostWhenOneNodeGoesBackBeforeTheUpgradeIsFinalized() throws Throwable {
+        assertAll(
+                this::upgradeSecondAndMakeItTheOwner,
+                () -> step("taking back", second, this::takeBack),
+                this::upgradeBothAndFinalize);
+    }
+
+    @Test
+    @Tag("campaign")
+    void nothingIsLostWhenBothNodesGoBackBeforeTheUpgradeIsFinalized() throws Throwable {
+        upgradeSecondAndMakeItTheOwner();
+        step("upgrading", first, ClusterNode::redeploy);
+        step("taking back", second, this::takeBack);
+        step("taking back", first, this::takeBack);
+        upgradeBothAndFinalize();
+    }
+
+    private void upgradeSecondAndMakeItTheOwner() throws Throwable {
+        List<String> released = schemaDefinition();
+        step("upgrading", second, ClusterNode::redeploy);
+        assertAll(
+                new ProtocolChecks(first, second, SuiteUsers.SUITE)::run,
+                this::assertOldNodeIsReported,
+                () -> step("handing over to", second, cluster::handOverTo),
+                new ProtocolChecks(second, first, SuiteUsers.SUITE)::run,
+                () -> consumers.advance(first),
+                this::changeConfiguration,
+                () -> assertThat(schemaDefinition()).isEqualTo(released));
+    }
+
+    private void assertOldNodeIsReported() {
+        assertThat(cli(second).run("nodes").ok())
+                .containsPattern("node1 .* 0.1.0-SNAPSHOT +1 +1")
+                .containsPattern("node2 .* 1 +2");
+        assertThat(cli(second).run("status").ok()).contains("Format level 1", "upgrade-unfinished");
+        assertThat(cli(second).run(FINALIZE).err()).contains("node 'node1' runs version 0.1.0-SNAPSHOT");
+        assertThat(cli(first).run(FINALIZE).err()).contains("node 'node1' runs an older release");
+    }
+
+    /** Writes rows that the previous release must load when it comes back. */
+    private void changeConfiguration() {
+        second.client().changeVpn(Map.of("maxMsgSpoolUsage", 2_000));
+        second.client().changeQueue(OrderBean.QUEUE, Map.of("maxMsgSpoolUsage", 1_000));
+        second.client().changeReplayLog("log", Map.of("maxSpoolUsage", 200));
+    }
+
+    private void upgradeBothAndFinalize() throws Throwable {
+        step("upgrading", second, ClusterNode::redeploy);
+        step("upgrading", first, ClusterNode::redeploy);
+        assertAll(
+                () -> step("finalizing on", first, this::finalizeWithAKill),
+                () -> cluster.stopAsDocumented(second),
+                cluster::assertProcessedOnce,
+                () -> consumers.audit(first, cluster.ledger),
+                this::assertPreviousReleaseIsRefused);
+        Campaign.recordResult(
+                "rolling upgrade",
+                1,
+                "-",
+                cluster.ledger.confirmed().size() + " confirmed, none lost, repeated or reordered");
+    }
+
+    private void finalizeWithAKill(ClusterNode node) throws SQLException {
+        killDuringTheMigration(node);
+        Cli.Result repeated = cli(cluster.other(node)).run(FINALIZE);
+        node.restart();
+        assertThat(repeated.ok()).contains("at format level 2");
+        assertThat(cli(node).run("status").ok()).contains("Format level 2").doesNotContain("upgrade-unfinished");
+    }
+
+    private void assertPreviousReleaseIsRefused() {
+        first.server().management().deploy(previous);
+        await().atMost(LIMIT)
+                .untilAsserted(
+                        () -> assertThat(first.client().health()).contains("this broker supports at most version 18"));
+    }
+
+    private void step(String what, ClusterNode node, ThrowingConsumer<ClusterNode> maintenance) throws Throwable {
+        Campaign.log(what + " " + node.name());
+        cluster.maintain(node, maintenance);
+        consumers.advance(node);
+    }
+
+    private void takeBack(ClusterNode node) {
+        node.deployBroker(previous);
+    }
+
+    /** A trigger stops the node when it has changed the schema, but has not recorded that yet. */
+    private void killDuringTheMigration(ClusterNode node) throws SQLException {
+        TestSchema schema = cluster.schema;
+        schema.execute(
+                "CREATE TRIGGER pause BEFORE INSERT ON reprise_schema_history FOR EACH ROW SET @locked = GET_LOCK(DATABASE(), 600)");
+        try (Connection holder = schema.connect();
+                Statement lock = holder.createStatement()) {
+            lock.execute("DO GET_LOCK(DATABASE(), 600)");
+            CompletableFuture<String> error =
+                    CompletableFuture.supplyAsync(() -> cli(node).run(FINALIZE).err());
+            await("the migration")
+                    .atMost(LIMIT)
+                    .until(() ->
+                            !schema.column("SHOW TABLES LIKE 'format_level'").isEmpty());
+            node.server().kill();
+            assertThat(error.join()).isNotEmpty();
+            assertThat(schema.column("SELECT level FROM format_level")).isEmpty();
+        }
+        schema.execute("DROP TRIGGER pause");
+        await("the new view")
+                .atMost(LIMIT)
+                .until(() -> !cli(cluster.other(node)).run("nodes").ok().contains(node.name()));
+    }
+
+    /** Returns the migrations, the columns and the procedure, which exists once the shared bean has started. */
+    private List<String> schemaDefinition() throws SQLException {
+        String procedures =
+                "SELECT MD5(routine_definition) FROM information_schema.routines WHERE routine_schema = DATABASE()";
+        List<String> parts = new ArrayList<>(await("the procedure")
+                .atMost(LIMIT)
+                .until(() -> cluster.schema.column(procedures), found -> !found.isEmpty()));
+        parts.addAll(cluster.schema.column("SELECT script FROM reprise_schema_history ORDER BY installed_rank"));
+        parts.addAll(
+                cluster.schema.column(
+                        "SELECT CONCAT_WS(' ', table_name, column_name, column_type) FROM information_schema.columns WHERE table_schema = DATABASE() ORDER BY 1"));
+        return parts;
+    }
+}
