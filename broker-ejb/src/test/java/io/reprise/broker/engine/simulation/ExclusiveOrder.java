@@ -4,7 +4,7 @@ import io.reprise.broker.model.delivery.Delivery;
 
 /**
  * Checks that an exclusive endpoint serves one flow at a time, and that a flow with one session gets the messages in
- * order. No flow is served while the outcome of a slot is open.
+ * order, unless {@link GroupOrder} applies. No flow is served while the outcome of a slot is open.
  */
 final class ExclusiveOrder implements Invariant {
     @Override
@@ -25,7 +25,10 @@ final class ExclusiveOrder implements Invariant {
                     copy,
                     other);
             Violation.check(
-                    client.binding.sessionsOpened > 1 || !client.binding.selects(other) || !mustPrecede(other, copy),
+                    client.binding.sessionsOpened > 1
+                            || !client.binding.selects(other)
+                            || !mustPrecede(other, copy)
+                            || copy.endpoint.ordersGroups(),
                     "exclusive order",
                     "%s got %s before %s",
                     client,

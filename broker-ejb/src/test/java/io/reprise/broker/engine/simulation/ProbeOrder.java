@@ -40,6 +40,7 @@ final class ProbeOrder implements Invariant {
     private static Optional<ExpectedCopy> nextProbe(RemoteClient link) {
         EndpointLedger endpoint = link.binding.endpoint;
         if (!endpoint.isExclusive()
+                || endpoint.ordersGroups()
                 || endpoint.replay != null
                 || endpoint.policy().maxDeliveries() == 0
                 || !Progress.isOwedMessage(link)) {
