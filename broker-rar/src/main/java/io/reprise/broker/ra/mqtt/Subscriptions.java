@@ -7,6 +7,7 @@ import io.netty.handler.codec.mqtt.MqttSubscribeMessage;
 import io.netty.handler.codec.mqtt.MqttSubscriptionOption;
 import io.netty.handler.codec.mqtt.MqttTopicSubscription;
 import io.netty.handler.codec.mqtt.MqttUnsubscribeMessage;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveTap;
@@ -20,6 +21,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -57,12 +59,10 @@ final class Subscriptions {
         List<Subscription> allowed = new ArrayList<>();
         WorkUnit unit = new WorkUnit();
         for (Subscription stored : before) {
-            try {
-                allowed.add(stored.withFilter(permitted(stored.filter())));
-            } catch (BrokerException e) {
-                if (e.code() != ErrorCode.ACCESS_DENIED) {
-                    throw e;
-                }
+            Optional<MqttFilter> filter = stillPermitted(stored.filter());
+            if (filter.isPresent()) {
+                allowed.add(stored.withFilter(filter.get()));
+            } else {
                 LOG.log(
                         System.Logger.Level.INFO,
                         "Removing a subscription of " + store.id() + " that the access rules no longer allow");
@@ -87,6 +87,29 @@ final class Subscriptions {
         });
         store.commit(unit);
         return !allowed.equals(before);
+    }
+
+    /**
+     * Returns what the access rules leave of a stored filter. A client that has lost the right to connect since its login is denied every
+     * filter. That must end its connection and not its subscriptions, so a denial counts only if it is repeated after a check of that right.
+     */
+    private Optional<MqttFilter> stillPermitted(MqttFilter stored) {
+        if (ifPermitted(stored).filter(stored::equals).isPresent()) {
+            return Optional.of(stored);
+        }
+        context.queues().endpoints(client.caller()).endpoint(EndpointKind.QUEUE, SessionQueues.nameOf(client.id()));
+        return ifPermitted(stored);
+    }
+
+    private Optional<MqttFilter> ifPermitted(MqttFilter filter) {
+        try {
+            return Optional.of(permitted(filter));
+        } catch (BrokerException e) {
+            if (e.code() != ErrorCode.ACCESS_DENIED) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     void subscribe(MqttSubscribeMessage packet) {
