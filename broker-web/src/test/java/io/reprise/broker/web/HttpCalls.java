@@ -19,7 +19,7 @@ public final class HttpCalls {
     private final URI root;
     private final String user;
 
-    HttpCalls(URI root, String user) {
+    public HttpCalls(URI root, String user) {
         this.root = root;
         this.user = user;
     }

@@ -47,7 +47,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jboss.resteasy.core.ResteasyDeploymentImpl;
 import org.jboss.resteasy.plugins.server.undertow.UndertowJaxrsServer;
@@ -58,7 +60,7 @@ import org.jspecify.annotations.Nullable;
  * The application on WildFly's HTTP stack, RESTEasy on Undertow, with the constraints of {@code web.xml} and one user per role. It listens
  * on a free port.
  */
-final class WebDeployment implements AutoCloseable {
+public final class WebDeployment implements AutoCloseable {
     private static final ByteBufferPool BUFFERS = new DefaultByteBufferPool(true, 16_384);
     private static final int SHUTDOWN_MILLIS = 200;
 
@@ -68,7 +70,8 @@ final class WebDeployment implements AutoCloseable {
     private final PathHandler paths = Handlers.path();
     private final Undertow server;
     private @Nullable DeploymentManager deployment;
-    private volatile @Nullable TestEngine engine;
+    private volatile @Nullable BrokerSpi served;
+    private volatile InstantSource clock = InstantSource.fixed(HttpServer.NOW);
 
     WebDeployment(WebSettings settings) throws ServletException {
         this.settings = settings;
@@ -93,10 +96,20 @@ final class WebDeployment implements AutoCloseable {
 
     /** Sets the engine behind the application; null for none. */
     void serve(@Nullable TestEngine next) {
-        engine = next;
+        served = next == null ? null : next.observed();
+        clock = next == null ? InstantSource.fixed(HttpServer.NOW) : next::now;
     }
 
-    URI root() {
+    /** Serves a broker without recording its calls. Consumers time out by themselves, as in a server. */
+    public static WebDeployment serving(BrokerSpi broker, InstantSource clock) throws ServletException {
+        WebDeployment web = new WebDeployment(WebSettings.DEFAULTS);
+        web.served = broker;
+        web.clock = clock;
+        web.executor.scheduleWithFixedDelay(web.executor::runConsumerTimeouts, 0, 100, TimeUnit.MILLISECONDS);
+        return web;
+    }
+
+    public URI root() {
         InetSocketAddress address =
                 (InetSocketAddress) server.getListenerInfo().get(0).getAddress();
         return URI.create("http://localhost:" + address.getPort() + "/reprise/");
@@ -153,16 +166,15 @@ final class WebDeployment implements AutoCloseable {
     }
 
     private Instant now() {
-        TestEngine current = engine;
-        return current == null ? HttpServer.NOW : current.now();
+        return clock.instant();
     }
 
     private BrokerSpi broker() {
-        TestEngine current = engine;
+        BrokerSpi current = served;
         if (current == null) {
             throw new BrokerException(ErrorCode.VPN_DOWN, "the broker is not running in this server");
         }
-        return current.observed();
+        return current;
     }
 
     /** Returns a listener that starts {@link LiveStreams} with the resources that the server would inject. */

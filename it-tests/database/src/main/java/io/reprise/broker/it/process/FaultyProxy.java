@@ -16,10 +16,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TCP proxy to the database that injects faults. Each request that contains {@code marker} gets the next armed fault.
+ * A TCP proxy to a loopback port that injects faults. Each request that contains {@code marker} gets the next armed fault.
  * All other traffic passes through.
  */
 public final class FaultyProxy implements Closeable {
@@ -43,18 +44,27 @@ public final class FaultyProxy implements Closeable {
         HOLD_REQUEST
     }
 
+    /** In place of a port, makes the proxy close a new connection. */
+    public static final int NO_SERVER = -1;
+
     private final ServerSocket listener;
-    private final int serverPort;
+    private final IntSupplier serverPort;
     private final byte[] marker;
     private final Deque<Fault> armed = new ArrayDeque<>();
     private final Deque<Runnable> delayedRequests = new ArrayDeque<>();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final AtomicInteger markedCount = new AtomicInteger();
     private volatile boolean blackHole;
+    private volatile boolean dropsAllAnswers;
     private CountDownLatch held = new CountDownLatch(1);
     private CountDownLatch resumed = new CountDownLatch(1);
 
     public FaultyProxy(int serverPort, String marker) throws IOException {
+        this(() -> serverPort, marker);
+    }
+
+    /** Asks for the server's port at each new connection, like a load balancer. */
+    public FaultyProxy(IntSupplier serverPort, String marker) throws IOException {
         this.serverPort = serverPort;
         this.marker = marker.getBytes(StandardCharsets.US_ASCII);
         listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -109,9 +119,15 @@ public final class FaultyProxy implements Closeable {
         blackHole = true;
     }
 
+    /** Forwards requests but drops all answers, until {@link #cutAll()}. */
+    public void dropAnswers() {
+        dropsAllAnswers = true;
+    }
+
     /** Closes every connection. New connections work normally. */
     public void cutAll() {
         blackHole = false;
+        dropsAllAnswers = false;
         List.copyOf(sockets).forEach(FaultyProxy::closeQuietly);
     }
 
@@ -160,7 +176,11 @@ public final class FaultyProxy implements Closeable {
 
     private Socket connectFor(Socket client) throws IOException {
         try {
-            return new Socket(InetAddress.getLoopbackAddress(), serverPort);
+            int port = serverPort.getAsInt();
+            if (port == NO_SERVER) {
+                throw new IOException("No server is running");
+            }
+            return new Socket(InetAddress.getLoopbackAddress(), port);
         } catch (IOException refused) {
             client.close();
             throw refused;
@@ -195,6 +215,9 @@ public final class FaultyProxy implements Closeable {
         private final Socket client;
         private final Socket server;
         private volatile @Nullable CountDownLatch answered;
+
+        // A stream never continues after a gap, because TCP does not.
+        private volatile boolean dropRequests;
         private volatile boolean dropAnswers;
         private volatile boolean holdAnswers;
 
@@ -263,7 +286,9 @@ public final class FaultyProxy implements Closeable {
         }
 
         private void forward(byte[] bytes, int length) throws IOException {
-            if (!blackHole) {
+            if (blackHole) {
+                dropRequests = true;
+            } else if (!dropRequests) {
                 server.getOutputStream().write(bytes, 0, length);
             }
         }
@@ -286,7 +311,9 @@ public final class FaultyProxy implements Closeable {
                         signalHeldAndGetResumeLatch().await();
                         holdAnswers = false;
                     }
-                    if (!dropAnswers && !blackHole) {
+                    if (blackHole || dropsAllAnswers) {
+                        dropAnswers = true;
+                    } else if (!dropAnswers) {
                         out.write(bytes, 0, length);
                     }
                     signalAnswered();

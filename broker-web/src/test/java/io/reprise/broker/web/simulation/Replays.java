@@ -1,0 +1,91 @@
+package io.reprise.broker.web.simulation;
+
+import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.replay.ReplayEnd;
+import io.reprise.broker.model.replay.ReplayPreview;
+import io.reprise.broker.model.replay.ReplayRange;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.replay.ReplayStatus;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Starts replays after a dry run, and holds each to what that predicted. Used by the operator's thread. */
+final class Replays {
+    /** A dry run cannot foresee the messages that arrive after it, so it is held only to the earlier ones. */
+    private static final class Prediction {
+        final long previewMillis = Journal.now();
+        long startCount;
+        long matchingMsgs;
+        long discardsLeft = Long.MAX_VALUE;
+    }
+
+    private final Round round;
+    private final Vpn vpn;
+    private final SettingsHistory settings;
+    private final Dice dice;
+    private final Map<String, List<Prediction>> predictions = new HashMap<>();
+    private final Map<String, Prediction> unchecked = new HashMap<>();
+
+    Replays(Round round, SettingsHistory settings, Dice dice) {
+        this.settings = settings;
+        this.round = round;
+        this.dice = dice;
+        vpn = round.vpn;
+    }
+
+    void start(String endpoint) {
+        checkLast(endpoint);
+        ReplayStart from = dice.percent(70)
+                ? new ReplayStart.Beginning()
+                : new ReplayStart.FromTime(Journal.CLOCK.instant().minusMillis(dice.below(500)));
+        ReplayRequest request = new ReplayRequest(
+                from,
+                new ReplayEnd.WholeLog(),
+                dice.pick(0, 100, 200),
+                dice.pick("", "", "", Vpn.SELECTOR),
+                dice.percent(25));
+        Prediction prediction = new Prediction();
+        prediction.startCount = vpn.replayStatus(endpoint).startCount() + 1;
+        Optional<EndpointView> previewed = vpn.endpoint(endpoint);
+        ReplayPreview preview = vpn.broker().replay().preview(vpn.administrator, Vpn.kind(endpoint), endpoint, request);
+        round.journal.note("operator", "replays " + endpoint + " with " + request + " after " + preview);
+        predictions.computeIfAbsent(endpoint, first -> new ArrayList<>()).add(prediction);
+        ReplayRange range = vpn.broker().replay().start(vpn.administrator, Vpn.kind(endpoint), endpoint, request);
+        round.count("replays");
+        // The quota may have trimmed the log since the dry run, and an MQTT session may have lost its subscription.
+        if (range.firstMsgId() == preview.range().firstMsgId() && previewed.equals(vpn.endpoint(endpoint))) {
+            prediction.discardsLeft = preview.discardedMsgs();
+            prediction.matchingMsgs = request.keepBacklog() ? 0 : preview.matchingMsgs();
+            unchecked.put(endpoint, prediction);
+        }
+    }
+
+    /** Checks the endpoint's last replay, if it has read its whole range. Call it before that replay's status is lost. */
+    void checkLast(String endpoint) {
+        Prediction last = unchecked.remove(endpoint);
+        ReplayStatus status = vpn.replayStatus(endpoint);
+        boolean fed = status.state() == ReplayState.COMPLETE || status.state() == ReplayState.PENDING_COMPLETE;
+        if (last != null
+                && fed
+                && status.startCount() == last.startCount
+                && status.replayedTxMsgs() < last.matchingMsgs
+                && !settings.mayHave(endpoint, last.previewMillis, Long.MAX_VALUE, SettingsHistory.KEEPS_ONLY_NEWEST)) {
+            round.journal.violation("The dry run on %s matched %d messages, but the replay delivered fewer: %s"
+                    .formatted(endpoint, last.matchingMsgs, status));
+        }
+    }
+
+    /** Counts a discarded message against the dry run of the replay that set it aside, and returns whether that predicted it. */
+    boolean takePredictedDiscard(String endpoint, long queuedMillis, long setAsideMillis) {
+        return predictions.getOrDefault(endpoint, List.of()).stream()
+                .filter(prediction -> prediction.previewMillis <= setAsideMillis)
+                .reduce((earlier, later) -> later)
+                .filter(prediction -> queuedMillis >= prediction.previewMillis || prediction.discardsLeft-- > 0)
+                .isPresent();
+    }
+}
