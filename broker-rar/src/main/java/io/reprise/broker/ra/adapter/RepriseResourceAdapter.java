@@ -4,7 +4,6 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.EngineLocator;
-import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.artemis.ArtemisAdapter;
 import io.reprise.broker.ra.artemis.ArtemisServer;
 import io.reprise.broker.ra.artemis.DeclarationWatch;
@@ -18,6 +17,7 @@ import io.reprise.broker.ra.inbound.ActivationWatch;
 import io.reprise.broker.ra.inbound.InboundDelivery;
 import io.reprise.broker.ra.inbound.RepriseActivationSpec;
 import io.reprise.broker.ra.shared.SharedDataSource;
+import io.reprise.broker.ra.shared.SharingSettings;
 import io.reprise.broker.ra.wire.WireSettings;
 import io.reprise.broker.ra.xa.SlotWriter;
 import jakarta.resource.NotSupportedException;
@@ -34,6 +34,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.naming.NamingException;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,8 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
     @Override
     public synchronized void start(BootstrapContext context) throws ResourceAdapterInternalException {
         parseDrainTimeout();
-        WireSettings wire = wireSettings();
+        WireSettings wire = readSettings(() -> WireSettings.read(System.getProperties()));
+        Optional<SharingSettings> sharing = readSettings(SharingSettings::ofSenders);
         try {
             WorkManagerExecutor executor = new WorkManagerExecutor(context);
             EngineAccess engine = new EngineAccess(executor, () -> {
@@ -73,9 +75,8 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
                     new AdapterEnvironment(engine, executor, transactions, InstantSource.system());
             InboundDelivery inbound = new InboundDelivery(
                     environment, ServerNaming::lookup, ArtemisAdapter.isRedirected() ? ArtemisAdapter::activate : null);
-            SharedDataSource forSenders = SharedDataSource.name(Optional.empty())
-                    .map(name -> new SharedDataSource(
-                            name, () -> ServerNaming.lookup(name), Broker.DEFAULT_VPN, "senders", environment))
+            SharedDataSource forSenders = sharing.map(settings -> SharedDataSource.ofSenders(
+                            settings, () -> ServerNaming.lookup(settings.jndiName()), environment))
                     .orElse(null);
             running = new Running(
                     executor,
@@ -83,7 +84,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
                     inbound,
                     new ActivationWatch(inbound, environment, ArtemisServer::snapshot),
                     forSenders);
-            Optional.ofNullable(forSenders).ifPresent(SharedDataSource::start);
+            Optional.ofNullable(forSenders).ifPresent(dataSource -> dataSource.start(refusal -> {}));
             if (wire.isEnabled()) {
                 engine.whenAvailable(shared -> executor.execute(() ->
                         shared.startListeners(() -> WireProtocols.start(engine.broker(), wire, WildFlyHost.find()))));
@@ -198,9 +199,9 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         }
     }
 
-    private static WireSettings wireSettings() throws ResourceAdapterInternalException {
+    private static <T> T readSettings(Supplier<T> reader) throws ResourceAdapterInternalException {
         try {
-            return WireSettings.read(System.getProperties());
+            return reader.get();
         } catch (BrokerException e) {
             throw new ResourceAdapterInternalException(e.getMessage(), e);
         }

@@ -10,6 +10,7 @@ import static io.reprise.broker.ra.inbound.ActivationProperty.REDELIVERY_DELAY_E
 import static io.reprise.broker.ra.inbound.ActivationProperty.REDELIVERY_DELAY_INITIAL_INTERVAL;
 import static io.reprise.broker.ra.inbound.ActivationProperty.REDELIVERY_DELAY_MAX_INTERVAL;
 import static io.reprise.broker.ra.inbound.ActivationProperty.REDELIVERY_DELAY_MULTIPLIER;
+import static io.reprise.broker.ra.inbound.ActivationProperty.SHARED_DATA_SOURCE_REQUIRED;
 
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -271,7 +272,8 @@ final class ActivationParser {
                 rawProperties
                         .parse(DESERIALIZATION_ALLOW_LIST, DeserializationAllowList::parse)
                         .orElse(DeserializationAllowList.EVERYTHING),
-                rawProperties.text(SHARED_DATA_SOURCE));
+                rawProperties.text(SHARED_DATA_SOURCE),
+                rawProperties.flag(SHARED_DATA_SOURCE_REQUIRED));
     }
 
     private ActivationSettings.Pause pause() {

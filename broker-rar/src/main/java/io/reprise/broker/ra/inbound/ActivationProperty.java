@@ -132,6 +132,12 @@ public enum ActivationProperty {
             "the system property `reprise.sharedDataSource`",
             "Commits the bean's acknowledgement and sends [in its database transaction](../shared-transactions.md). Requires a container-managed transaction.",
             "sharedDatasource"),
+    SHARED_DATA_SOURCE_REQUIRED(
+            "sharedDataSourceRequired",
+            "`true`, `false`",
+            "the system property `reprise.sharedDataSourceRequired`",
+            "Whether the bean [waits while its shared datasource is unusable](../shared-transactions.md#if-the-datasource-is-unusable), instead of committing without it. Recommended.",
+            "sharedDatasourceRequired"),
     STOP_TIMEOUT(
             "stopTimeout", "milliseconds, or ISO 8601", "30000", "How long undeploying waits for running deliveries."),
     DESERIALIZATION_ALLOW_LIST(

@@ -162,7 +162,8 @@ public record ActivationSettings(
             Duration transactionTimeout,
             Duration stopTimeout,
             DeserializationAllowList allowList,
-            Optional<String> sharedDataSource) {}
+            Optional<String> sharedDataSource,
+            Optional<Boolean> sharedDataSourceRequired) {}
 
     /**
      * Pauses the bean after {@code failures} consecutive failures (0: never) for {@code interval} (zero: until an

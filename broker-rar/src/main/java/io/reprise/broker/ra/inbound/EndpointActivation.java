@@ -25,6 +25,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
     private final StartupGrace grace = new StartupGrace();
     private boolean bindInProgress;
     private volatile boolean clustered;
+    private volatile boolean awaitsDataSource;
     private int attempts;
     private int pauseCount;
     private volatile @Nullable SharedAdapterState sharedState;
@@ -80,7 +82,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
 
     @Override
     public void start() {
-        presenters.sharedDataSource().ifPresent(SharedDataSource::start);
+        presenters.sharedDataSource().ifPresent(dataSource -> dataSource.start(this::rebind));
         environment.engine().whenAvailable(shared -> {
             synchronized (this) {
                 if (status.is(ActivationState.STOPPED)) {
@@ -288,11 +290,12 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                 return;
             }
         } catch (RuntimeException e) {
+            awaitsDataSource = false;
             onBindFailure(e);
         } finally {
             synchronized (this) {
                 bindInProgress = false;
-                if (starting) {
+                if (starting || awaitsDataSource) {
                     scheduledTask = environment.executor().schedule(StartupGrace.POLL_INTERVAL, this::bind);
                 }
                 notifyAll();
@@ -308,7 +311,10 @@ public final class EndpointActivation implements Activation, ManagedActivation {
             if (clustered) {
                 broker.requireStarted(vpn()); // binding would hold a server thread until there is an owner
             }
-            bind(broker);
+            awaitsDataSource = mustAwaitDataSource(broker);
+            if (!awaitsDataSource) {
+                bind(broker);
+            }
             grace.onBound();
             return true;
         } catch (BrokerException e) {
@@ -317,6 +323,21 @@ public final class EndpointActivation implements Activation, ManagedActivation {
             }
             throw e;
         }
+    }
+
+    /** Returns whether a required shared datasource has not passed its test. The endpoint is set up anyway, so that it collects messages. */
+    private boolean mustAwaitDataSource(BrokerSpi broker) {
+        Optional<SharedDataSource> awaited = presenters.sharedDataSource().filter(SharedDataSource::holdsUpDelivery);
+        if (awaited.isPresent() && !awaitsDataSource) {
+            endpoint.bind(broker).close();
+        }
+        awaited.flatMap(SharedDataSource::refusal).ifPresent(reason -> {
+            synchronized (this) {
+                status.updateReason(reason);
+            }
+            reportUnbound(reason);
+        });
+        return awaited.isPresent();
     }
 
     private void bind(BrokerSpi broker) {
@@ -369,19 +390,22 @@ public final class EndpointActivation implements Activation, ManagedActivation {
     public void check(ArtemisSnapshot artemis) {
         refreshStandby();
         if (endpoint.isGuessWrong()) {
-            rebind();
+            rebind("Its JNDI name is now bound to another destination");
         }
         reportSplit(DestinationSplit.describe(endpoint.destination(), endpoint.otherBroker(), artemis));
     }
 
-    private void rebind() {
+    private void rebind(String reason) {
         FlowDelivery stopping;
         synchronized (this) {
+            if (status.isBound()) {
+                awaitBinding(); // its sessions may still be starting
+            }
             stopping = delivery;
-            if (stopping == null || bindInProgress || !status.isBound()) {
+            if (stopping == null || !status.isBound()) {
                 return;
             }
-            status.transitionTo(ActivationState.WAITING, "Its JNDI name is now bound to another destination");
+            status.transitionTo(ActivationState.WAITING, reason);
         }
         stopping.stop();
     }

@@ -176,9 +176,9 @@ public final class InboundDelivery {
                     factory,
                     settings,
                     environment,
-                    jndiName -> new SharedDataSource(
-                            jndiName,
-                            () -> applicationNaming.lookup(jndiName),
+                    sharing -> SharedDataSource.ofBean(
+                            sharing,
+                            () -> applicationNaming.lookup(sharing.jndiName()),
                             endpoint.destination().vpnName(),
                             name,
                             environment));

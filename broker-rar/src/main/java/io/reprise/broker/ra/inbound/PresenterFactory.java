@@ -3,6 +3,7 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.shared.SharedDataSource;
+import io.reprise.broker.ra.shared.SharingSettings;
 import io.reprise.broker.ra.xa.VpnAccess;
 import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
@@ -20,14 +21,14 @@ final class PresenterFactory {
     private final @Nullable SharedDataSource sharedDataSource;
 
     /**
-     * @param dataSources creates the shared datasource with a JNDI name
+     * @param dataSources creates the shared datasource
      * @throws NoSuchMethodException if the bean is not a {@code MessageListener}
      */
     PresenterFactory(
             MessageEndpointFactory factory,
             ActivationSettings settings,
             AdapterEnvironment environment,
-            Function<String, SharedDataSource> dataSources)
+            Function<SharingSettings, SharedDataSource> dataSources)
             throws NoSuchMethodException, InvalidPropertyException {
         this.factory = factory;
         this.transacted = BeanEndpoint.isTransacted(factory);
@@ -42,19 +43,28 @@ final class PresenterFactory {
                             : "the bean has no container-managed transaction")
                     + "; allowed: 1");
         }
-        Optional<String> dataSource = SharedDataSource.name(this.settings.sharedDataSource());
-        boolean canShare = transacted && !live;
-        if (!canShare
-                && dataSource.isPresent()
-                && this.settings.sharedDataSource().isPresent()) {
-            throw new InvalidPropertyException("sharedDataSource = '" + dataSource.get() + "': "
-                    + (live
-                            ? "a live subscriber acknowledges nothing"
-                            : "the bean has no container-managed transaction")
-                    + "; allowed: none");
-        }
         this.sharedDataSource =
-                dataSource.filter(name -> canShare).map(dataSources).orElse(null);
+                sharing(this.settings, transacted, live).map(dataSources).orElse(null);
+    }
+
+    private static Optional<SharingSettings> sharing(
+            ActivationSettings.Delivery settings, boolean transacted, boolean live) throws InvalidPropertyException {
+        Optional<SharingSettings> sharing =
+                SharingSettings.ofBean(settings.sharedDataSource(), settings.sharedDataSourceRequired());
+        if (sharing.isPresent() && transacted && !live) {
+            return sharing;
+        }
+        String obstacle =
+                live ? "a live subscriber acknowledges nothing" : "the bean has no container-managed transaction";
+        if (sharing.isPresent() && settings.sharedDataSource().isPresent()) {
+            throw new InvalidPropertyException(
+                    "sharedDataSource = '" + sharing.get().jndiName() + "': " + obstacle + "; allowed: none");
+        }
+        if (settings.sharedDataSourceRequired().orElse(false)) {
+            throw new InvalidPropertyException("sharedDataSourceRequired = 'true': "
+                    + (sharing.isEmpty() ? "the bean has no sharedDataSource" : obstacle) + "; allowed: false");
+        }
+        return Optional.empty();
     }
 
     Optional<SharedDataSource> sharedDataSource() {

@@ -69,7 +69,11 @@ final class RawActivationProperties {
     }
 
     boolean flag(ActivationProperty property, boolean defaultValue) {
-        return oneOf(property, Map.of("true", true, "false", false)).orElse(defaultValue);
+        return flag(property).orElse(defaultValue);
+    }
+
+    Optional<Boolean> flag(ActivationProperty property) {
+        return oneOf(property, Map.of("true", true, "false", false));
     }
 
     int number(ActivationProperty property, int from, int to, int defaultValue) {

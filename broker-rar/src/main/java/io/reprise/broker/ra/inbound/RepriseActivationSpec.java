@@ -127,6 +127,14 @@ public class RepriseActivationSpec extends RemoteActivationProperties implements
         putProperty("sharedDataSource", value);
     }
 
+    public void setSharedDataSourceRequired(String value) {
+        putProperty("sharedDataSourceRequired", value);
+    }
+
+    public void setSharedDatasourceRequired(String value) {
+        putProperty("sharedDatasourceRequired", value);
+    }
+
     public void setSharedDatasource(String value) {
         putProperty("sharedDatasource", value);
     }

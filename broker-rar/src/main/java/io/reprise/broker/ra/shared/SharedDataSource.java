@@ -3,10 +3,8 @@ package io.reprise.broker.ra.shared;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.spi.SlotLease;
-import io.reprise.broker.model.spi.management.Alarms;
-import io.reprise.broker.model.work.Uninterruptibly;
+import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.shared.SlotStatements.Proof;
 import io.reprise.broker.ra.shared.SlotStatements.UnusableException;
@@ -16,130 +14,101 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The datasource that a bean or the server's configuration names as shared. It is used only after a test has proven that it reaches the
- * broker's database. Until then an alarm is raised, the test is repeated, and transactions complete through XA. Thread-safe.
+ * The datasource that a bean or the server's configuration names as shared. It is used only after its {@link DataSourceCheck} has passed.
+ * While that fails, transactions complete through XA, or roll back if the datasource is required. Thread-safe.
  */
 public final class SharedDataSource implements SlotWriter {
-    /** Names the datasource for senders, and for the beans that name none. */
-    public static final String PROPERTY = "reprise.sharedDataSource";
-
-    /** Stands for no datasource. */
-    public static final String NONE = "none";
-
     private static final System.Logger LOG = SafeLogger.of(SharedDataSource.class);
-    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
-    private static final Duration VPN_RETRY_INTERVAL = Duration.ofMillis(250);
-    private static final Duration FIRST_TEST_WAIT = Duration.ofSeconds(10);
-
-    /** A failover or a conflict on Galera can fail one attempt. */
-    private static final int ATTEMPTS = 3;
 
     /** ER_NO_SUCH_USER */
     private static final int NO_SUCH_DEFINER = 1449;
 
     private final String jndiName;
+    private final boolean required;
     private final Callable<Object> lookup;
-    private final String vpnName;
-    private final String user;
     private final AdapterEnvironment environment;
-    private final CountDownLatch tested = new CountDownLatch(1);
-
-    /** The name of the datasource among a transaction's resources; null unless the latest test has passed. */
-    private volatile @Nullable String proven;
-
+    private final TransactionGuard guard;
+    private final DataSourceCheck check;
     private volatile @Nullable DataSource lastFound;
-    private @Nullable Alarms alarms;
-    private boolean testing;
-    private boolean stopped;
+    private volatile boolean firstTestAwaited;
+
+    private SharedDataSource(
+            SharingSettings settings,
+            Callable<Object> lookup,
+            String vpnName,
+            @Nullable String bean,
+            AdapterEnvironment environment) {
+        this.jndiName = settings.jndiName();
+        this.required = settings.required();
+        this.lookup = lookup;
+        this.environment = environment;
+        this.guard = new TransactionGuard(environment.transactions(), bean == null, this::hasConnection);
+        this.check = new DataSourceCheck(
+                jndiName,
+                vpnName,
+                bean == null,
+                Objects.requireNonNullElse(bean, "senders"),
+                environment,
+                vpn -> SlotStatements.prove(lookUp(), guard, vpn, environment.transactions()));
+    }
+
+    /** Serves the connections of all VPNs. Its alarm is listed under the default VPN, like the server's other alarms. */
+    public static SharedDataSource ofSenders(
+            SharingSettings settings, Callable<Object> lookup, AdapterEnvironment environment) {
+        return new SharedDataSource(settings, lookup, Broker.DEFAULT_VPN, null, environment);
+    }
+
+    public static SharedDataSource ofBean(
+            SharingSettings settings,
+            Callable<Object> lookup,
+            String vpnName,
+            String bean,
+            AdapterEnvironment environment) {
+        return new SharedDataSource(settings, lookup, vpnName, bean, environment);
+    }
 
     /**
-     * @param vpnName the VPN that takes part in the test, and has the alarm
-     * @param user the subject of the alarm
+     * Tests the datasource in the background.
+     *
+     * @param onRefusal gets the {@link #refusal} whenever a required datasource is found unusable, on any thread
      */
-    public SharedDataSource(
-            String jndiName, Callable<Object> lookup, String vpnName, String user, AdapterEnvironment environment) {
-        this.jndiName = jndiName;
-        this.lookup = lookup;
-        this.vpnName = vpnName;
-        this.user = user;
-        this.environment = environment;
+    public void start(Consumer<String> onRefusal) {
+        // The test waits for a VPN, and an application may begin a transaction before that.
+        environment.executor().execute(this::watchIfBound);
+        check.start(() -> refusal().ifPresent(onRefusal));
     }
 
-    /** Returns the JNDI name that applies, given that of an activation property. */
-    public static Optional<String> name(Optional<String> ofActivation) {
-        return Optional.of(ofActivation
-                        .orElseGet(() -> System.getProperty(PROPERTY, ""))
-                        .strip())
-                .filter(name -> !name.isEmpty() && !name.equalsIgnoreCase(NONE));
-    }
-
-    /** Tests the datasource in the background. */
-    public void start() {
-        environment.engine().whenAvailable(shared -> {
-            synchronized (this) {
-                alarms = shared.alarms();
-            }
-            beginTest();
-        });
-    }
-
-    /** Ends the tests. Running transactions still complete. */
-    public synchronized void stop() {
-        stopped = true;
-        clearAlarm();
-        tested.countDown();
-    }
-
-    private void beginTest() {
-        synchronized (this) {
-            if (testing || stopped) {
-                return;
-            }
-            testing = true;
-        }
-        environment.executor().execute(this::test);
-    }
-
-    private void test() {
-        Duration retry = RETRY_INTERVAL;
+    private void watchIfBound() {
         try {
-            passed(proveRepeatedly());
-            return;
-        } catch (BrokerException vpnUnavailable) {
-            retry = VPN_RETRY_INTERVAL;
-        } catch (UnusableException | RuntimeException e) {
-            failed(e instanceof RuntimeException ? e.toString() : String.valueOf(e.getMessage()));
-        }
-        synchronized (this) {
-            testing = false;
-            if (!stopped) {
-                environment.executor().schedule(retry, this::beginTest);
-            }
+            lookUp();
+        } catch (UnusableException e) {
+            LOG.log(System.Logger.Level.DEBUG, "Cannot watch " + jndiName + " yet", e);
         }
     }
 
-    private Proof proveRepeatedly() throws UnusableException {
-        DataSource dataSource = lookUp();
-        for (int attempt = tested.getCount() == 0 && proven == null ? ATTEMPTS : 1; ; attempt++) {
-            try {
-                return SlotStatements.prove(
-                        dataSource, environment.engine().vpn(vpnName).vpn(), environment.transactions());
-            } catch (UnusableException e) {
-                if (attempt == ATTEMPTS) {
-                    throw e;
-                }
-            }
-        }
+    /** Ends the tests. Transactions that have used the datasource still complete. */
+    public void stop() {
+        check.stop();
+        guard.close();
+    }
+
+    /** Whether the datasource is required, and its latest test has not passed. */
+    public boolean holdsUpDelivery() {
+        return required && (!check.hasResult() || refusal().isPresent());
+    }
+
+    /** Returns why no transaction can commit, if the datasource is required and unusable. */
+    public Optional<String> refusal() {
+        return Optional.of(check.failure()).filter(failure -> required && !failure.isEmpty());
     }
 
     private DataSource lookUp() throws UnusableException {
@@ -150,6 +119,7 @@ public final class SharedDataSource implements SlotWriter {
             throw new UnusableException("nothing is bound to that name", e);
         }
         if (bound instanceof DataSource dataSource) {
+            guard.watch(dataSource);
             lastFound = dataSource;
             return dataSource;
         }
@@ -157,71 +127,57 @@ public final class SharedDataSource implements SlotWriter {
                 "it is not a datasource, but a " + bound.getClass().getName(), null);
     }
 
-    private synchronized void passed(Proof proof) {
-        if (proven == null) {
-            LOG.log(
-                    System.Logger.Level.INFO,
-                    proof.xa()
-                            ? "{0}: {1} is an XA datasource, so only beans commit in one database transaction; senders keep their two-phase commit"
-                            : "{0}: transactions that use {1} commit in one database transaction",
-                    user,
-                    jndiName);
-        }
-        proven = proof.resourceName();
-        testing = false;
-        clearAlarm();
-        tested.countDown();
-    }
-
-    private synchronized void failed(String reason) {
-        proven = null;
-        if (alarms != null && !stopped) {
-            String detail = "Cannot share transactions with " + jndiName + ": " + reason;
-            alarms.raise(
-                    AlarmCode.SHARED_DATASOURCE_UNUSABLE,
-                    vpnName,
-                    user,
-                    detail,
-                    environment.clock().instant());
-        }
-        tested.countDown();
-    }
-
-    private void clearAlarm() {
-        if (alarms != null) {
-            alarms.clear(
-                    AlarmCode.SHARED_DATASOURCE_UNUSABLE,
-                    vpnName,
-                    user,
-                    environment.clock().instant());
-        }
-    }
-
-    /** The first transactions wait for the test, so that they have the same guarantee as later ones. */
+    /** The first transactions wait for the test here, before they can take the pool's last connection from it. */
     @Override
     public boolean register(Synchronization synchronization) {
-        if (tested.getCount() > 0 && !Uninterruptibly.await(tested::await, FIRST_TEST_WAIT.toNanos())) {
-            synchronized (this) {
-                if (proven == null) {
-                    failed("its test has not finished after " + FIRST_TEST_WAIT.toSeconds() + " s");
-                }
-            }
+        if (!firstTestAwaited) {
+            check.awaitResult();
+            firstTestAwaited = true;
         }
-        return proven != null && environment.transactions().register(synchronization);
+        boolean registered = !fallsBack() && environment.transactions().register(synchronization);
+        if (registered) {
+            guard.include();
+        }
+        return registered;
+    }
+
+    private boolean fallsBack() {
+        return !required && !check.failure().isEmpty();
+    }
+
+    @Override
+    public void requireCommitAllowed() {
+        if (!check.awaitResult()) {
+            throw new BrokerException(
+                    ErrorCode.NOT_STORED,
+                    "Nothing was committed: " + jndiName + " cannot be tested while no VPN is served");
+        }
+        refusal().ifPresent(reason -> {
+            throw new BrokerException(
+                    ErrorCode.NOT_STORED, "Nothing was committed, because sharedDataSourceRequired is set. " + reason);
+        });
     }
 
     @Override
     public boolean isEnlisted() {
-        String current = proven;
-        return current != null
+        return !fallsBack() && hasConnection();
+    }
+
+    private boolean hasConnection() {
+        Proof proof = check.lastProof();
+        return proof != null
                 && environment.transactions().isActive()
-                && EnlistedResources.names(transaction()).contains(current);
+                && EnlistedResources.names(transaction()).contains(proof.resourceName());
     }
 
     @Override
     public boolean reportsInterruptedCommit() {
-        String current = proven;
-        return current != null && EnlistedResources.isNonXa(transaction(), current);
+        return !isXa();
+    }
+
+    private boolean isXa() {
+        return !EnlistedResources.isNonXa(
+                transaction(), Objects.requireNonNull(check.lastProof()).resourceName());
     }
 
     @Override
@@ -240,27 +196,48 @@ public final class SharedDataSource implements SlotWriter {
     @Override
     public void leaseRefused(BrokerException refusal) {
         if (refusal.code() == ErrorCode.NOT_SUPPORTED) {
-            beginTest();
+            testAgain(refusal);
         }
+    }
+
+    /** A bean that requires the datasource stops at once, so that its messages do not use up their attempts during the test. */
+    private void testAgain(Exception cause) {
+        if (required) {
+            check.failed(String.valueOf(cause.getMessage()));
+        }
+        check.beginTest();
     }
 
     @Override
     public void write(SlotLease lease) {
         try (Connection connection = connect()) {
-            if (!SlotStatements.write(connection, lease)) {
+            if (!SlotStatements.write(connection, guard.guarded(lease.statement(), isXa()), lease)) {
                 throw new BrokerException(
                         ErrorCode.NOT_STORED,
                         "Nothing was committed: the slot was withdrawn after a failover or a long pause");
             }
         } catch (SQLException | UnusableException e) {
+            if (e instanceof SQLException failure && TransactionGuard.reportsEndedTransaction(failure)) {
+                throw endedEarly(failure);
+            }
             if (!(e instanceof SQLException failure) || isRefusal(failure)) {
-                beginTest();
+                testAgain(e);
             }
             throw new BrokerException(
                     ErrorCode.NOT_STORED,
                     "Nothing was committed: cannot write the slot through " + jndiName + ": " + e.getMessage(),
                     e);
         }
+    }
+
+    private BrokerException endedEarly(SQLException cause) {
+        return new BrokerException(
+                ErrorCode.NOT_STORED,
+                "The database transaction on " + jndiName
+                        + " ended before the commit, so the messages and all later statements are rolled back."
+                        + " Either the application continued after a deadlock, error 1020 or a lost connection, which undid its earlier statements,"
+                        + " or a statement such as TRUNCATE or CREATE TABLE committed them implicitly",
+                cause);
     }
 
     /** Looks the datasource up again only after a failure, because the server may have restarted it. */

@@ -44,7 +44,8 @@ final class SlotStatements {
      *
      * @throws BrokerException if the VPN is unavailable, which says nothing about the datasource
      */
-    static Proof prove(DataSource dataSource, VpnSpi vpn, ServerTransactions transactions) throws UnusableException {
+    static Proof prove(DataSource dataSource, TransactionGuard guard, VpnSpi vpn, ServerTransactions transactions)
+            throws UnusableException {
         TransactionManager manager = transactions.manager();
         if (manager == null || transactions.registry() == null) {
             throw new UnusableException("this server provides no transaction manager", null);
@@ -54,7 +55,8 @@ final class SlotStatements {
         PendingOutcome pending;
         try {
             manager.begin();
-            proof = writeOrRollBack(dataSource, lease, manager);
+            guard.include();
+            proof = writeOrRollBack(dataSource, guard, lease, manager);
             manager.commit();
         } catch (NotSupportedException
                 | SystemException
@@ -85,7 +87,8 @@ final class SlotStatements {
         }
     }
 
-    private static Proof writeOrRollBack(DataSource dataSource, SlotLease lease, TransactionManager manager)
+    private static Proof writeOrRollBack(
+            DataSource dataSource, TransactionGuard guard, SlotLease lease, TransactionManager manager)
             throws UnusableException, SystemException {
         Proof proof = null;
         String reached = "";
@@ -95,11 +98,12 @@ final class SlotStatements {
                 throw new UnusableException("its connections do not take part in JTA transactions; set jta=true", null);
             }
             reached = " (it reaches " + serverOf(connection) + ")";
-            if (!call(connection, lease)) {
+            boolean xa = !EnlistedResources.isNonXa(manager.getTransaction(), names.get(0));
+            if (!call(connection, guard.guarded(lease.statement(), xa), lease)) {
                 throw new UnusableException(
                         "it does not find the broker's slot, so it uses another database server" + reached, null);
             }
-            proof = new Proof(names.get(0), !EnlistedResources.isNonXa(manager.getTransaction(), names.get(0)));
+            proof = new Proof(names.get(0), xa);
             return proof;
         } catch (SQLException e) {
             throw new UnusableException(
@@ -123,15 +127,15 @@ final class SlotStatements {
     }
 
     /** Writes a slot in the connection's transaction. Returns false if the slot has been fenced. */
-    static boolean write(Connection connection, SlotLease lease) throws SQLException {
+    static boolean write(Connection connection, String statement, SlotLease lease) throws SQLException {
         if (connection.getAutoCommit()) {
             throw new SQLException("The connection is not part of the transaction");
         }
-        return call(connection, lease);
+        return call(connection, statement, lease);
     }
 
-    private static boolean call(Connection connection, SlotLease lease) throws SQLException {
-        try (PreparedStatement call = connection.prepareStatement(lease.statement())) {
+    private static boolean call(Connection connection, String statement, SlotLease lease) throws SQLException {
+        try (PreparedStatement call = connection.prepareStatement(statement)) {
             int index = 1;
             for (Object argument : lease.arguments()) {
                 call.setObject(index++, argument);

@@ -47,8 +47,11 @@ final class SharedCommit implements Synchronization {
         if (deferrals++ < DEFERRALS && writer.register(this)) {
             return;
         }
-        if (branch.unit().isEmpty()
-                || !writer.isEnlisted()
+        if (branch.unit().isEmpty()) {
+            return;
+        }
+        writer.requireCommitAllowed();
+        if (!writer.isEnlisted()
                 || couldBeMisinformed()
                 || branch.beginDecision(Set.of(BranchState.ACTIVE)) != BranchState.ACTIVE) {
             return;

@@ -9,9 +9,12 @@ import java.util.function.BooleanSupplier;
 public interface SlotWriter {
     /**
      * Registers an interposed synchronization with the calling thread's transaction. Returns false if it has none that can commit, or
-     * the datasource cannot be used.
+     * is to commit without the datasource.
      */
     boolean register(Synchronization synchronization);
+
+    /** Throws a {@code BrokerException} if the datasource has not been tested, or is required and unusable. May wait for the test. */
+    void requireCommitAllowed();
 
     /** Returns whether the calling thread's transaction can commit, and has a connection of this datasource. */
     boolean isEnlisted();
@@ -28,6 +31,6 @@ public interface SlotWriter {
     /** Reports that the broker has refused a lease, which may mean that no transaction can be shared any longer. */
     void leaseRefused(BrokerException refusal);
 
-    /** Updates the slot in the calling thread's transaction, or throws a {@code BrokerException}. */
+    /** Updates the slot in the database transaction in which the calling thread's work began, or throws a {@code BrokerException}. */
     void write(SlotLease lease);
 }

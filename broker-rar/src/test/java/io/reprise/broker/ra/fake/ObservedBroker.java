@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.fake;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.management.VpnAdministration;
@@ -50,6 +51,10 @@ public final class ObservedBroker implements AfterEachCallback {
 
     public <T> T shared(Class<T> type, Supplier<T> factory) {
         return spi.shared(type, factory);
+    }
+
+    public InMemoryVpnStore store(String vpn) {
+        return engine.store(vpn);
     }
 
     public Alarms ownerAlarms() {

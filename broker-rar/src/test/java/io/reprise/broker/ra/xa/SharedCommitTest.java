@@ -65,6 +65,9 @@ class SharedCommitTest {
         }
 
         @Override
+        public void requireCommitAllowed() {}
+
+        @Override
         public boolean isEnlisted() {
             return true;
         }

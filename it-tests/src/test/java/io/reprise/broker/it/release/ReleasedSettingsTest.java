@@ -15,7 +15,7 @@ import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.inbound.ActivationProperty;
 import io.reprise.broker.ra.inbound.ActivationSettings;
 import io.reprise.broker.ra.inbound.RepriseActivationSpec;
-import io.reprise.broker.ra.shared.SharedDataSource;
+import io.reprise.broker.ra.shared.SharingSettings;
 import jakarta.resource.spi.InvalidPropertyException;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -73,9 +73,9 @@ class ReleasedSettingsTest {
                 case "wire" -> check(setting, values -> wire.readProperties("reprise.wire.", values));
                 case "web" -> check(setting, values -> web.readProperties("reprise.web.", values));
                 default -> {
-                    assertThat(setting.name()).isEqualTo(SharedDataSource.PROPERTY);
-                    assertThat(SharedDataSource.name(Optional.empty()))
-                            .isEqualTo(SharedDataSource.name(Optional.of(setting.defaultValue())));
+                    assertThat(setting.name()).isEqualTo(SharingSettings.PROPERTY);
+                    assertThat(SharingSettings.ofSenders())
+                            .isEqualTo(SharingSettings.ofBean(Optional.of(setting.defaultValue()), Optional.empty()));
                 }
             }
         });

@@ -8,9 +8,10 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
+import java.sql.Connection;
 import javax.sql.DataSource;
 
-/** Enlists the database before the broker. */
+/** Enlists the database before the broker. With {@code early=true}, it opens its connection before the transaction begins. */
 @WebServlet("/order")
 public class Sender extends HttpServlet {
     private static final long serialVersionUID = 1L;
@@ -26,10 +27,15 @@ public class Sender extends HttpServlet {
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        try {
+        String name = request.getParameter("name");
+        try (Connection early = Boolean.parseBoolean(request.getParameter("early")) ? database.getConnection() : null) {
             transaction.begin();
-            Shop.insert(database, request.getParameter("name"));
-            Shop.send(factory, request.getParameter("name"));
+            if (early == null) {
+                Shop.insert(database, name);
+            } else {
+                Shop.insert(early, name);
+            }
+            Shop.send(factory, name);
             transaction.commit();
             response.getWriter().print("committed");
         } catch (Exception e) {

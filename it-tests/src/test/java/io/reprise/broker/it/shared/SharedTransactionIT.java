@@ -28,6 +28,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -83,12 +85,22 @@ class SharedTransactionIT {
         scans = new FaultyProxy(database.port(), "XA RECOVER");
         execute(
                 "SET GLOBAL innodb_snapshot_isolation = ON",
+                "SET GLOBAL TRANSACTION ISOLATION LEVEL REPEATABLE READ",
                 "CREATE DATABASE shop",
                 "CREATE TABLE shop.orders (id VARCHAR(40) PRIMARY KEY, name VARCHAR(40))",
+                "CREATE TABLE shop.scratch (id INT PRIMARY KEY)",
+                "CREATE TABLE shop.stock (PRIMARY KEY (id)) SELECT seq AS id, 0 AS taken FROM shop.seq_1_to_50",
+                "GRANT ALL ON shop.* TO failover IDENTIFIED BY 'secret'",
+                "GRANT EXECUTE ON reprise.* TO failover",
                 "GRANT ALL ON shop.* TO shop IDENTIFIED BY 'secret', ungranted IDENTIFIED BY 'secret'",
                 "GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, INDEX, ALTER, DROP ON reprise.* TO broker IDENTIFIED BY 'secret'");
+        String failoverUrl =
+                "jdbc:mariadb:sequential://127.0.0.1:" + database.port() + "/shop?" + ServerSettings.JDBC_OPTIONS;
         server = WildFlyServer.create(ServerSettings.in(FOLDER)
                 .withConfiguration(ServerConfiguration.reprise()
+                        .with(new ApplicationDatasource(
+                                "Failover", Kind.LAST_RESOURCE, failoverUrl, "failover", "secret"))
+                        .with(new ApplicationDatasource("XaFailover", Kind.XA, failoverUrl, "shop", "secret"))
                         .with(new ApplicationDatasource(
                                 "Local",
                                 Kind.LAST_RESOURCE,
@@ -151,6 +163,7 @@ class SharedTransactionIT {
         server.management()
                 .deploy(ShrinkWrap.create(WebArchive.class, "shop.war")
                         .addClasses(Shop.class, JpaBean.class, XaBean.class, UngrantedBean.class, Sender.class)
+                        .addClasses(FailoverBean.class, XaFailoverBean.class)
                         .addAsResource(new StringAsset(PERSISTENCE), "META-INF/persistence.xml")
                         .addAsManifestResource(new StringAsset("""
                         <jboss xmlns="urn:jboss:1.0">
@@ -160,6 +173,8 @@ class SharedTransactionIT {
                         </jboss>""".formatted(BrokerEar.NAME)), "jboss-all.xml"));
         process("shop-jpa", "ready");
         process("shop-xa", "ready");
+        process("shop-failover", "ready");
+        process("shop-xa-failover", "ready");
     }
 
     @AfterAll
@@ -257,6 +272,85 @@ class SharedTransactionIT {
     }
 
     @Test
+    void aBeanThatRequiresItsDatasourceWaitsWhileTheGrantIsMissing() {
+        execute("REVOKE EXECUTE ON reprise.* FROM failover");
+        try {
+            client().sendToQueue("shop-failover", "waits");
+
+            await().atMost(TIMEOUT)
+                    .until(() ->
+                            client().alarms("activation-unbound").toString().contains(Shop.FAILOVER)
+                                    || !rows().isEmpty());
+            assertThat(rows()).isEmpty();
+        } finally {
+            execute("GRANT EXECUTE ON reprise.* TO failover");
+        }
+
+        client().awaitDrained("shop-failover", TIMEOUT);
+        assertThat(rows()).containsExactlyInAnyOrder(Shop.RETRIES, Shop.SECOND_ROW);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shop-failover,DEADLOCK",
+        "shop-failover,CHANGED_ROW",
+        "shop-failover,LOST_CONNECTION",
+        "shop-xa,DEADLOCK",
+        "shop-xa,CHANGED_ROW"
+    })
+    void aBeanThatRepeatsAFailedStatementCommitsAllItsRowsOnce(String queue, StatementFailure failure)
+            throws SQLException {
+        failure.provoke(database, () -> client().sendToQueue(queue, Shop.RETRIES));
+
+        client().awaitDrained(queue, TIMEOUT);
+        assertThat(rows()).containsExactlyInAnyOrder(Shop.RETRIES, Shop.SECOND_ROW);
+        assertThat(client().depth(Shop.OUT)).isOne();
+    }
+
+    @Test
+    void aReconnectOfAnXaDatasourceLosesNoRow() throws SQLException {
+        StatementFailure.LOST_CONNECTION.provoke(database, () -> client().sendToQueue("shop-xa-failover", "any"));
+
+        client().awaitDrained("shop-xa-failover", TIMEOUT);
+        assertThat(rows()).containsExactlyInAnyOrder(Shop.RETRIES, Shop.SECOND_ROW);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DEADLOCK,false", "DEADLOCK,true", "CHANGED_ROW,false"})
+    void aSenderThatRepeatsAFailedStatementCommitsNothing(StatementFailure failure, boolean connectsEarly)
+            throws Exception {
+        FutureTask<String> answer = new FutureTask<>(() -> order(Shop.RETRIES + "&early=" + connectsEarly));
+
+        failure.provoke(database, new Thread(answer)::start);
+
+        assertThat(answer.get()).isEqualTo("RollbackException");
+        assertThat(rows()).isEmpty();
+        assertThat(client().depth(Shop.OUT)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSenderMayContinueAfterAnErrorThatUndoesOnlyItsStatement(boolean connectsEarly) throws IOException {
+        assertThat(order(Shop.UPSERTS + "&early=" + connectsEarly)).isEqualTo("committed");
+
+        assertThat(rows()).containsExactlyInAnyOrder(Shop.UPSERTS, Shop.SECOND_ROW);
+        assertThat(client().depth(Shop.OUT)).isOne();
+        assertThat(slotCommits() - slotsBefore).isOne();
+    }
+
+    @Test
+    void anImplicitCommitIsReportedAndTheRestRollsBack() throws IOException {
+        int logged = (int) Files.size(server.log());
+
+        assertThat(order(Shop.TRUNCATES)).isEqualTo("RollbackException");
+
+        assertThat(rows()).containsExactly(Shop.TRUNCATES);
+        assertThat(client().depth(Shop.OUT)).isZero();
+        assertThat(Files.readString(server.log(), StandardCharsets.ISO_8859_1).substring(logged))
+                .contains("The database transaction on " + Shop.LOCAL + " ended before the commit");
+    }
+
+    @Test
     void aRefusedSendRollsTheRowBack() throws IOException {
         client().changeQueue(Shop.OUT, Map.of("maxMsgSize", 1));
         try {
@@ -323,8 +417,10 @@ class SharedTransactionIT {
         client().awaitReady(TIMEOUT);
         client().sendToQueue("shop-jpa", "later");
         await().atMost(TIMEOUT)
-                .until(() -> client().alarms("slot-locked").size() == 1 && client().depth(Shop.OUT) == 2);
-        assertThat(rows()).containsExactlyInAnyOrder("committed", "later");
+                .until(() -> client().alarms("slot-locked").size() == 1 && client().depth(Shop.OUT) == 1);
+        assertThat(rows())
+                .as("the queue is exclusive, so the later message waits")
+                .containsExactly("committed");
         if (!lockedTransactionCommits) {
             commits.cutAll();
         }

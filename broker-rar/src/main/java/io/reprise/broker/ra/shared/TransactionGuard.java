@@ -1,0 +1,157 @@
+package io.reprise.broker.ra.shared;
+
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.ra.environment.ServerTransactions;
+import io.reprise.broker.ra.shared.SlotStatements.UnusableException;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ensures that a slot is written only in the database transaction in which the application's work began [LOG.md L34]. After a deadlock,
+ * a reconnect or an implicit commit, a non-XA connection continues in a new transaction, and JTA does not notice. This class therefore
+ * sets a savepoint before the application's first statement. Whatever ends the transaction also deletes the savepoint. Thread-safe.
+ */
+final class TransactionGuard implements ConnectionHook.Subscriber {
+    private static final System.Logger LOG = SafeLogger.of(TransactionGuard.class);
+    private static final String SAVEPOINT = "SAVEPOINT reprise_start";
+    private static final String REQUIRE_SAVEPOINT = "RELEASE " + SAVEPOINT + ";";
+
+    /** Only a reconnect can end an XA transaction unnoticed, and the new connection has none. Fails like {@link #REQUIRE_SAVEPOINT}. */
+    private static final String REQUIRE_TRANSACTION = "IF @@in_transaction = 0 THEN " + REQUIRE_SAVEPOINT + " END IF;";
+
+    /** ER_SP_DOES_NOT_EXIST, which also stands for a missing procedure. */
+    private static final int DOES_NOT_EXIST = 1305;
+
+    /** Kept with the JTA transaction under the datasource's hook, so that all guards of a datasource share one savepoint. */
+    private enum Savepoint {
+        SET,
+        /** By the slot of another VPN. */
+        RELEASED
+    }
+
+    private final ServerTransactions transactions;
+    private final boolean guardsAll;
+    private final BooleanSupplier isEnlisted;
+    private volatile @Nullable ConnectionHook hook;
+    private @Nullable UserTransactionHook userTransactions;
+    private boolean closed;
+
+    /**
+     * @param guardsAll whether every transaction is guarded without {@link #include}, because it may turn out to be a sender's
+     * @param isEnlisted whether the calling thread's transaction has a connection of the datasource
+     */
+    TransactionGuard(ServerTransactions transactions, boolean guardsAll, BooleanSupplier isEnlisted) {
+        this.transactions = transactions;
+        this.guardsAll = guardsAll;
+        this.isEnlisted = isEnlisted;
+    }
+
+    /** Follows the connections of this datasource from now on. Does nothing if it already does. */
+    synchronized void watch(DataSource dataSource) throws UnusableException {
+        try {
+            ConnectionHook current = closed ? hook : ConnectionHook.subscribe(dataSource, this);
+            if (current != hook) {
+                unsubscribe();
+                if (guardsAll && current != null) {
+                    userTransactions = UserTransactionHook.install(dataSource, () -> guardOpenConnection(dataSource));
+                }
+                hook = current;
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new UnusableException("this server does not report when its transactions begin: " + e, e);
+        }
+    }
+
+    /** Guards no further transactions. Those that have their savepoint can still commit. */
+    synchronized void close() {
+        closed = true;
+        try {
+            unsubscribe();
+        } catch (ReflectiveOperationException e) {
+            LOG.log(System.Logger.Level.WARNING, "Cannot remove the listeners of a shared datasource", e);
+        }
+    }
+
+    private void unsubscribe() throws ReflectiveOperationException {
+        ConnectionHook current = hook;
+        if (current != null) {
+            current.unsubscribe(this);
+        }
+        if (userTransactions != null) {
+            userTransactions.remove();
+            userTransactions = null;
+        }
+    }
+
+    /** Guards the calling thread's transaction, which must not have used the datasource yet. */
+    void include() {
+        registry().putResource(this, Boolean.TRUE);
+    }
+
+    @Override
+    public void handedOut(Connection connection) throws SQLException {
+        ConnectionHook current = hook;
+        if (current != null
+                && transactions.isActive()
+                && (guardsAll || registry().getResource(this) != null)
+                && registry().getResource(current) == null
+                && !connection.getAutoCommit()) {
+            // Recorded first: after a failure, a later savepoint would not cover the statements in between.
+            registry().putResource(current, Savepoint.SET);
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(SAVEPOINT);
+            }
+        }
+    }
+
+    private void guardOpenConnection(DataSource dataSource) {
+        if (isEnlisted.getAsBoolean()) {
+            try (Connection connection = dataSource.getConnection()) {
+                handedOut(connection);
+            } catch (SQLException e) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "Cannot set a savepoint; the transaction rolls back if it sends",
+                        e);
+            }
+        }
+    }
+
+    /**
+     * Returns a statement that runs the given one, in the same round trip, only if the calling thread's database transaction is intact.
+     *
+     * @throws UnusableException if the start of the transaction was not seen
+     */
+    String guarded(String statement, boolean xa) throws UnusableException {
+        String check = xa || takeSavepoint() == Savepoint.RELEASED ? REQUIRE_TRANSACTION : REQUIRE_SAVEPOINT;
+        return "BEGIN NOT ATOMIC " + check + " " + statement + "; END";
+    }
+
+    private Savepoint takeSavepoint() throws UnusableException {
+        ConnectionHook current = hook;
+        if (current == null) {
+            throw new UnusableException("a non-XA datasource must belong to WildFly's datasources subsystem", null);
+        }
+        if (!(registry().getResource(current) instanceof Savepoint savepoint)) {
+            throw new UnusableException("the transaction began before the broker had found the datasource", null);
+        }
+        registry().putResource(current, Savepoint.RELEASED);
+        return savepoint;
+    }
+
+    /** Whether a {@linkplain #guarded guarded} statement failed because its transaction had ended. */
+    static boolean reportsEndedTransaction(SQLException failure) {
+        return failure.getErrorCode() == DOES_NOT_EXIST
+                && String.valueOf(failure.getMessage()).contains(SAVEPOINT + " ");
+    }
+
+    private TransactionSynchronizationRegistry registry() {
+        return Objects.requireNonNull(transactions.registry());
+    }
+}
