@@ -20,16 +20,15 @@ import java.util.List;
 import java.util.Random;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs the load of {@link CrashIT} on a shared datasource. Each round kills the database several times and the server once. Every kill
+ * Runs the load of {@link CrashIT} on a shared datasource. Each round kills the database and then the server. Every kill
  * directly follows interrupted commits, so it may find them unresolved. See docs/campaigns.md.
  */
-@Tag("campaign")
 class SharedCrashIT {
-    private static final int DATABASE_KILLS_PER_ROUND = 2;
     private static final List<Fault> CUTS = List.of(Fault.CUT_BEFORE, Fault.CUT_AFTER, Fault.CUT_WHILE);
     private static final int CUTS_OF_EACH_KIND = 4;
     private static final String SHOP = "shop";
@@ -40,9 +39,22 @@ class SharedCrashIT {
     private final List<String> publishers = new ArrayList<>();
     private int interruptedCommits;
 
+    private record Size(int rounds, int databaseKillsPerRound) {}
+
+    @Test
+    @Tag("system")
+    void oneKillOfEachProcessLeavesOneRowAndOneOutputPerMessage() throws Exception {
+        run(Kind.LAST_RESOURCE, new Size(1, 1));
+    }
+
     @ParameterizedTest
     @EnumSource
+    @Tag("campaign")
     void everyAcknowledgedMessageHasOneRowAndOneOutput(Kind kind) throws Exception {
+        run(kind, new Size(Campaign.rounds(), 2));
+    }
+
+    private void run(Kind kind, Size size) throws Exception {
         try (EmbeddedMariaDb database = CrashStack.startDatabase();
                 FaultyProxy commits = new FaultyProxy(database.port(), kind == Kind.XA ? "ONE PHASE" : "\3COMMIT")) {
             execute(
@@ -64,19 +76,19 @@ class SharedCrashIT {
                         "CREATE TRIGGER reprise.count_writes AFTER UPDATE ON reprise.commit_slot FOR EACH ROW"
                                 + " IF NEW.seq <> OLD.seq THEN INSERT INTO shop.slot_write VALUES (); END IF");
 
-                for (int round = 1; round <= Campaign.rounds(); round++) {
-                    runRound(round, stack, commits);
+                for (int round = 1; round <= size.rounds(); round++) {
+                    runRound(round, size, stack, commits);
                 }
 
-                audit(kind, stack, effects);
+                audit(kind, size, stack, effects);
             }
         }
     }
 
-    private void runRound(int round, CrashStack stack, FaultyProxy commits) {
+    private void runRound(int round, Size size, CrashStack stack, FaultyProxy commits) {
         Publishers load = Publishers.start(stack.server().httpUri(), "s" + round, random, false);
         publishers.addAll(load.names());
-        for (int kill = 1; kill <= DATABASE_KILLS_PER_ROUND; kill++) {
+        for (int kill = 1; kill <= size.databaseKillsPerRound(); kill++) {
             interruptCommits(load, commits);
             Campaign.log("round " + round + " of seed " + seed + ": database kill " + kill);
             stack.database().kill();
@@ -104,7 +116,8 @@ class SharedCrashIT {
         interruptedCommits += cuts.size();
     }
 
-    private void audit(Kind kind, CrashStack stack, EffectDatabase effects) throws IOException, SQLException {
+    private void audit(Kind kind, Size size, CrashStack stack, EffectDatabase effects)
+            throws IOException, SQLException {
         Campaign.log("waiting for empty queues and transaction logs");
         stack.awaitSettled();
         Ledger ledger = Ledger.withoutLastResources(effects);
@@ -120,13 +133,13 @@ class SharedCrashIT {
         }
         Campaign.recordResult(
                 "kills with a shared " + (kind == Kind.XA ? "XA" : "non-XA") + " datasource",
-                Campaign.rounds(),
+                size.rounds(),
                 "" + seed,
                 "%s; %d server kills, %d database kills, %d interrupted commits; %d rows, %d commits through slots"
                         .formatted(
                                 ledger.summary(),
-                                Campaign.rounds(),
-                                Campaign.rounds() * DATABASE_KILLS_PER_ROUND,
+                                size.rounds(),
+                                size.rounds() * size.databaseKillsPerRound(),
                                 interruptedCommits,
                                 rows,
                                 slotCommits));

@@ -36,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Beans on a second WildFly consume and send through an ordinary pooled-connection-factory, while each server is killed between a prepare
  * and its commit. Both servers have WildFly's default node identifier.
  */
-@Tag("campaign")
 class RemoteServerIT {
     private static final Duration WAIT = Duration.ofMinutes(2);
     private static final Path FOLDER = Path.of("target", "it", "remote-server").toAbsolutePath();
@@ -49,7 +48,18 @@ class RemoteServerIT {
     Path holds;
 
     @Test
-    void everyMessageIsRelayedExactlyOnce() throws Exception {
+    @Tag("system")
+    void everyMessageIsRelayedExactlyOnceThroughAKillOfTheBroker() throws Exception {
+        relay(20, false);
+    }
+
+    @Test
+    @Tag("campaign")
+    void everyMessageIsRelayedExactlyOnceThroughAKillOfEachServer() throws Exception {
+        relay(100, true);
+    }
+
+    private void relay(int messagesPerStep, boolean killsTheClient) throws Exception {
         TestSchema schema = TestSchema.create();
         try (WildFlyServer broker = WildFlyServer.create(settings("broker", ServerConfiguration.replacingArtemis())
                         .withDatabase(
@@ -59,23 +69,25 @@ class RemoteServerIT {
                 WildFlyServer shop = WildFlyServer.create(settings("shop", ServerConfiguration.unprepared())
                         .withProperty(RemoteRelayBean.HOLDS, holds.toString()))) {
             RepriseClient client = start(broker, shop);
-            send(client, 0);
+            send(client, messagesPerStep);
             awaitRelayed(client);
 
-            Path hold = holdAfterPrepare(client, "killsTheBroker", 100);
+            Path hold = holdAfterPrepare(client, "killsTheBroker", messagesPerStep);
             broker.kill();
             Files.delete(hold);
             broker.start();
             client.awaitReady(WAIT);
             awaitRelayed(client);
 
-            hold = holdAfterPrepare(client, "killsTheClient", 200);
-            shop.kill();
-            Files.delete(hold);
-            client.publish("news", "missed");
-            sent.add("missed");
-            shop.start();
-            awaitRelayed(client);
+            if (killsTheClient) {
+                hold = holdAfterPrepare(client, "killsTheClient", messagesPerStep);
+                shop.kill();
+                Files.delete(hold);
+                client.publish("news", "missed");
+                sent.add("missed");
+                shop.start();
+                awaitRelayed(client);
+            }
 
             assertThat(browseOut(broker)).containsExactlyInAnyOrderElementsOf(sent);
         }
@@ -148,21 +160,22 @@ class RemoteServerIT {
         server.management().call(operation);
     }
 
-    private void send(RepriseClient client, int first) {
-        for (int i = first; i < first + 100; i++) {
+    private void send(RepriseClient client, int count) {
+        int first = sent.size();
+        for (int i = first; i < first + count; i++) {
             sent.add("m" + i);
             client.sendToQueue("in", "m" + i);
         }
     }
 
     /** Returns the file that keeps one transaction prepared, while others are still running. */
-    private Path holdAfterPrepare(RepriseClient client, String text, int first) throws IOException {
+    private Path holdAfterPrepare(RepriseClient client, String text, int count) throws IOException {
         Path hold = Files.createFile(holds.resolve(text));
         sent.add(text);
         client.sendToQueue("in", text);
         await().atMost(WAIT).until(() -> Files.size(hold) > 0);
         assertThat(client.preparedBranches()).isPositive();
-        send(client, first);
+        send(client, count);
         return hold;
     }
 
