@@ -36,6 +36,7 @@ public final class Database implements VpnCatalog {
     private final SessionFactory factory;
     private final SessionRunner sessions;
     private final VpnRows rows;
+    private final Optional<RestoreDetector> restores;
     private final String schema;
     private final List<String> warnings;
     private final Supplier<PoolSize> poolSize;
@@ -61,8 +62,10 @@ public final class Database implements VpnCatalog {
         rows = new VpnRows(sessions);
         opener = new VpnOpener(dataSource, factory, options, schema, galera, levels);
         owners = new JpaOwnerTable(dataSource, opener, options.ownerSilence(), galera);
+        restores = options.positionFile().map(file -> new RestoreDetector(sessions, file));
         try {
             rows.createIfAbsent(Broker.DEFAULT_VPN, VpnSettings.DEFAULTS);
+            restores.ifPresent(RestoreDetector::runOnce);
         } catch (RuntimeException failure) {
             factory.close();
             throw DatabaseFailures.translate(failure);
@@ -123,6 +126,11 @@ public final class Database implements VpnCatalog {
         } catch (SQLException failure) {
             throw DatabaseFailures.toBrokerException(failure);
         }
+    }
+
+    @Override
+    public Optional<RestoreDetector> restoreDetector() {
+        return restores;
     }
 
     @Override

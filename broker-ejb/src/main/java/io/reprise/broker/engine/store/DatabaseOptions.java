@@ -2,7 +2,9 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.engine.configuration.Configuration;
 import io.reprise.broker.engine.configuration.EngineKeys;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The timeouts of the store, and when it raises the format level.
@@ -13,16 +15,18 @@ import java.time.Duration;
  * @param answerTimeout how long a statement may take before its connection is abandoned
  * @param idleTransaction how long a transaction may be idle, for example in a paused process, before the database rolls
  *     it back [LOG.md L1]; whole seconds
+ * @param positionFile the file of the {@link RestoreDetector}; empty outside an application server
  */
 public record DatabaseOptions(
         Duration liveOwnerWait,
         Duration ownerSilence,
         Duration answerTimeout,
         Duration idleTransaction,
-        UpgradePolicy upgrade) {
+        UpgradePolicy upgrade,
+        Optional<Path> positionFile) {
     public DatabaseOptions(
             Duration liveOwnerWait, Duration ownerSilence, Duration answerTimeout, Duration idleTransaction) {
-        this(liveOwnerWait, ownerSilence, answerTimeout, idleTransaction, UpgradePolicy.AUTOMATIC);
+        this(liveOwnerWait, ownerSilence, answerTimeout, idleTransaction, UpgradePolicy.AUTOMATIC, Optional.empty());
     }
 
     public static DatabaseOptions defaults() {
@@ -34,26 +38,34 @@ public record DatabaseOptions(
                 configuration.millis(EngineKeys.LIVE_OWNER_WAIT),
                 configuration.seconds(EngineKeys.OWNER_SILENCE),
                 configuration.millis(EngineKeys.ANSWER_TIMEOUT),
-                configuration.seconds(EngineKeys.IDLE_TRANSACTION));
+                configuration.seconds(EngineKeys.IDLE_TRANSACTION),
+                UpgradePolicy.AUTOMATIC,
+                Optional.ofNullable(System.getProperty("jboss.server.data.dir"))
+                        .map(folder -> Path.of(folder, "reprise-log-positions")));
     }
 
     public DatabaseOptions withLiveOwnerWait(Duration value) {
-        return new DatabaseOptions(value, ownerSilence, answerTimeout, idleTransaction, upgrade);
+        return new DatabaseOptions(value, ownerSilence, answerTimeout, idleTransaction, upgrade, positionFile);
     }
 
     public DatabaseOptions withOwnerSilence(Duration value) {
-        return new DatabaseOptions(liveOwnerWait, value, answerTimeout, idleTransaction, upgrade);
+        return new DatabaseOptions(liveOwnerWait, value, answerTimeout, idleTransaction, upgrade, positionFile);
     }
 
     public DatabaseOptions withAnswerTimeout(Duration value) {
-        return new DatabaseOptions(liveOwnerWait, ownerSilence, value, idleTransaction, upgrade);
+        return new DatabaseOptions(liveOwnerWait, ownerSilence, value, idleTransaction, upgrade, positionFile);
     }
 
     public DatabaseOptions withIdleTransaction(Duration value) {
-        return new DatabaseOptions(liveOwnerWait, ownerSilence, answerTimeout, value, upgrade);
+        return new DatabaseOptions(liveOwnerWait, ownerSilence, answerTimeout, value, upgrade, positionFile);
+    }
+
+    DatabaseOptions withPositionFile(Path value) {
+        return new DatabaseOptions(
+                liveOwnerWait, ownerSilence, answerTimeout, idleTransaction, upgrade, Optional.of(value));
     }
 
     public DatabaseOptions withUpgrade(UpgradePolicy value) {
-        return new DatabaseOptions(liveOwnerWait, ownerSilence, answerTimeout, idleTransaction, value);
+        return new DatabaseOptions(liveOwnerWait, ownerSilence, answerTimeout, idleTransaction, value, positionFile);
     }
 }

@@ -63,6 +63,16 @@ final class Origins {
         }
     }
 
+    /** As {@link #invalidate(Connection, String)}, unless another broker has already replaced this origin. */
+    static void invalidate(Connection connection, String vpn, long origin) throws SQLException {
+        try (PreparedStatement update =
+                connection.prepareStatement("UPDATE vpn SET origin_mark = NULL WHERE name = ? AND origin = ?")) {
+            update.setString(1, vpn);
+            update.setLong(2, origin);
+            update.executeUpdate();
+        }
+    }
+
     static @Nullable Long mark(StatelessSession session) {
         return session.createNativeQuery("SELECT " + MARK, Long.class).getSingleResultOrNull();
     }

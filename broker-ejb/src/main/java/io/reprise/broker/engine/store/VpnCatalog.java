@@ -24,6 +24,11 @@ public interface VpnCatalog extends AutoCloseable {
      */
     long historyListLength();
 
+    /** Empty if this server keeps no record of log positions. */
+    default Optional<RestoreDetector> restoreDetector() {
+        return Optional.empty();
+    }
+
     /** Returns the stored row of a VPN, whichever broker owns it, or empty if the VPN does not exist. */
     Optional<Vpn> vpn(String name);
 

@@ -20,6 +20,7 @@ import io.reprise.broker.engine.routing.RoutingService;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.FencedException;
+import io.reprise.broker.engine.store.RestoreDetector;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.engine.store.VpnCatalog;
 import io.reprise.broker.engine.testing.TestMode;
@@ -56,6 +57,7 @@ import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.model.vpn.VpnName;
+import io.reprise.broker.model.work.Uninterruptibly;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -66,6 +68,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
@@ -83,6 +86,8 @@ public final class EngineBroker implements BrokerSpi {
     private static final System.Logger LOG = SafeLogger.of(EngineBroker.class);
     private static final long RETRY_MILLIS = 1_000;
     private static final long HISTORY_CHECK_INTERVAL_SECONDS = 10;
+    private static final long RESTORE_CHECK_INTERVAL_SECONDS = 5;
+    private static final Duration LAST_RESTORE_CHECK_WAIT = Duration.ofSeconds(2);
     /** How long the VPNs' commit threads may take at shutdown to finish their current commits. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
     /** How long an administrator waits for a new VPN to be served. */
@@ -107,6 +112,7 @@ public final class EngineBroker implements BrokerSpi {
     private volatile @Nullable ScheduledFuture<?> bootDefinitionsTask;
     private volatile @Nullable ScheduledFuture<?> vpnDiscoveryTask;
     private volatile @Nullable ScheduledFuture<?> historyCheckTask;
+    private volatile @Nullable ScheduledFuture<?> restoreCheckTask;
     private volatile @Nullable ScheduledFuture<?> upgradeCheckTask;
     private volatile @Nullable ClusterRoutes routes;
     private volatile BrokerSpi forClients = this;
@@ -323,6 +329,16 @@ public final class EngineBroker implements BrokerSpi {
                                 millis,
                                 TimeUnit.MILLISECONDS);
             }
+            restoreCheckTask = context.threads()
+                    .background()
+                    .scheduleWithFixedDelay(
+                            new FaultTolerantTask(
+                                    "Restore check",
+                                    () -> requireCatalog().restoreDetector().ifPresent(RestoreDetector::runOnce),
+                                    this::databaseFault),
+                            RESTORE_CHECK_INTERVAL_SECONDS,
+                            RESTORE_CHECK_INTERVAL_SECONDS,
+                            TimeUnit.SECONDS);
             historyCheckTask = context.threads()
                     .background()
                     .scheduleWithFixedDelay(
@@ -621,6 +637,7 @@ public final class EngineBroker implements BrokerSpi {
         context.failures().brokerStopping();
         cancel(vpnDiscoveryTask);
         cancel(historyCheckTask);
+        cancel(restoreCheckTask);
         cancel(upgradeCheckTask);
         cancel(bootDefinitionsTask);
         Optional<ClusterRoutes> cluster = Optional.ofNullable(routes);
@@ -630,8 +647,21 @@ public final class EngineBroker implements BrokerSpi {
         shared(VpnEndListeners.class, VpnEndListeners::new).brokerStopped();
         VpnCatalog catalog = database;
         if (catalog != null) {
+            catalog.restoreDetector().ifPresent(this::noteFinalPositions);
             catalog.close();
         }
         LOG.log(System.Logger.Level.INFO, "broker closed");
+    }
+
+    /** In the background, so that an outage of the database does not hold up the stop. */
+    private void noteFinalPositions(RestoreDetector detector) {
+        try {
+            Uninterruptibly.awaitDone(
+                    CompletableFuture.runAsync(
+                            detector::runLast, context.threads().background()),
+                    LAST_RESTORE_CHECK_WAIT.toNanos());
+        } catch (RejectedExecutionException e) {
+            LOG.log(System.Logger.Level.DEBUG, "The final log positions were not noted", e);
+        }
     }
 }

@@ -134,7 +134,7 @@ class BackupTest {
     }
 
     /**
-     * The broker cannot detect a file-level copy, so the operator requests a new origin by clearing {@code origin_mark}
+     * A new server cannot detect a file-level copy, so the operator requests a new origin by clearing {@code origin_mark}
      * (docs/backup.md).
      */
     @Test

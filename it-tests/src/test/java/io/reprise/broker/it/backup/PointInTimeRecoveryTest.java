@@ -1,0 +1,171 @@
+package io.reprise.broker.it.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.it.EmbeddedBroker;
+import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.database.MariaDbSettings;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs the commands of docs/point-in-time-recovery.md. Both backups are taken under load, and the schema is dropped later. It uses the
+ * system's MariaDB, because {@code mariadb-backup} must match the server's version.
+ */
+@Timeout(300)
+@Tag("system")
+class PointInTimeRecoveryTest {
+    private static final Path PAGE = Path.of("..", "docs", "point-in-time-recovery.md");
+    private static final String TIME_ON_PAGE = "2026-03-14 10:29:00";
+
+    /** Points the tools at the test's server, as the option files do on a database host. */
+    private static final String TOOLS = """
+            set -euo pipefail
+            login="--no-defaults --host=127.0.0.1 --port=$PORT --user=$LOGIN --password=$PASSWORD"
+            mariadb() { command mariadb $login "$@"; }
+            mariadb-dump() { command mariadb-dump $login "$@"; }
+            mariadb-binlog() { command mariadb-binlog --no-defaults "$@"; }
+            mariadb-backup() { command mariadb-backup $login --datadir="$DATA" "$@"; }
+            """;
+
+    private static final Properties ORIGINAL_PROPERTIES =
+            (Properties) System.getProperties().clone();
+
+    @TempDir
+    private static Path folder;
+
+    private static EmbeddedMariaDb original;
+    private static BackupLedger.LedgerSnapshot before;
+    private static BackupLedger.LedgerSnapshot after;
+    private static LocalDateTime stopTime;
+    private static long origin;
+
+    @BeforeAll
+    static void backUpAndLoseTheDatabase() throws Exception {
+        System.setProperty("reprise.test.mariadb", "/usr");
+        useServerFolder("wildfly");
+        Path binlogs = Files.createDirectory(folder.resolve("binlogs"));
+        original = EmbeddedMariaDb.start(settings("original")
+                .with("--log-bin=" + binlogs.resolve("binlog"))
+                .with("--sync-binlog=1")
+                .with("--binlog-format=ROW"));
+        try (EmbeddedMariaDb server = original) {
+            try (EmbeddedBroker broker = BackupTest.start(server, EmbeddedMariaDb.DATABASE)) {
+                BackupTest.configure(broker);
+                origin = broker.administration().vpn().origin();
+                backUpUnderLoad(broker);
+            }
+            run(server, "original", "mariadb -e 'DROP DATABASE reprise'");
+        }
+    }
+
+    private static void backUpUnderLoad(EmbeddedBroker broker) throws Exception {
+        BackupLedger ledger = new BackupLedger();
+        try (BackupLoad load = new BackupLoad(broker, ledger)) {
+            BackupTest.awaitMore(ledger, 50);
+            String nextFile = "mariadb -e 'FLUSH BINARY LOGS'\n";
+            run(original, "original", nextFile + block("mariadb-dump") + block("--backup") + nextFile);
+            BackupTest.awaitMore(ledger, 50);
+            before = ledger.snapshot();
+            stopTime = LocalDateTime.now(ZoneOffset.UTC).withNano(0).plusSeconds(1);
+            await().until(() -> LocalDateTime.now(ZoneOffset.UTC).isAfter(stopTime));
+            after = ledger.snapshot();
+            BackupTest.awaitMore(ledger, 50);
+        }
+    }
+
+    @AfterAll
+    static void restoreProperties() {
+        System.setProperties(ORIGINAL_PROPERTIES);
+    }
+
+    @Test
+    void aDumpIsRolledForwardAndAnyServerNoticesTheRestore() throws Exception {
+        useServerFolder("new-wildfly");
+
+        try (EmbeddedMariaDb server = EmbeddedMariaDb.start(settings("loaded"))) {
+            run(server, "loaded", block("< reprise.sql") + rollForward());
+
+            assertRecovered(server);
+        }
+    }
+
+    @Test
+    void aPhysicalBackupIsRolledForwardAndTheFormerServerNoticesTheRestore() throws Exception {
+        useServerFolder("wildfly");
+        Files.createDirectories(folder.resolve("copied/data"));
+
+        run(original, "copied", block("--copy-back"));
+        try (EmbeddedMariaDb server = EmbeddedMariaDb.start(settings("copied"))) {
+            run(server, "copied", rollForward());
+
+            assertRecovered(server);
+        }
+    }
+
+    private static void assertRecovered(EmbeddedMariaDb server) throws Exception {
+        try (EmbeddedBroker restored = BackupTest.start(server, EmbeddedMariaDb.DATABASE)) {
+            assertThat(restored.administration().vpn().origin()).isNotEqualTo(origin);
+            BackupContent.assertConsistentSnapshot(restored, before, after);
+        }
+    }
+
+    private static void useServerFolder(String name) throws IOException {
+        System.setProperty(
+                "jboss.server.data.dir",
+                Files.createDirectories(folder.resolve(name)).toString());
+    }
+
+    private static MariaDbSettings settings(String name) {
+        return MariaDbSettings.kept(folder.resolve(name)).with("--innodb-log-file-size=32M");
+    }
+
+    private static String rollForward() throws IOException {
+        return block(TIME_ON_PAGE)
+                .replace(TIME_ON_PAGE, stopTime.format(DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss")));
+    }
+
+    /** Returns the page's only shell block with this text. */
+    private static String block(String text) throws IOException {
+        List<String> blocks = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(PAGE))
+                .results()
+                .map(block -> block.group(1))
+                .filter(block -> block.contains(text))
+                .toList();
+        assertThat(blocks).as(text).hasSize(1);
+        return blocks.get(0);
+    }
+
+    private static void run(EmbeddedMariaDb server, String serverFolder, String script) throws Exception {
+        ProcessBuilder shell = new ProcessBuilder("bash", "-c", TOOLS + script)
+                .directory(folder.toFile())
+                .redirectErrorStream(true);
+        shell.environment()
+                .putAll(Map.of(
+                        "TZ", "UTC",
+                        "PORT", Integer.toString(server.port()),
+                        "LOGIN", server.user(),
+                        "PASSWORD", server.password(),
+                        "DATA", folder.resolve(serverFolder).resolve("data").toString()));
+        Process process = shell.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as("%s%n%s", script, output).isZero();
+    }
+}
