@@ -1,11 +1,13 @@
 package io.reprise.broker.engine.routing;
 
+import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.delivery.DurableSubscription.Sharing;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.Idempotent;
@@ -14,6 +16,7 @@ import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Caller;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -24,7 +27,7 @@ import java.util.Optional;
  * recreated when the topic or selector changes, and deleted by unsubscribing. An endpoint that an administrator created
  * under the same name is used as well. Thread-safe.
  */
-record DurableSubscriptions(EndpointAdministration endpoints) {
+record DurableSubscriptions(EndpointAdministration endpoints, Caller caller) {
     private static final Logger LOG = SafeLogger.of(DurableSubscriptions.class);
 
     /** Creates the subscription, or recreates it if its topic or selector differs. Fails if that would affect another consumer. */
@@ -140,7 +143,16 @@ record DurableSubscriptions(EndpointAdministration endpoints) {
         EndpointSettings settings = (request.sharing() == Sharing.SHARED ? defaults.shared() : defaults)
                 .with(EndpointAttributes.SELECTOR, request.selector());
         endpoints.createEndpoint(
-                EndpointKind.TOPIC_ENDPOINT, request.endpointName(), settings, List.of(request.topic()));
+                EndpointKind.TOPIC_ENDPOINT,
+                request.endpointName(),
+                isPrivate() ? settings.with(EndpointAttributes.PERMISSION, Permission.NO_ACCESS) : settings,
+                List.of(request.topic()));
+    }
+
+    /** A user's subscription is private. Those of the server's own applications are as open as its declared queues. */
+    private boolean isPrivate() {
+        ClientIdentity client = caller.client();
+        return client != null && !client.username().equals(ClientIdentity.DEFAULT_USERNAME);
     }
 
     private void requireUnused(String endpointName) {

@@ -14,10 +14,12 @@ import java.util.Set;
 /**
  * What Artemis's security settings allow one user. As there, only the most specific pattern that matches an address applies. The VPN's
  * access rules apply as well. Immutable.
+ *
+ * @param client whether the user has a role of the broker, and so may use the features that Artemis lacks
  */
-public record Rights(Map<String, Set<Right>> byMatch) {
+public record Rights(Map<String, Set<Right>> byMatch, boolean client) {
     /** For a user who is a client of the broker. */
-    public static final Rights ALL = new Rights(Map.of("#", EnumSet.allOf(Right.class)));
+    public static final Rights ALL = new Rights(Map.of("#", EnumSet.allOf(Right.class)), true);
 
     /** The attributes of a role that have a meaning here. */
     public enum Right {
@@ -40,6 +42,14 @@ public record Rights(Map<String, Set<Right>> byMatch) {
 
     public boolean isEmpty() {
         return byMatch.values().stream().allMatch(Set::isEmpty);
+    }
+
+    /** Throws {@code ACCESS_DENIED} unless the user is a client of the broker. */
+    public void requireClient(String action) {
+        if (!client) {
+            throw new BrokerException(
+                    ErrorCode.ACCESS_DENIED, action + " needs the role reprise-client; no security-setting allows it");
+        }
     }
 
     /** Checks a destination under the address that WildFly gives it, however the client has spelled it. */

@@ -59,6 +59,6 @@ public record SecuritySettings(Map<String, Map<String, Set<Right>>> rolesByMatch
                 roles.stream()
                         .flatMap(role -> granted.getOrDefault(role, Set.of()).stream())
                         .collect(Collectors.toSet())));
-        return new Rights(byMatch);
+        return new Rights(byMatch, false);
     }
 }

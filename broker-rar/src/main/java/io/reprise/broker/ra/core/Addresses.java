@@ -7,6 +7,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.VpnEndpoints;
@@ -172,6 +173,19 @@ final class Addresses {
     private void requireConsume(String queueName) {
         if (!EndpointName.isTemporary(queueName)) {
             rights.require(Right.CONSUME, TopicName.queueTopic(queueName));
+        }
+    }
+
+    /** Artemis's right to consume does not cover messages that were consumed already, or published before the subscription. */
+    void requireOptions(DestinationOptions destination) {
+        if (destination.replay().isPresent()) {
+            rights.requireClient("A replay");
+        }
+        if (destination
+                .live()
+                .filter(live -> !(live.start() instanceof LiveStart.Nothing))
+                .isPresent()) {
+            rights.requireClient("A live subscription without snapshot=false");
         }
     }
 

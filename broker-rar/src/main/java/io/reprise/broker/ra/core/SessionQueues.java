@@ -259,6 +259,7 @@ final class SessionQueues {
     }
 
     private ConsumerRequest request(Kind kind, DestinationOptions destination, String endpoint, String selector) {
+        addresses.requireOptions(destination);
         return new ConsumerRequest(kind, destination, endpoint, selector, connection.clientName(), true);
     }
 

@@ -15,6 +15,7 @@ final class XaBranch {
     private final Key key;
     private final Map<Key, XaBranch> registry;
     private final Transaction transaction = new Transaction();
+    private final long startNanos = System.nanoTime();
     private @Nullable Future<?> timeout;
     private int sessions;
     private int rollbackCode;
@@ -36,8 +37,13 @@ final class XaBranch {
         return transaction;
     }
 
+    /** Sets or replaces the time limit, which counts from the start of the branch. */
     synchronized void rollBackAfter(int seconds, ScheduledExecutorService timer) {
-        timeout = timer.schedule(() -> rollBack(XAException.XA_RBTIMEOUT), seconds, TimeUnit.SECONDS);
+        cancelTimeout();
+        if (!taken && rollbackCode == 0) {
+            long leftNanos = TimeUnit.SECONDS.toNanos(seconds) - (System.nanoTime() - startNanos);
+            timeout = timer.schedule(() -> rollBack(XAException.XA_RBTIMEOUT), leftNanos, TimeUnit.NANOSECONDS);
+        }
     }
 
     /** Returns false if the branch is being completed. */
@@ -88,6 +94,10 @@ final class XaBranch {
     private void forget() {
         taken = true;
         registry.remove(key, this);
+        cancelTimeout();
+    }
+
+    private void cancelTimeout() {
         if (timeout != null) {
             timeout.cancel(false);
         }

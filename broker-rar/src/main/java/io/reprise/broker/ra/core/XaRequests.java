@@ -73,15 +73,22 @@ final class XaRequests {
                 decide(() -> connection.vpn().forgetHeuristic(id), this::answerDecision);
             }
             case PacketImpl.SESS_XA_INDOUBT_XIDS -> session.ask(packet, this::recover);
-            case PacketImpl.SESS_XA_SET_TIMEOUT -> {
-                int seconds = ((SessionXASetTimeoutMessage) packet).getTimeoutSeconds();
-                timeoutSeconds = seconds > 0 ? seconds : DEFAULT_TIMEOUT_SECONDS;
-                session.write(new SessionXASetTimeoutResponseMessage(true));
-            }
+            case PacketImpl.SESS_XA_SET_TIMEOUT ->
+                setTimeout(((SessionXASetTimeoutMessage) packet).getTimeoutSeconds());
             case PacketImpl.SESS_XA_GET_TIMEOUT ->
                 session.write(new SessionXAGetTimeoutResponseMessage(timeoutSeconds));
             default -> throw new IllegalStateException("No handler for packet type " + packet.getType());
         }
+    }
+
+    /** As on Artemis, it also applies to the branch in which the session works. */
+    private void setTimeout(int seconds) {
+        timeoutSeconds = seconds > 0 ? seconds : DEFAULT_TIMEOUT_SECONDS;
+        XaBranch current = session.transactions.branch();
+        if (current != null) {
+            current.rollBackAfter(timeoutSeconds, connection.wire.context().timer());
+        }
+        session.write(new SessionXASetTimeoutResponseMessage(true));
     }
 
     private XaBranch.Key key(Xid xid) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.access.AclProfileAttributes;
 import io.reprise.broker.model.access.DefaultAction;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
@@ -12,11 +14,13 @@ import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.model.spi.wire.Protocol;
+import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.VpnName;
 import io.reprise.broker.ra.artemis.Rights.Right;
 import io.reprise.broker.ra.artemis.SecuritySettings;
 import jakarta.jms.Connection;
 import jakarta.jms.InvalidDestinationRuntimeException;
+import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
@@ -30,7 +34,9 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.util.EnumSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.api.core.ICoreMessage;
@@ -130,6 +136,69 @@ final class CoreAccessTest extends CoreFixture {
         assertDenied(() -> guest.createProducer().send(new ActiveMQTopic("#P2P/QUE/pay.out"), "x"));
         assertDenied(() -> guest.createDurableConsumer(news, "all"));
         assertDenied(() -> contextOf("vpn:shop:guest"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"replayFrom=beginning&replayId=r", "history=5", "topicDelivery=direct", "epoch=1&seq=1"})
+    void aGuestCannotAskForEarlierMessages(String options) {
+        securitySettings = new SecuritySettings(Map.of("#", Map.of("guest", EnumSet.allOf(Right.class))));
+        createQueue("audit", Map.of("accessType", "exclusive"));
+        JMSContext guest = contextOf("guest");
+        guest.setClientID("g");
+
+        assertDenied(() -> guest.createConsumer(guest.createTopic("news;" + options)));
+        assertDenied(() -> guest.createDurableConsumer(guest.createTopic("news;" + options), "all"));
+        assertDenied(() -> guest.createConsumer(guest.createQueue("audit;replayFrom=beginning&replayId=r")));
+
+        assertThat(broker.administration().endpoint(EndpointKind.TOPIC_ENDPOINT, "g.all"))
+                .isEmpty();
+        JMSConsumer live = guest.createConsumer(new ActiveMQTopic("news;snapshot=false"));
+        context().createProducer().send(news, "new");
+        assertThat(text(live)).isEqualTo("new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDurableSubscriptionIsPrivateToItsUser(boolean shared) {
+        BiFunction<JMSContext, Topic, JMSConsumer> subscribe = (context, topic) -> shared
+                ? context.createSharedDurableConsumer(topic, "all")
+                : context.createDurableConsumer(topic, "all");
+        try (JMSContext ann = withClientId("ann")) {
+            subscribe.apply(ann, news).close();
+            ann.createProducer().send(news, "private");
+        }
+
+        try (JMSContext bob = withClientId("bob")) {
+            assertDenied(() -> subscribe.apply(bob, news).close());
+            assertDenied(() -> subscribe.apply(bob, new ActiveMQTopic("sport")).close());
+            assertDenied(() -> bob.unsubscribe("all"));
+            assertThatThrownBy(() -> coreSession(bob).createConsumer("id.all")).hasMessageContaining("access-denied");
+        }
+
+        assertThat(text(subscribe.apply(withClientId("ann"), news))).isEqualTo("private");
+    }
+
+    @Test
+    void aSubscriptionThatIsOpenToOthersKeepsItsMessagesAndItsUsers() {
+        broker.administration()
+                .createEndpoint(
+                        EndpointKind.TOPIC_ENDPOINT,
+                        "id.all",
+                        EndpointSettings.standard(EndpointKind.TOPIC_ENDPOINT).with(Map.of("owner", "ann")),
+                        List.of(TopicFilter.of("news")));
+        context().createProducer().send(news, "for ann").send(news, "for bob");
+
+        for (String user : List.of("ann", "bob")) {
+            try (JMSContext context = withClientId(user)) {
+                assertThat(text(context.createDurableConsumer(news, "all"))).isEqualTo("for " + user);
+            }
+        }
+    }
+
+    private JMSContext withClientId(String user) {
+        JMSContext context = contextOf(user);
+        context.setClientID("id");
+        return context;
     }
 
     @Test

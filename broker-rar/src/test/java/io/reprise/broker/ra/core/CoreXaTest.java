@@ -226,4 +226,16 @@ final class CoreXaTest extends CoreFixture {
         assertCode(XAException.XA_RBTIMEOUT, () -> resource.prepare(xid));
         assertDepths(0, 0);
     }
+
+    @Test
+    void aTimeoutThatIsSetAfterTheStartAppliesToTheBranch() throws Exception {
+        XAJMSContext context = closedLater(factory("&transactionBatchSize=0").createXAContext());
+        relay(context);
+
+        context.getXAResource().setTransactionTimeout(1);
+
+        until(() -> statistics("orders").redeliveredMsgs() > 0);
+        assertCode(XAException.XA_RBTIMEOUT, () -> context.getXAResource().end(xid, TMSUCCESS));
+        assertDepths(2, 0);
+    }
 }
