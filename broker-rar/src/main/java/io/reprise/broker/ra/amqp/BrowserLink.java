@@ -4,6 +4,7 @@ import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -94,6 +95,9 @@ final class BrowserLink extends OutgoingLink {
             try {
                 message.message().body();
             } catch (BrokerException e) {
+                if (e.code() == ErrorCode.NOT_FOUND) {
+                    continue; // It was consumed while its body was being read.
+                }
                 unreadable = new BrokerException(
                         e.code(), "Message " + message.msgId() + " cannot be browsed. " + e.getMessage(), e);
                 break;

@@ -98,10 +98,7 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
 
     @Override
     public void onDelivery(Delivery delivery) {
-        BrokerException unreadable = receiver().loadBody(delivery);
-        if (unreadable != null) {
-            revoke();
-            onEnd(new FlowEnd(unreadable.code(), String.valueOf(unreadable.getMessage())));
+        if (!receiver().loadBodyOrSkip(delivery)) {
             return;
         }
         try {

@@ -2,11 +2,21 @@ package io.reprise.broker.ra.core;
 
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.StoredMessage;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.RepeatedFailures;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Sends copies of a queue's messages without consuming them, also while the session is stopped. */
 final class BrowsingConsumer extends CoreConsumer {
     private final Browse browse;
     private final Runnable retry = () -> wire.execute(this::resume);
+
+    /** The body that is being copied, and the one that is being sent. Used on worker threads only. */
+    private @Nullable BrowsedBody copying;
+
+    private @Nullable BrowsedBody sending;
     private boolean fetching;
     private boolean atEnd;
 
@@ -42,16 +52,79 @@ final class BrowsingConsumer extends CoreConsumer {
     /** Fills the present room only, because the connection's other calls wait meanwhile. Returns whether it has reached the end. */
     private boolean read() {
         long leftBytes = roomBytes();
-        do {
+        while (copying == null) {
             StoredMessage message = browse.next();
             if (message == null) {
                 return true;
             }
+            if (Transfer.canStream(message.message())) {
+                copying = new BrowsedBody(message, session.connection.protocol.browsedChunks);
+            } else {
+                leftBytes -= encodeAndSend(message);
+                if (leftBytes <= 0 || !hasRoom()) {
+                    return false;
+                }
+            }
+        }
+        copyChunk(copying);
+        return false;
+    }
+
+    private void copyChunk(BrowsedBody body) {
+        try {
+            if (body.copyChunk()) {
+                copying = null;
+                sending = body;
+                encodeAndSend(body.message);
+            }
+        } catch (BrokerException e) {
+            copying = null;
+            skip(body.message, e);
+        }
+    }
+
+    /** Returns the bytes that it has queued. */
+    private long encodeAndSend(StoredMessage message) {
+        try {
             Transfer transfer = encode(message);
             wire.execute(() -> send(transfer));
-            leftBytes -= transfer.sizeBytes();
-        } while (leftBytes > 0 && hasRoom());
-        return false;
+            return transfer.sizeBytes();
+        } catch (BrokerException e) {
+            skip(message, e);
+            return 0;
+        }
+    }
+
+    /** Leaves out a message that was consumed meanwhile or can never be sent. Any other failure is thrown. */
+    private void skip(StoredMessage message, BrokerException cause) {
+        switch (cause.code()) {
+            case NOT_FOUND -> {}
+            case MESSAGE_TOO_BIG, CORRUPT_BODY ->
+                wire.log(
+                        RepeatedFailures.level(System.Logger.Level.WARNING, cause),
+                        "cannot browse message " + message.msgId() + ": " + CoreErrors.text(cause));
+            default -> throw cause;
+        }
+    }
+
+    /** A streamed message fills the room, so the next is read only after this. */
+    @Override
+    void sent(Transfer transfer) {
+        if (transfer.isStreamed()) {
+            wire.runBlocking(this::closeCopies);
+        }
+    }
+
+    @Override
+    void close() {
+        super.close();
+        wire.runBlocking(this::closeCopies);
+    }
+
+    private void closeCopies() {
+        Stream.of(copying, sending).filter(Objects::nonNull).forEach(BrowsedBody::close);
+        copying = null;
+        sending = null;
     }
 
     private void fetched(boolean ended, long asked) {

@@ -12,6 +12,7 @@ import io.reprise.broker.ra.artemis.Rights;
 import io.reprise.broker.ra.core.message.CoreNames;
 import io.reprise.broker.ra.wire.WireClient;
 import io.reprise.broker.ra.wire.WireConnection;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -19,11 +20,15 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.activemq.artemis.core.protocol.core.Packet;
+import org.apache.activemq.artemis.core.protocol.core.impl.PacketImpl;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CreateSessionMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CreateSessionResponseMessage;
 
 /** A connection that has logged in: its sessions, and what they share. */
 final class CoreConnection {
+    /** How long a client has to show that it has noticed the end of its last consumer. */
+    private static final Duration REACTION_TIME = Duration.ofSeconds(5);
+
     final CoreProtocol protocol;
     final WireConnection wire;
     final RequestOrder order;
@@ -37,6 +42,8 @@ final class CoreConnection {
     final Set<XaBranch> branches = new HashSet<>();
 
     private final Map<Long, CoreSession> sessions = new HashMap<>();
+    private long packetCount;
+    private boolean producer;
     private volatile VpnSpi vpn;
     private volatile String clientName;
 
@@ -105,6 +112,8 @@ final class CoreConnection {
 
     /** A client may still send credit for a session that it has closed. */
     void onPacket(Packet packet) {
+        packetCount += packet.getType() == PacketImpl.PACKETS_CONFIRMED ? 0 : 1;
+        producer |= packet.getType() == PacketImpl.SESS_SEND || packet.getType() == PacketImpl.SESS_SEND_LARGE;
         CoreSession session = sessions.get(packet.getChannelID());
         if (session != null) {
             session.onPacket(packet);
@@ -145,6 +154,22 @@ final class CoreConnection {
 
     void unavailable(BrokerException cause) {
         wire.disconnect(CloseReason.UNAVAILABLE, CoreErrors.text(cause));
+    }
+
+    /**
+     * An application with a message listener does not notice the end of its consumer. If the connection serves nothing else, it is closed,
+     * which is the only way to reach the application's exception listener.
+     */
+    void closeIfUnused(String reason) {
+        long packetsBefore = packetCount;
+        wire.schedule(REACTION_TIME, () -> {
+            if (packetCount == packetsBefore
+                    && !producer
+                    && consumerCount() == 0
+                    && sessions.values().stream().allMatch(session -> session.transactions.isIdle())) {
+                wire.disconnect(CloseReason.UNAVAILABLE, "Its last consumer has ended. " + reason);
+            }
+        });
     }
 
     void resumeConsumers() {

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.core;
 
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.ra.core.message.CoreEncoder;
 import io.reprise.broker.ra.wire.WireConnection;
 import java.util.ArrayDeque;
@@ -61,6 +62,9 @@ abstract class CoreConsumer {
 
     /** Called after a message's last packet has been written. */
     void sent(Transfer transfer) {}
+
+    /** Called if the rest of a message cannot be written, because its stored body is corrupt. */
+    void damaged(Transfer transfer) {}
 
     final void credit(int bytes) {
         synchronized (this) {
@@ -180,6 +184,9 @@ abstract class CoreConsumer {
                 cause -> {
                     reading = false;
                     if (queue.contains(transfer)) {
+                        if (cause.code() == ErrorCode.CORRUPT_BODY) {
+                            damaged(transfer);
+                        }
                         session.connection.unavailable(cause);
                     }
                     resume();
@@ -247,7 +254,7 @@ abstract class CoreConsumer {
             session.connection.unavailable(cause);
         } else if (isActive()) {
             close();
-            session.dropConsumer(id, cause);
+            session.consumers.drop(id, cause);
         }
     }
 

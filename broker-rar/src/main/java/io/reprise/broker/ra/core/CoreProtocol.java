@@ -8,6 +8,7 @@ import io.reprise.broker.ra.wire.WireHandler;
 import io.reprise.broker.ra.wire.WireProtocol;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /** What the core connections of one server share. Thread-safe. */
@@ -18,6 +19,7 @@ public final class CoreProtocol implements WireProtocol {
     /** The XA branches that are not prepared yet. A transaction manager may join one from several connections. */
     final Map<XaBranch.Key, XaBranch> branches = new ConcurrentHashMap<>();
 
+    final Semaphore browsedChunks = new Semaphore(BrowsedBody.MAX_CHUNKS);
     final Supplier<SecuritySettings> securitySettings;
 
     /** @param securitySettings reads Artemis's current settings, and may block */

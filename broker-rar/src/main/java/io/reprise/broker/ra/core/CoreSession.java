@@ -12,7 +12,6 @@ import org.apache.activemq.artemis.core.protocol.core.impl.PacketImpl;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CreateQueueMessage_V2;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CreateSessionMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CreateSharedQueueMessage;
-import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.DisconnectConsumerMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.NullResponseMessage_V2;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.RollbackMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionAcknowledgeMessage;
@@ -205,16 +204,10 @@ final class CoreSession {
         if (awaitsAnswer(request) && !CoreErrors.endsConnection(cause.code())) {
             write(CoreErrors.response(request, cause));
         } else if (request instanceof SessionCreateConsumerMessage consumer && CoreErrors.isLasting(cause.code())) {
-            dropConsumer(consumer.getID(), cause);
+            consumers.drop(consumer.getID(), cause);
         } else {
             connection.unavailable(cause);
         }
-    }
-
-    /** Makes the client close a consumer. The packet has no room for a reason. */
-    void dropConsumer(long consumerId, BrokerException cause) {
-        connection.wire.log(System.Logger.Level.INFO, "lost a consumer: " + CoreErrors.text(cause));
-        write(new DisconnectConsumerMessage(consumerId));
     }
 
     /** Writes a response only if the client waits for one, because it would take it for the answer to its next request. */

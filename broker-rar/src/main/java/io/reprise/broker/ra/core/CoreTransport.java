@@ -14,7 +14,6 @@ import io.reprise.broker.ra.wire.WireHandler;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import org.apache.activemq.artemis.api.core.ActiveMQExceptionType;
 import org.apache.activemq.artemis.api.core.Pair;
 import org.apache.activemq.artemis.api.core.TransportConfiguration;
@@ -38,7 +37,7 @@ final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHa
     private static final long FIRST_SESSION_CHANNEL = 10;
 
     /** A reconnecting client repeats a rejected request at once, so the answer is delayed. */
-    private static final long UNAVAILABLE_DELAY_MILLIS = 500;
+    private static final Duration UNAVAILABLE_DELAY = Duration.ofMillis(500);
 
     private final CoreProtocol protocol;
     private final WireConnection wire;
@@ -156,7 +155,7 @@ final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHa
             }
             default -> {
                 wire.expectClose(CloseReason.UNAVAILABLE);
-                later(UNAVAILABLE_DELAY_MILLIS, () -> {
+                wire.schedule(UNAVAILABLE_DELAY, () -> {
                     reply(
                             request,
                             CoreErrors.response(request, ActiveMQExceptionType.SESSION_CREATION_REJECTED, cause));
@@ -172,10 +171,6 @@ final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHa
         wire.expectClose(reason);
         wire.log(System.Logger.Level.INFO, "refused (" + reason.slug() + "): " + cause.getMessage());
         reply(request, CoreErrors.response(request, ActiveMQExceptionType.SECURITY_EXCEPTION, cause));
-    }
-
-    private void later(long delayMillis, Runnable task) {
-        var unused = wire.channel().eventLoop().schedule(task, delayMillis, TimeUnit.MILLISECONDS);
     }
 
     private void reply(Packet request, Packet response) {

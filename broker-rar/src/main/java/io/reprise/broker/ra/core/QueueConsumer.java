@@ -103,10 +103,7 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
 
     @Override
     public void onDelivery(Delivery delivery) {
-        BrokerException unreadable =
-                Transfer.canStream(delivery.message()) ? null : receiver().loadBody(delivery);
-        if (unreadable != null) {
-            wire.execute(() -> fail(unreadable));
+        if (!Transfer.canStream(delivery.message()) && !receiver().loadBodyOrSkip(delivery)) {
             return;
         }
         try {
@@ -162,6 +159,12 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
             acceptNow(transfer.token);
         }
         endStream();
+    }
+
+    /** The attempt counts, or the message would end the connection of every consumer for ever. */
+    @Override
+    void damaged(Transfer transfer) {
+        session.connection.order.track(receiver().settle(transfer.token, Outcome.FAIL));
     }
 
     private void endStream() {

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.core;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.WorkUnit;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -10,8 +11,11 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.activemq.artemis.api.core.SimpleString;
 import org.apache.activemq.artemis.core.protocol.core.Packet;
+import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.DisconnectConsumerMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionAcknowledgeMessage;
+import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionBindingQueryResponseMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionConsumerCloseMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionConsumerFlowCreditMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionCreateConsumerMessage;
@@ -21,9 +25,16 @@ import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionInd
 
 /** A session's consumers and browsers. */
 final class SessionConsumers {
+    /** The client keeps only its latest response, so it needs time to log one before the next arrives. */
+    private static final long LOG_DELAY_MILLIS = 250;
+
     private final CoreSession session;
     private final RequestOrder order;
     private final Map<Long, CoreConsumer> consumers = new HashMap<>();
+
+    /** Why the broker has ended the consumers that the client has not closed yet. */
+    private final Map<Long, String> dropReasons = new HashMap<>(0);
+
     private boolean started;
 
     SessionConsumers(CoreSession session) {
@@ -32,13 +43,13 @@ final class SessionConsumers {
     }
 
     int size() {
-        return consumers.size();
+        return consumers.size() + dropReasons.size();
     }
 
     void create(SessionCreateConsumerMessage request) {
         long id = request.getID();
         session.connection.requireRoom("consumers", session.connection.consumerCount());
-        if (consumers.containsKey(id)) {
+        if (consumers.containsKey(id) || dropReasons.containsKey(id)) {
             throw new BrokerException(ErrorCode.ALREADY_EXISTS, "The session already has consumer " + id);
         }
         if (request.isBrowseOnly()) {
@@ -75,7 +86,25 @@ final class SessionConsumers {
         if (consumer != null) {
             consumer.close();
         }
-        session.run(request, () -> session.queues.closeFlow(request.getConsumerID()));
+        Runnable finish = () -> session.run(request, () -> session.queues.closeFlow(request.getConsumerID()));
+        String reason = dropReasons.remove(request.getConsumerID());
+        if (reason == null) {
+            finish.run();
+        } else {
+            // The client swallows an exception here, but logs a response of the wrong type and goes on waiting.
+            session.write(new SessionBindingQueryResponseMessage(
+                    false, List.of(SimpleString.of("The broker closed a consumer. " + reason))));
+            order.wire().schedule(Duration.ofMillis(LOG_DELAY_MILLIS), finish);
+            session.connection.closeIfUnused(reason);
+        }
+    }
+
+    /** Makes the client close a consumer. The packet has no room for a reason, so {@link #close} gives it. */
+    void drop(long consumerId, BrokerException cause) {
+        order.wire().log(System.Logger.Level.INFO, "lost a consumer: " + CoreErrors.text(cause));
+        consumers.remove(consumerId);
+        dropReasons.put(consumerId, CoreErrors.text(cause));
+        session.write(new DisconnectConsumerMessage(consumerId));
     }
 
     /** A client may still send credit for a consumer that it has closed. */

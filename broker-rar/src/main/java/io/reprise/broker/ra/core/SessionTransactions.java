@@ -45,6 +45,10 @@ final class SessionTransactions {
         return branch;
     }
 
+    boolean isIdle() {
+        return branch == null && local.isEmpty();
+    }
+
     /** Directs further work into a branch, or with null out of any. */
     void associate(@Nullable XaBranch next) {
         if (branch != null) {

@@ -48,6 +48,10 @@ final class Transaction {
         }
     }
 
+    synchronized boolean isEmpty() {
+        return unit.isEmpty();
+    }
+
     /** Makes the commit fail, because the client does not wait for the outcome of work in a transaction. */
     synchronized void refuse(BrokerException cause) {
         if (refusal == null) {

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -112,6 +113,19 @@ public final class WireConnection {
         } catch (RejectedExecutionException stopped) {
             LOG.log(Level.DEBUG, "A task arrived after the listeners had stopped", stopped);
         }
+    }
+
+    /** Runs a task like {@link #execute} after a delay, if the connection is still open then. */
+    public void schedule(Duration delay, Runnable task) {
+        var unused = channel.eventLoop()
+                .schedule(
+                        () -> execute(() -> {
+                            if (isOpen()) {
+                                task.run();
+                            }
+                        }),
+                        delay.toNanos(),
+                        TimeUnit.NANOSECONDS);
     }
 
     /** Runs work on a worker thread after this connection's earlier work. The callbacks run on the event loop, even after a close. */

@@ -56,7 +56,7 @@ class RemoteQueueTest extends AmqpFixture {
     }
 
     @Test
-    void endsTheLinkAtAMessageThatCanOnlyBeStreamedAndKeepsTheMessage() throws Exception {
+    void skipsAMessageThatCanOnlyBeStreamedAndKeepsIt() throws Exception {
         JmsQueue files = createQueue("files", Map.of("maxMsgSize", LargeBody.MAX_BYTES));
         LargeMessages.publish(broker.broker().vpn("default"), "files", LargeMessages.CHUNKED);
         JMSConsumer consumer = context().createConsumer(files);
@@ -65,7 +65,9 @@ class RemoteQueueTest extends AmqpFixture {
 
         LargeMessages.publish(broker.broker().vpn("default"), "files", LargeMessages.ONLY_STREAMED);
 
-        assertThatThrownBy(() -> consumer.receive(WAIT_MILLIS)).hasStackTraceContaining("stays on its queue");
+        context().createProducer().send(files, "next");
+        assertThat(text(consumer)).isEqualTo("next");
+        consumer.close();
         Attach browse = RawPeer.consumerAttach("files");
         browse.getSource().setDistributionMode(Symbol.valueOf("copy"));
         RawPeer browser = peer().send(browse).send(RawPeer.credit(9));

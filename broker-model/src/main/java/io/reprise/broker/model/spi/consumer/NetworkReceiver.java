@@ -2,7 +2,10 @@ package io.reprise.broker.model.spi.consumer;
 
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.live.Expiry;
+import io.reprise.broker.model.logging.RepeatedFailures;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import java.time.InstantSource;
@@ -14,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * The receiver of a consumer in another process: an AMQP link or an MQTT session. Its deliveries follow the rules of {@link RemoteSession}.
  */
 public final class NetworkReceiver extends CreditReceiver {
+
+    private static final System.Logger LOG = SafeLogger.of(NetworkReceiver.class);
 
     private final ConsumerSession session;
 
@@ -95,6 +100,18 @@ public final class NetworkReceiver extends CreditReceiver {
             settle(token, Outcome.RELEASE);
         }
         return stale;
+    }
+
+    /** Like {@link #loadBody}, but logs an unreadable body and goes on to the next message with the same credit. Returns whether it was read. */
+    public boolean loadBodyOrSkip(Delivery delivery) {
+        BrokerException unreadable = loadBody(delivery);
+        if (unreadable != null) {
+            LOG.log(
+                    RepeatedFailures.level(System.Logger.Level.WARNING, unreadable),
+                    "A remote consumer skips a message: " + unreadable.getMessage());
+            addCredit(1);
+        }
+        return unreadable == null;
     }
 
     /** A consumer that has credit gets a released message again at once, so repeated releases are delayed. */

@@ -13,7 +13,7 @@ import java.nio.file.Files;
  * A copy of a large body in an unlinked temporary file. The JDK closes the file once the message has been
  * garbage-collected, and a crash leaves nothing behind. Thread-safe.
  */
-final class BodyFile implements LargeBody.Store {
+public final class BodyFile implements LargeBody.Store {
     /** Not a channel, which an interrupt of the application's thread would close. */
     private final RandomAccessFile file;
 
@@ -21,20 +21,47 @@ final class BodyFile implements LargeBody.Store {
         this.file = file;
     }
 
-    static BodyFile copyOf(LargeBody body) {
+    /** Creates an empty copy, to be filled by {@link #appendChunk}. */
+    public static BodyFile create() {
         try {
-            RandomAccessFile file = createUnlinked();
-            try {
-                InputStream in = body.open();
-                byte[] buffer = new byte[64 * 1024];
-                for (int count = in.read(buffer); count > 0; count = in.read(buffer)) {
-                    file.write(buffer, 0, count);
-                }
-                return new BodyFile(file);
-            } catch (IOException | RuntimeException e) {
-                file.close();
-                throw e;
+            return new BodyFile(createUnlinked());
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    static BodyFile copyOf(LargeBody body) {
+        BodyFile copy = create();
+        try {
+            InputStream in = body.open();
+            boolean more = true;
+            while (more) {
+                more = copy.appendChunk(in);
             }
+            return copy;
+        } catch (RuntimeException e) {
+            copy.close();
+            throw e;
+        }
+    }
+
+    /** Copies the next chunk of a body, and returns whether there may be more. */
+    public boolean appendChunk(InputStream body) {
+        try {
+            byte[] chunk = body.readNBytes(LargeBody.CHUNK_BYTES);
+            synchronized (this) {
+                file.write(chunk);
+            }
+            return chunk.length == LargeBody.CHUNK_BYTES;
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    /** Frees the disk space without waiting for the garbage collector. */
+    public synchronized void close() {
+        try {
+            file.close();
         } catch (IOException e) {
             throw failure(e);
         }

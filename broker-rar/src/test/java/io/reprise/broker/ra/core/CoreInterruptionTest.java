@@ -1,0 +1,106 @@
+package io.reprise.broker.ra.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.fixture.LargeMessages;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.message.LargeBody;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.topic.TopicName;
+import jakarta.jms.BytesMessage;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Queue;
+import jakarta.jms.TextMessage;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionBindingQueryResponseMessage;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.junit.jupiter.api.Test;
+
+/** Tests messages that cannot be delivered, consumers that the broker ends, and sends that a broken connection can lose. */
+final class CoreInterruptionTest extends CoreFixture {
+    private static final int LARGE_BYTES = 8 * LargeBody.CHUNK_BYTES;
+
+    private final VpnSpi vpn = broker.broker().vpn("default");
+
+    @Test
+    void aTextThatIsTooLargeIsSkippedByConsumersAndBrowsers() {
+        Message headers = Message.to(TopicName.queueTopic("orders")).text("").build();
+        vpn.commit(WorkUnit.publishing(LargeMessages.upload(vpn, headers, 35_000_000)))
+                .orThrow();
+        put("a", "b");
+        JMSContext context = context("&consumerWindowSize=0", JMSContext.AUTO_ACKNOWLEDGE);
+
+        assertThat(Collections.list(browse(context))).hasSize(2);
+        assertThat(context.createConsumer(orders).receiveBodyNoWait(String.class))
+                .isEqualTo("a");
+        assertThat(text(context().createConsumer(orders))).isEqualTo("b");
+
+        awaitDepth("orders", 1);
+    }
+
+    @Test
+    void aBrowseGoesOnWhenTheLargeMessageThatItReadsIsConsumed() throws JMSException {
+        LargeMessages.publish(vpn, "orders", LARGE_BYTES);
+        put("next");
+        Enumeration<?> all = browse(context("&callTimeout=10000", JMSContext.AUTO_ACKNOWLEDGE));
+        BytesMessage large = (BytesMessage) all.nextElement();
+
+        try (JMSContext other = local()) {
+            assertThat(other.createConsumer(other.createQueue("orders")).receive(WAIT_MILLIS))
+                    .isNotNull();
+        }
+        until(() -> broker.store("default").uploadedBytes() == 0);
+
+        LargeMessages.Check body = new LargeMessages.Check();
+        large.setObjectProperty("JMS_AMQ_SaveStream", body);
+        assertThat(body.length()).isEqualTo(LARGE_BYTES);
+        assertThat(((TextMessage) all.nextElement()).getText()).isEqualTo("next");
+        assertThat(all.hasMoreElements()).isFalse();
+    }
+
+    private Enumeration<?> browse(JMSContext context) {
+        try {
+            return context.createBrowser(orders).getEnumeration();
+        } catch (JMSException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    void aClientLearnsWhyItsConsumerEndedAndKeepsAConnectionThatItStillUses() {
+        Queue gone = createQueue("gone", Map.of());
+        CompletableFuture<String> logged = new CompletableFuture<>();
+        ActiveMQConnectionFactory factory = factory("");
+        factory.getServerLocator().addIncomingInterceptor((packet, connection) -> {
+            if (packet.getClass() == SessionBindingQueryResponseMessage.class) {
+                logged.complete(packet.toString());
+            }
+            return true;
+        });
+        JMSContext busy = closedLater(factory.createContext());
+        busy.createConsumer(gone);
+        JMSConsumer other = busy.createConsumer(orders);
+        JMSContext listening = context();
+        CompletableFuture<JMSException> failure = new CompletableFuture<>();
+        listening.setExceptionListener(failure::complete);
+        listening.createConsumer(gone).setMessageListener(message -> {});
+
+        broker.administration().deleteEndpoint(EndpointKind.QUEUE, "gone");
+
+        assertThat(logged)
+                .succeedsWithin(Duration.ofMillis(WAIT_MILLIS))
+                .asString()
+                .contains("gone", "deleted");
+        assertThat(failure).succeedsWithin(Duration.ofMillis(WAIT_MILLIS));
+        put("a");
+        assertThat(text(other)).isEqualTo("a");
+    }
+}
