@@ -37,6 +37,7 @@ final class CoreConnection {
     final Addresses addresses;
     final Publisher publisher;
     final NetworkReceivers receivers;
+    final UnawaitedSends unawaitedSends;
 
     /** The unprepared XA branches in which this connection has worked. They roll back when it ends. */
     final Set<XaBranch> branches = new HashSet<>();
@@ -62,6 +63,7 @@ final class CoreConnection {
         Executor workers = wire.context().blockingPool();
         publisher = QueuedPublisher.eager(this::vpn, workers);
         receivers = wire.openReceivers(vpn, workers);
+        unawaitedSends = new UnawaitedSends(client.identity(), protocol.warnedSenders);
     }
 
     /** Thread-safe. */
@@ -182,6 +184,7 @@ final class CoreConnection {
             case CONNECTION_LOST, TIMEOUT, PROTOCOL_ERROR -> receivers.end(ConnectionEnd.LOST);
             default -> receivers.end(ConnectionEnd.ABORTED);
         }
+        unawaitedSends.connectionEnded(wire.closeReason());
         branches.forEach(XaBranch::abandon);
         sessions.values().forEach(session -> wire.runBlocking(session.stop()));
         wire.runBlocking(addresses::deleteTemporaries);

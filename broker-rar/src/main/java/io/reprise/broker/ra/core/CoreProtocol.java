@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.core;
 
+import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.ra.artemis.SecuritySettings;
 import io.reprise.broker.ra.core.message.MessageIdAliases;
 import io.reprise.broker.ra.core.message.TemporaryNames;
@@ -7,6 +8,7 @@ import io.reprise.broker.ra.wire.WireConnection;
 import io.reprise.broker.ra.wire.WireHandler;
 import io.reprise.broker.ra.wire.WireProtocol;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -20,6 +22,7 @@ public final class CoreProtocol implements WireProtocol {
     final Map<XaBranch.Key, XaBranch> branches = new ConcurrentHashMap<>();
 
     final Semaphore browsedChunks = new Semaphore(BrowsedBody.MAX_CHUNKS);
+    final Set<ClientIdentity> warnedSenders = ConcurrentHashMap.newKeySet();
     final Supplier<SecuritySettings> securitySettings;
 
     /** @param securitySettings reads Artemis's current settings, and may block */

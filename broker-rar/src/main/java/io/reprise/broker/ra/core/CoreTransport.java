@@ -77,7 +77,7 @@ final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHa
         } else if (packet instanceof CheckFailoverMessage) {
             reply(packet, new CheckFailoverReplyMessage(true));
         } else if (packet instanceof ReattachSessionMessage) {
-            // Sessions end with their socket. The client then creates them again.
+            // The request has no credentials, so sessions end with their socket. The client then creates them again.
             reply(packet, new ReattachSessionResponseMessage(-1, false));
         } else if (packet instanceof CreateSessionMessage request) {
             onCreateSession(request);

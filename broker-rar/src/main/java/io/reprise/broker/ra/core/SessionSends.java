@@ -155,6 +155,9 @@ final class SessionSends {
                 ? connection.publisher.submit(WorkUnit.publishing(message))
                 : connection.publisher.publishDirect(message);
         boolean persistent = message.deliveryMode() == DeliveryMode.PERSISTENT;
+        if (persistent) {
+            connection.unawaitedSends.received(request, message);
+        }
         connection.order.track(commit, bytes, failure -> {
             connection.wire.release(bytes);
             if (failure != null) {

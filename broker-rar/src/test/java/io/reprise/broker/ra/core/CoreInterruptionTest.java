@@ -3,13 +3,16 @@ package io.reprise.broker.ra.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.LargeMessages;
+import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.model.topic.TopicName;
 import jakarta.jms.BytesMessage;
+import jakarta.jms.CompletionListener;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -23,6 +26,8 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionBindingQueryResponseMessage;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests messages that cannot be delivered, consumers that the broker ends, and sends that a broken connection can lose. */
 final class CoreInterruptionTest extends CoreFixture {
@@ -102,5 +107,48 @@ final class CoreInterruptionTest extends CoreFixture {
         assertThat(failure).succeedsWithin(Duration.ofMillis(WAIT_MILLIS));
         put("a");
         assertThat(text(other)).isEqualTo("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1048576, 2", "false, -1, 2", "true, 1048576, 0", "true, -1, 0"})
+    void warnsOfPersistentSendsThatABrokenConnectionCanLose(boolean blocks, int windowBytes, int warnings) {
+        try (LogLines lines = new LogLines(UnawaitedSends.class)) {
+            JMSContext context = context(
+                    RECONNECT + "&blockOnDurableSend=" + blocks + "&confirmationWindowSize=" + windowBytes,
+                    JMSContext.AUTO_ACKNOWLEDGE);
+            context.createProducer().send(orders, "a").send(orders, new byte[300_000]);
+            awaitDepth("orders", 2);
+
+            cut(coreSession(context));
+
+            awaitClosed(CloseReason.CONNECTION_LOST);
+            assertThat(lines.count()).isEqualTo(warnings);
+        }
+    }
+
+    @Test
+    void aCompletionListenerLearnsOfTheSendsThatAReconnectionInterrupts() {
+        JMSContext context = context(RECONNECT + "&confirmationWindowSize=1048576", JMSContext.AUTO_ACKNOWLEDGE);
+        context.createProducer().send(orders, "stored");
+        CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
+        broker.store("default").beginOutage();
+        context.createProducer()
+                .setAsync(new CompletionListener() {
+                    @Override
+                    public void onCompletion(jakarta.jms.Message message) {
+                        confirmed.complete(true);
+                    }
+
+                    @Override
+                    public void onException(jakarta.jms.Message message, Exception cause) {
+                        confirmed.complete(false);
+                    }
+                })
+                .send(orders, "interrupted");
+
+        cut(coreSession(context));
+        broker.store("default").endOutage();
+
+        assertThat(confirmed).succeedsWithin(Duration.ofMillis(WAIT_MILLIS)).isEqualTo(false);
     }
 }

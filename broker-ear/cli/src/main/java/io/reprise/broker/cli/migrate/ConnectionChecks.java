@@ -27,6 +27,11 @@ record ConnectionChecks(ServerFile configuration, SecurityChecks security, Repor
         }
         checkSubsystemFactories();
         configuration.servers().forEach(this::checkNetwork);
+        configuration
+                .servers()
+                .forEach(server -> ServerFile.factories(server)
+                        .filter(factory -> !isInVm(server, factory))
+                        .forEach(this::checkSends));
         configuration.messaging().children().stream()
                 .filter(child -> child.tag().startsWith("external-jms-"))
                 .forEach(
@@ -154,6 +159,31 @@ record ConnectionChecks(ServerFile configuration, SecurityChecks security, Repor
                             "name or entries",
                             STAYS,
                             "Use a name without spaces, and entries without expressions."));
+        }
+    }
+
+    /** With a confirmation window Artemis recovers the sends that a broken connection loses. Without one it loses them too. */
+    private void checkSends(Xml factory) {
+        boolean window = !factory.get("confirmation-window-size").matches("|-1");
+        if (!factory.flag("block-on-durable-send", true)) {
+            Finding finding = new Finding(
+                    elementOf(factory),
+                    "block-on-durable-send=false",
+                    "Persistent messages that are on their way when a connection ends are lost, and no send fails. Reprise does not reattach sessions.",
+                    "Remove the attribute. For speed, send in transactions or with a CompletionListener.");
+            if (window) {
+                report.problem(factory.file(), finding);
+            } else {
+                report.note(factory.file(), finding);
+            }
+        } else if (window) {
+            report.note(
+                    factory.file(),
+                    new Finding(
+                            elementOf(factory),
+                            "confirmation-window-size",
+                            "Reprise does not reattach sessions. A reconnection fails the calls in progress, and loses the non-persistent messages on their way.",
+                            "Let clients resend after an exception, and do not let them set blockOnDurableSend=false."));
         }
     }
 

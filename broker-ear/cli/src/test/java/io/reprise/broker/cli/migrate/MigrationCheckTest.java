@@ -77,6 +77,7 @@ class MigrationCheckTest {
             <!--more--> | <queue name="jobs" address="jobs"/> | queue jobs
             <!--more--> | <queue name="copy" address="jms.queue.orders"/> | queue copy
             <!--more--> | </server><server name="two"><jms-queue name="orders"/> | address jms.queue.orders
+            <!--more--> | <connection-factory name="f" connectors="http-connector" reconnect-attempts="-1" confirmation-window-size="1024" block-on-durable-send="false"/> | connection-factory f: block-on-durable-send=false
             <!--more--> | <legacy-connection-factory name="old"/> | legacy-connection-factory old
             <!--more--> | <connection-factory name="f" connectors="in-vm" deserialization-white-list="a"/> | connection-factory f: deserialization-white-list
             <!--more--> | <in-vm-connector name="c" server-id="1"/><connection-factory name="f" connectors="c"/> | connection-factory f: server-id=1
@@ -98,6 +99,21 @@ class MigrationCheckTest {
         assertThat(check(configuration, Map.of(given, "5")).destinations())
                 .flatMap(Report.Destination::settings)
                 .contains(new Report.Setting("maxRedelivery", expected, "address-setting #"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"block-on-durable-send, false", "confirmation-window-size, 1024"})
+    void remoteFactoryThatCanLoseSendsIsANote(String attribute, String value) {
+        Report report = check(
+                SAFE.replace(
+                        "<!--more-->",
+                        "<connection-factory name='f' connectors='http-connector' %s='%s'/>"
+                                .formatted(attribute, value)),
+                Map.of());
+
+        assertThat(report.problems()).isEmpty();
+        assertThat(report.notes())
+                .anyMatch(note -> note.finding().subject().startsWith("connection-factory f: " + attribute));
     }
 
     @Test
