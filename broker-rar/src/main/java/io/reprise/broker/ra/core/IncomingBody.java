@@ -107,7 +107,7 @@ final class IncomingBody {
     private final class Collected extends ByteArrayOutputStream {
         @Override
         public synchronized void write(byte[] bytes, int offset, int length) {
-            SessionSends.requireSize(connection, (long) count + length);
+            SessionSends.requireSize(connection, headers, (long) count + length);
             super.write(bytes, offset, length);
         }
     }

@@ -43,10 +43,15 @@ final class SessionSends {
         session.write(new SessionProducerCreditsMessage(request.getCredits(), request.getAddress()));
     }
 
-    static void requireSize(CoreConnection connection, long bytes) {
+    /** Artemis encodes text with two bytes per character, which count as one. */
+    static void requireSize(CoreConnection connection, ICoreMessage headers, long bytes) {
         int limit = connection.wire.context().settings().maxMessageBytes();
-        if (bytes > limit) {
-            throw new BrokerException(ErrorCode.MESSAGE_TOO_BIG, "The message exceeds " + limit + " bytes");
+        boolean text = headers.getType() == ICoreMessage.TEXT_TYPE;
+        if ((text ? bytes / 2 : bytes) > limit) {
+            throw new BrokerException(
+                    ErrorCode.MESSAGE_TOO_BIG,
+                    "The message exceeds " + limit + (text ? " characters" : " bytes")
+                            + "; see reprise.wire.maxMessageSize");
         }
     }
 
@@ -58,7 +63,7 @@ final class SessionSends {
         TopicName topic = connection.addresses.knownTopic(Addresses.Target.of(core));
         Message message;
         try {
-            requireSize(connection, core.getEncodeSize());
+            requireSize(connection, core, core.getEncodeSize());
             if (topic == null || IncomingBody.isCompressed(core)) {
                 finish(request, new IncomingBody(connection, core), body);
                 return;

@@ -225,8 +225,8 @@ final class CoreMessageTest extends CoreFixture {
         set("maxMessageSize", 200_000);
         JMSContext context = context(options, JMSContext.AUTO_ACKNOWLEDGE);
 
-        assertThatThrownBy(() -> context.createProducer().send(orders, "x".repeat(150_000)))
-                .hasMessageContaining("message-too-big");
+        assertThatThrownBy(() -> context.createProducer().send(orders, "x".repeat(250_000)))
+                .hasMessageContainingAll("message-too-big", "maxMessageSize");
 
         context.createProducer().send(orders, "next");
         assertThat(text(context.createConsumer(orders))).isEqualTo("next");
