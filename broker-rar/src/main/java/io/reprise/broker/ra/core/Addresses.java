@@ -111,7 +111,16 @@ final class Addresses {
         }
         return queue
                 ? TopicName.queueTopic(requireQueue(target.address()))
-                : TopicName.of(names.topic(target.address()));
+                : TopicName.of(requireTopic(target.address()));
+    }
+
+    /** Returns the topic of an address. That of a queue is refused, because a message published to it would vanish. */
+    private String requireTopic(String address) {
+        if (address.startsWith(CoreNames.QUEUE_PREFIX) && queue(address).isPresent()) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_TOPIC, "'" + address + "' is a queue, and cannot be used as a topic");
+        }
+        return names.topic(address);
     }
 
     /** Returns the name of the queue that an address, with or without options, refers to. A declared queue is created. */
