@@ -163,6 +163,7 @@ final class SessionQueues {
                                 ? name.substring(SHARED_PREFIX.length())
                                 : name);
         DestinationOptions topic = topic(address);
+        CoreNames.requireExpressible(topic.name());
         String selector = CoreSelectors.selector(filter);
         ConsumerRequest request = request(kind, topic, endpoint, selector);
         if (request.durable()) {
@@ -265,7 +266,7 @@ final class SessionQueues {
 
     private DestinationOptions topic(String address) {
         DestinationOptions options = CoreNames.options(false, address);
-        return named(options, names.topic(options.name()));
+        return named(options, names.filter(options.name()));
     }
 
     private static DestinationOptions named(DestinationOptions options, String name) {

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.jms.InvalidDestinationRuntimeException;
+import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import jakarta.jms.Topic;
+import java.util.List;
 import org.apache.activemq.artemis.jms.client.ActiveMQTopic;
 import org.junit.jupiter.api.Test;
 
@@ -25,5 +28,22 @@ final class CoreLimitsTest extends CoreFixture {
         assertThatThrownBy(() -> context().createProducer().send(new ActiveMQTopic("jms.queue.orders"), "a"))
                 .isInstanceOf(InvalidDestinationRuntimeException.class)
                 .hasMessageContaining("is a queue");
+    }
+
+    @Test
+    void aSubscriberWithArtemisWildcardGetsEveryTopicBelowIt() {
+        JMSContext context = context();
+        context.setClientID("id");
+        Topic all = new ActiveMQTopic("jms.topic.s.#");
+        context.createDurableConsumer(all, "all").close();
+
+        for (String name : List.of("s.a", "sx", "t.a", "s.a.b")) {
+            context.createProducer().send(new ActiveMQTopic("jms.topic." + name), name);
+        }
+
+        JMSConsumer resumed = context.createDurableConsumer(all, "all");
+        assertThat(List.of(text(resumed), text(resumed))).containsExactly("s.a", "s.a.b");
+        assertThatThrownBy(() -> context.createConsumer(new ActiveMQTopic("jms.topic.*.a")))
+                .hasMessageContaining("wildcard before the last word");
     }
 }

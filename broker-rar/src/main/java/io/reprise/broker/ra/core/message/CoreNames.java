@@ -22,6 +22,7 @@ public record CoreNames(WireClient client, TemporaryNames temporaries, MessageId
     public static final String TEMPORARY_TOPIC_PREFIX = "jms.temptopic.";
 
     private static final Pattern TEMPORARY_PREFIX = Pattern.compile("^jms\\.temp(queue|topic)\\.");
+    private static final Pattern INNER_WILDCARD = Pattern.compile("(^|\\.)[#*]\\.");
     private static final Pattern REPLY_ADDRESS = Pattern.compile("(?:(temp-)?(queue|topic)://)?(.*)", Pattern.DOTALL);
 
     /** Parses a consumer's address. Its options follow a semicolon, because the client removes whatever follows a question mark. */
@@ -52,13 +53,36 @@ public record CoreNames(WireClient client, TemporaryNames temporaries, MessageId
         return TopicName.isTemporary(name) ? TopicName.of(name) : null;
     }
 
-    /** Returns the topic or topic filter that an address stands for. */
+    /** Returns the topic that an address stands for. */
     public String topic(String address) {
         TopicName temporary = temporary(address);
         if (temporary == null && hasTemporaryPrefix(address)) {
             throw new BrokerException(ErrorCode.NOT_FOUND, "Temporary destination '" + address + "' does not exist");
         }
         return temporary == null ? ArtemisNames.topic(address) : temporary.text();
+    }
+
+    /**
+     * Like {@link #topic}, for a subscriber. Artemis's {@code news.#} becomes {@code news.*}, which here matches every name that starts with
+     * {@code news.}. An address with a slash is in the broker's own syntax.
+     */
+    public String filter(String address) {
+        String topic = topic(address);
+        if (topic.equals("#")) {
+            return ">";
+        }
+        return topic.endsWith(".#") && !topic.contains("/") ? topic.substring(0, topic.length() - 1) + "*" : topic;
+    }
+
+    /** Refuses those of Artemis's wildcards that no filter can express. The subscriber would never get a message. */
+    public static void requireExpressible(String filter) {
+        if (!filter.contains("/") && INNER_WILDCARD.matcher(filter).find()) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_TOPIC,
+                    "subscribing to '" + filter + "'",
+                    "a wildcard before the last word",
+                    "'#' or '*' as the last word");
+        }
     }
 
     /** Returns null for an address that is not valid here. It may belong to another system, and only core consumers see it. */
