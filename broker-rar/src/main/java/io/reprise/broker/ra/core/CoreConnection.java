@@ -29,6 +29,9 @@ final class CoreConnection {
     /** How long a client has to show that it has noticed the end of its last consumer. */
     private static final Duration REACTION_TIME = Duration.ofSeconds(5);
 
+    /** An estimate of the heap that a consumer with a selector needs. */
+    private static final long CONSUMER_BYTES = 8 * 1024;
+
     final CoreProtocol protocol;
     final WireConnection wire;
     final RequestOrder order;
@@ -44,6 +47,7 @@ final class CoreConnection {
 
     private final Map<Long, CoreSession> sessions = new HashMap<>();
     private long packetCount;
+    private long consumerBytes;
     private boolean producer;
     private volatile VpnSpi vpn;
     private volatile String clientName;
@@ -102,11 +106,34 @@ final class CoreConnection {
     void requireRoom(String things, int count) {
         int limit = wire.context().settings().maxLinks();
         if (count >= limit) {
-            throw new BrokerException(ErrorCode.NOT_ALLOWED, "A connection may have " + limit + " " + things);
+            throw new BrokerException(
+                    ErrorCode.NOT_ALLOWED,
+                    "A connection may have " + limit + " " + things + "; see reprise.wire.maxLinks");
         }
     }
 
-    int consumerCount() {
+    /** Throws unless there is room for another consumer. Those beyond {@code maxLinks} are charged to the buffer budget. */
+    void requireRoomForConsumer() {
+        if (wire.context().settings().limitsCoreConsumers()) {
+            requireRoom("consumers", consumerCount());
+        }
+        chargeConsumers(1);
+    }
+
+    /** Brings the charge up to date for the present consumers and those about to be added. */
+    void chargeConsumers(int added) {
+        long bytes = CONSUMER_BYTES
+                * Math.max(
+                        0, consumerCount() + added - wire.context().settings().maxLinks());
+        if (bytes > consumerBytes) {
+            reserve(bytes - consumerBytes);
+        } else if (bytes < consumerBytes) {
+            wire.release(consumerBytes - bytes);
+        }
+        consumerBytes = bytes;
+    }
+
+    private int consumerCount() {
         return sessions.values().stream()
                 .mapToInt(session -> session.consumers.size())
                 .sum();
@@ -125,6 +152,7 @@ final class CoreConnection {
     /** The protocol has no closing handshake: a connection ends in an orderly way if its sessions have. */
     void sessionClosed(long channelId) {
         sessions.remove(channelId);
+        chargeConsumers(0);
         if (sessions.isEmpty()) {
             wire.expectClose(CloseReason.CLIENT_CLOSED);
         }

@@ -48,7 +48,7 @@ final class SessionConsumers {
 
     void create(SessionCreateConsumerMessage request) {
         long id = request.getID();
-        session.connection.requireRoom("consumers", session.connection.consumerCount());
+        session.connection.requireRoomForConsumer();
         if (consumers.containsKey(id) || dropReasons.containsKey(id)) {
             throw new BrokerException(ErrorCode.ALREADY_EXISTS, "The session already has consumer " + id);
         }
@@ -88,6 +88,7 @@ final class SessionConsumers {
         }
         Runnable finish = () -> session.run(request, () -> session.queues.closeFlow(request.getConsumerID()));
         String reason = dropReasons.remove(request.getConsumerID());
+        session.connection.chargeConsumers(0);
         if (reason == null) {
             finish.run();
         } else {

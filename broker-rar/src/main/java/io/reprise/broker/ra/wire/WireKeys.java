@@ -54,7 +54,7 @@ final class WireKeys {
             65_535,
             "",
             256,
-            "Sessions, and AMQP links, MQTT subscriptions, or core consumers and open XA branches, per connection.");
+            "Sessions, and AMQP links, MQTT subscriptions or open XA branches, per connection. If it is set, also core consumers.");
     static final Attribute<Long> MAX_UNCONFIRMED = number(
             "maxUnconfirmed",
             1,

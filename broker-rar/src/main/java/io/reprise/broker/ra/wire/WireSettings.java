@@ -19,8 +19,10 @@ import java.util.stream.Stream;
 public final class WireSettings {
     private final AttributeValues values;
     private final AllowedOrigins allowedOrigins;
+    private final boolean maxLinksSet;
 
-    private WireSettings(AttributeValues values, AllowedOrigins allowedOrigins) {
+    private WireSettings(AttributeValues values, AllowedOrigins allowedOrigins, boolean maxLinksSet) {
+        this.maxLinksSet = maxLinksSet;
         this.values = values;
         this.allowedOrigins = allowedOrigins;
     }
@@ -28,7 +30,9 @@ public final class WireSettings {
     /** Reads {@code reprise.wire.*} and the allowed origins. Throws {@code INVALID_PARAMETER}, naming each unknown name and bad value. */
     public static WireSettings read(Map<?, ?> properties) {
         WireSettings settings = new WireSettings(
-                WireKeys.ALL.readProperties(WireKeys.PREFIX, properties), AllowedOrigins.read(properties));
+                WireKeys.ALL.readProperties(WireKeys.PREFIX, properties),
+                AllowedOrigins.read(properties),
+                properties.containsKey(WireKeys.MAX_LINKS.name()));
         settings.listeners().forEach(settings::requireSecure);
         return settings;
     }
@@ -117,6 +121,11 @@ public final class WireSettings {
 
     public int maxLinks() {
         return number(WireKeys.MAX_LINKS);
+    }
+
+    /** Whether {@link #maxLinks} applies to core consumers. By default only the buffer budget limits them, because clients cache them. */
+    public boolean limitsCoreConsumers() {
+        return maxLinksSet;
     }
 
     public int maxUnconfirmed() {

@@ -3,11 +3,14 @@ package io.reprise.broker.ra.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.model.spi.wire.CloseReason;
 import jakarta.jms.InvalidDestinationRuntimeException;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Topic;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.apache.activemq.artemis.jms.client.ActiveMQTopic;
 import org.junit.jupiter.api.Test;
 
@@ -45,5 +48,21 @@ final class CoreLimitsTest extends CoreFixture {
         assertThat(List.of(text(resumed), text(resumed))).containsExactly("s.a", "s.a.b");
         assertThatThrownBy(() -> context.createConsumer(new ActiveMQTopic("jms.topic.*.a")))
                 .hasMessageContaining("wildcard before the last word");
+    }
+
+    @Test
+    void aConnectionMayCacheAConsumerPerRequestWithinTheBufferBudget() {
+        set("bufferSize", 1);
+        JMSContext context = context();
+
+        for (int request = 0; request < 300; request++) {
+            context.createProducer().setJMSCorrelationID("r" + request).send(orders, "reply");
+            assertThat(text(context.createConsumer(orders, "JMSCorrelationID = 'r" + request + "'")))
+                    .isEqualTo("reply");
+        }
+
+        assertThatThrownBy(() -> IntStream.range(0, 100).forEach(i -> context.createConsumer(orders)))
+                .isInstanceOf(JMSRuntimeException.class);
+        awaitClosed(CloseReason.LIMIT_EXCEEDED);
     }
 }
