@@ -155,6 +155,8 @@ final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHa
             }
             default -> {
                 wire.expectClose(CloseReason.UNAVAILABLE);
+                // A client that loses its socket while it recreates a session stalls until its call times out.
+                wire.restartHandshake();
                 wire.schedule(UNAVAILABLE_DELAY, () -> {
                     reply(
                             request,

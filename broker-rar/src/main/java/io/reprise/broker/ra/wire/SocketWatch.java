@@ -44,11 +44,25 @@ final class SocketWatch extends ChannelDuplexHandler {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        loginTimer = schedule(
-                settings.loginTimeout(),
-                () -> connection.disconnect(
-                        CloseReason.TIMEOUT,
-                        "No login within " + settings.loginTimeout().toMillis() + " ms"));
+        restartHandshake();
+    }
+
+    /** Gives the client the whole time and size limit of a login. */
+    void restartHandshake() {
+        cancel(loginTimer);
+        anonymousBytes = 0;
+        loginTimer = schedule(settings.loginTimeout(), this::loginTimedOut);
+    }
+
+    private void loginTimedOut() {
+        if (connection.isLoggingIn()) {
+            // The client has done its part. The broker may be waiting for the VPN's next owner.
+            loginTimer = schedule(settings.loginTimeout(), this::loginTimedOut);
+        } else {
+            connection.disconnect(
+                    CloseReason.TIMEOUT,
+                    "No login within " + settings.loginTimeout().toMillis() + " ms");
+        }
     }
 
     @Override

@@ -172,6 +172,7 @@ public final class WireConnection {
                 () -> context.logins().login(user == null ? "" : user, password, otherRoles, address),
                 admitted -> afterLogin(() -> {
                     client = admitted;
+                    watch.restartHandshake();
                     onSuccess.accept(admitted);
                 }),
                 failure -> afterLogin(() -> refused.accept(failure)));
@@ -182,6 +183,15 @@ public final class WireConnection {
         if (isOpen()) {
             callback.run();
         }
+    }
+
+    /** Starts the login timeout again, because it was the broker that was not ready. */
+    public void restartHandshake() {
+        watch.restartHandshake();
+    }
+
+    boolean isLoggingIn() {
+        return loggingIn;
     }
 
     boolean isLoggedIn() {

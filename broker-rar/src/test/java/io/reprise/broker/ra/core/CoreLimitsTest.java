@@ -3,14 +3,25 @@ package io.reprise.broker.ra.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.spi.access.Credentials;
 import io.reprise.broker.model.spi.wire.CloseReason;
+import io.reprise.broker.model.spi.wire.Protocol;
 import jakarta.jms.InvalidDestinationRuntimeException;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Topic;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.apache.activemq.artemis.core.protocol.core.impl.PacketImpl;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.activemq.artemis.jms.client.ActiveMQTopic;
 import org.junit.jupiter.api.Test;
 
@@ -64,5 +75,40 @@ final class CoreLimitsTest extends CoreFixture {
         assertThatThrownBy(() -> IntStream.range(0, 100).forEach(i -> context.createConsumer(orders)))
                 .isInstanceOf(JMSRuntimeException.class);
         awaitClosed(CloseReason.LIMIT_EXCEEDED);
+    }
+
+    @Test
+    void aReconnectingClientOutlastsTheLoginLimitsWhileTheBrokerIsUnavailable() throws InterruptedException {
+        set("loginTimeout", 2500);
+        AtomicInteger rejections = new AtomicInteger();
+        ActiveMQConnectionFactory factory = factory(RECONNECT);
+        factory.getServerLocator().addIncomingInterceptor((packet, connection) -> {
+            rejections.addAndGet(packet.getType() == PacketImpl.EXCEPTION ? 1 : 0);
+            return true;
+        });
+        JMSContext context = closedLater(factory.createContext());
+
+        reconnect(context, () -> until(() -> rejections.get() > 5));
+
+        assertThat(registry.closedCount(Protocol.CORE, CloseReason.TIMEOUT)).isZero();
+    }
+
+    @Test
+    void theLoginTimeoutDoesNotEndALoginThatWaitsForTheBroker() {
+        set("loginTimeout", 2500);
+        int port = port();
+        broker.broker().shared(Credentials.class, Credentials::new).setCheck((user, password) -> {
+            // Lasts until a connection that was opened later has timed out.
+            try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                assertThat(silent.getInputStream().read()).isEqualTo(-1);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return Optional.of(ClientIdentity.inServer(user));
+        });
+
+        context().createProducer().send(orders, "a");
+
+        assertThat(statistics("orders").spooledMsgCount()).isOne();
     }
 }
