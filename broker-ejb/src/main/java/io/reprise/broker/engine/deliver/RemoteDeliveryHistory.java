@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.collection.PackedMap;
+import io.reprise.broker.model.message.LargeBody;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -20,6 +21,7 @@ final class RemoteDeliveryHistory {
     private final PackedMap strikes = new PackedMap();
     private final Set<Long> suspects = new HashSet<>(0);
     private final TreeSet<Long> overAlarmThreshold = new TreeSet<>();
+    private final TreeSet<Long> oversized = new TreeSet<>();
     private final Map<Long, Map<EngineSession, Refusals>> refusals = new HashMap<>(0);
 
     private final ConsumerAnnotations annotations = new ConsumerAnnotations();
@@ -49,6 +51,17 @@ final class RemoteDeliveryHistory {
         return oldestOverAlarmThreshold()
                 .map(msgId -> "Message " + msgId + " was the oldest open delivery of " + strikes.getOrDefault(msgId, 0)
                         + " lost connections");
+    }
+
+    void markOversized(long msgId) {
+        oversized.add(msgId);
+    }
+
+    Optional<String> describeSkipAlarm() {
+        return oversized.stream()
+                .findFirst()
+                .map(msgId -> "Message " + msgId + " exceeds the " + LargeBody.MAX_WHOLE_BYTES
+                        + " bytes that its consumer can receive; " + oversized.size() + " skipped in all");
     }
 
     /** Counts a release, and returns how often this session has released the message. */
@@ -81,6 +94,7 @@ final class RemoteDeliveryHistory {
     void forget(long msgId) {
         annotations.forget(msgId);
         suspects.remove(msgId);
+        oversized.remove(msgId);
         if (strikes.remove(msgId)) {
             overAlarmThreshold.remove(msgId);
         }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.model.message.LargeBody;
 import java.util.function.Consumer;
 
 /** The ways of returning a delivery to its endpoint that only AMQP and MQTT consumers need. Thread-safe. */
@@ -62,6 +63,12 @@ record RemoteReturns(DispatchMonitor monitor, OfferTimer timer) {
      * message stays in flight until its session closes.
      */
     void withhold(EngineDelivery delivery) {
+        synchronized (monitor) {
+            if (delivery.ref().sizeBytes() > LargeBody.MAX_WHOLE_BYTES
+                    && monitor.messages().claims().isClaimedBy(delivery)) {
+                monitor.messages().remoteHistory().markOversized(delivery.msgId());
+            }
+        }
         long expirationMillis = delivery.expirationMillis();
         if (expirationMillis != 0
                 && expirationMillis <= monitor.context().clock().millis()) {

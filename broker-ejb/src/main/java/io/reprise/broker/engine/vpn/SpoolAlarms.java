@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.ConsumerAlarms;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
@@ -29,6 +30,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
         Set<Long> deadMessageQueues = deadMessageQueues(core);
         Map<String, String> held = new TreeMap<>();
         Map<String, String> consumersLost = new TreeMap<>();
+        Map<String, String> skipped = new TreeMap<>();
         Map<String, String> stalled = new TreeMap<>();
         long nowMillis = core.clock().millis();
         Map<String, String> failing = new TreeMap<>();
@@ -45,6 +47,8 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
                 held.put(endpoint.label(), count + " messages are held");
             }
             dispatch.describeStrikeAlarm().ifPresent(detail -> consumersLost.put(endpoint.label(), detail));
+            ConsumerAlarms consumers = new ConsumerAlarms(dispatch);
+            consumers.describeSkipped().ifPresent(detail -> skipped.put(endpoint.label(), detail));
             core.replays().stall(endpoint.id(), nowMillis).ifPresent(reason -> stalled.put(endpoint.label(), reason));
             dispatch.oldestOftenFailed()
                     .filter(msgId -> ConsumerPolicy.isUnlimited(dispatch))
@@ -66,6 +70,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
         setAlarms(AlarmCode.MESSAGES_HELD, held);
         setAlarms(AlarmCode.REDELIVERY_UNBOUNDED, failing);
         setAlarms(AlarmCode.CONSUMERS_LOST, consumersLost);
+        setAlarms(AlarmCode.MESSAGE_SKIPPED, skipped);
         setAlarms(AlarmCode.REPLAY_STALLED, stalled);
         setAlarms(AlarmCode.ENDPOINT_FILLING, filling);
         setAlarms(AlarmCode.DEAD_MESSAGE_QUEUE_FILLING, fillingDeadMessageQueues);

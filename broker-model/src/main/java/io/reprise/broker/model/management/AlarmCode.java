@@ -166,7 +166,12 @@ public enum AlarmCode {
     UPGRADE_UNFINISHED(
             "database",
             "The database is still at the previous release's format level, so features that need the new one are refused.",
-            "When every node runs the new release and you no longer need the way back, run `reprise upgrade finalize`.");
+            "When every node runs the new release and you no longer need the way back, run `reprise upgrade finalize`."),
+    @SinceLevel(2)
+    MESSAGE_SKIPPED(
+            "endpoint",
+            "A consumer has skipped a message that is too large for its protocol. The message stays on its endpoint.",
+            "Consume the message inside the server, or download its payload and delete it. The alarm clears when the message is gone.");
 
     private final String scope;
     private final String text;

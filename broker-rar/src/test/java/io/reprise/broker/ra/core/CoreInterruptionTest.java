@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.fixture.LargeMessages;
 import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -49,6 +50,9 @@ final class CoreInterruptionTest extends CoreFixture {
         assertThat(text(context().createConsumer(orders))).isEqualTo("b");
 
         awaitDepth("orders", 1);
+        until(() -> broker.ownerAlarms().activeCount(AlarmCode.MESSAGE_SKIPPED, "default") == 1);
+        broker.administration().purge(EndpointKind.QUEUE, "orders");
+        until(() -> broker.ownerAlarms().activeCount(AlarmCode.MESSAGE_SKIPPED, "default") == 0);
     }
 
     @Test
