@@ -23,6 +23,7 @@ final class DispatchMonitor {
     private final Traffic traffic = new Traffic();
     private final BoundFlows flows = new BoundFlows(traffic);
     private final WaitingSessions waiting = new WaitingSessions();
+    private final RemoteTurns turns = new RemoteTurns();
     private final VoidedDeliveries voided = new VoidedDeliveries();
     private final DispatchCounters counters = new DispatchCounters();
     private final RemovalRequests removalRequests = new RemovalRequests();
@@ -88,6 +89,10 @@ final class DispatchMonitor {
         return waiting;
     }
 
+    RemoteTurns turns() {
+        return turns;
+    }
+
     VoidedDeliveries voided() {
         return voided;
     }
@@ -147,12 +152,29 @@ final class DispatchMonitor {
         return flows.isActive(flow, config.settings()) && (!partitions.areUsed() || partitions.hasAny(flow));
     }
 
+    /** Returns whether a session may take a message if one is available. */
+    boolean mayTake(EngineSession session) {
+        return isReady(session) && !mustYield(session);
+    }
+
+    /** Selectors, partitions and a session's own groups decide by themselves who gets a message. */
+    private boolean mustYield(EngineSession session) {
+        return turns.isContested()
+                && !partitions.areUsed()
+                && session.flow().scan() == null
+                && turns.mustYield(
+                        session,
+                        (long) messages.free().size() + messages.buffers().size(),
+                        other -> other.flow().scan() == null && isReady(other))
+                && messages.groups().nextFor(session) == FreeMessages.NONE;
+    }
+
     /**
-     * Returns whether a session may take a message if one is available. A session waits until its failed or returned
+     * Returns whether a session may take a message when it is its turn. A session waits until its failed or returned
      * message is back on the endpoint. On an exclusive endpoint it also waits for the deliveries of other flows to end,
      * and for the outcome of slots whose deliveries are gone. Later messages would otherwise overtake them.
      */
-    boolean mayTake(EngineSession session) {
+    private boolean isReady(EngineSession session) {
         return !session.isEnded()
                 && context.mayPresent().getAsBoolean()
                 && isActive(session.flow())

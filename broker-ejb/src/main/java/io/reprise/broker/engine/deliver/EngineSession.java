@@ -42,6 +42,7 @@ final class EngineSession implements ConsumerSession {
     private volatile @Nullable Runnable onClosed;
     private volatile boolean signalled;
     private volatile boolean closed;
+    private volatile boolean takesTurns;
     private volatile @Nullable EngineConnection connection;
 
     EngineSession(EndpointDispatch dispatch, EngineFlow flow) {
@@ -60,6 +61,19 @@ final class EngineSession implements ConsumerSession {
 
     void markRemote(EngineConnection remote) {
         connection = remote;
+    }
+
+    /** Whether it is certain to take the messages that other sessions leave for it; see {@link RemoteTurns}. */
+    boolean takesTurns() {
+        return takesTurns && !closed;
+    }
+
+    void takesTurns(boolean now) {
+        boolean leaves = takesTurns && !now;
+        takesTurns = now;
+        if (leaves) {
+            dispatcher.leaveTurns(this);
+        }
     }
 
     boolean isRemote() {

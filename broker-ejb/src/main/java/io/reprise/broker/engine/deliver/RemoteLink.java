@@ -129,6 +129,8 @@ final class RemoteLink implements RemoteSession {
 
     @Override
     public void request(int credit, boolean drain) {
+        // A drain must not report an empty endpoint because it was not its turn.
+        session.takesTurns(credit > 0 && !drain);
         if (drain != draining) {
             draining = drain;
             drainsEmpty = drain;

@@ -31,6 +31,9 @@ final class SessionDispatcher {
         List<EngineSession> toWake;
         synchronized (monitor) {
             monitor.waiting().clearSignal(session);
+            if (session.takesTurns()) {
+                monitor.turns().join(session);
+            }
             msgId = monitor.mayTake(session) && session.flow().scan() == null
                     ? monitor.messages()
                             .claimNext(
@@ -38,7 +41,13 @@ final class SessionDispatcher {
                                     prefetch(session),
                                     monitor.waiting().idleCount())
                     : FreeMessages.NONE;
-            boolean affectsOthers = !monitor.messages().buffers().isEmpty(session)
+            if (msgId != FreeMessages.NONE
+                    && msgId != MessageStateTable.SEARCHING
+                    && !monitor.turns().isEmpty()) {
+                monitor.turns().taken(session, !monitor.messages().hasAny());
+            }
+            boolean affectsOthers = monitor.turns().isContested()
+                    || !monitor.messages().buffers().isEmpty(session)
                     || monitor.messages().groups().isUsed();
             toWake = affectsOthers ? monitor.sessionsToWake() : List.of();
         }
@@ -46,9 +55,11 @@ final class SessionDispatcher {
         return msgId;
     }
 
-    /** Prefetching is off while any flow has a selector, because selectors see only free messages. */
+    /** Prefetching is off while any flow has a selector, because selectors see only free messages, and while sessions take turns. */
     private int prefetch(EngineSession session) {
-        return monitor.messages().free().hasScans() ? 0 : session.flow().prefetch(monitor.config());
+        return monitor.messages().free().hasScans() || monitor.turns().isContested()
+                ? 0
+                : session.flow().prefetch(monitor.config());
     }
 
     /** Returns the next free message that a session's selector has not examined, or null. The message stays free. */
@@ -146,12 +157,21 @@ final class SessionDispatcher {
 
     /** Unregisters a waiting session, and passes any signal that it had on to the next. */
     void stopWaiting(EngineSession session) {
-        monitor.change(() -> monitor.waiting().remove(session));
+        monitor.change(() -> {
+            monitor.waiting().remove(session);
+            monitor.turns().leave(session);
+        });
+    }
+
+    /** Gives a remote session's share of the messages to the others. */
+    void leaveTurns(EngineSession session) {
+        monitor.change(() -> monitor.turns().leave(session));
     }
 
     /** Unregisters a closed session, and returns its prefetched messages uncounted. */
     void sessionClosed(EngineSession session) {
         monitor.changeAndWakeAll(() -> {
+            monitor.turns().leave(session);
             monitor.waiting().remove(session);
             monitor.messages().sessionClosed(session);
         });

@@ -14,12 +14,15 @@ import io.reprise.broker.ra.adapter.WireProtocols;
 import io.reprise.broker.ra.wire.WireHost;
 import io.reprise.broker.ra.wire.WireServer;
 import io.reprise.broker.ra.wire.WireSettings;
+import jakarta.jms.ConnectionFactory;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -87,6 +90,18 @@ public final class TwoNodes implements AfterEachCallback {
                 "reprise.wire.core.port",
                 "0"));
         return closedLater(WireProtocols.start(broker, settings, WireHost.plain(Thread::new)));
+    }
+
+    /** @param options those of the client's URL, each starting with {@code &} */
+    public ConnectionFactory core(int node, String options) {
+        return closedLater(new ActiveMQConnectionFactory(
+                "tcp://127.0.0.1:" + port(node, Protocol.CORE) + "?useEpoll=false&useKQueue=false" + options,
+                "ann",
+                "secret"));
+    }
+
+    public ConnectionFactory amqp(int node, String query) {
+        return new JmsConnectionFactory("ann", "secret", "amqp://127.0.0.1:" + port(node, Protocol.AMQP) + query);
     }
 
     public void put(int node, String text) {

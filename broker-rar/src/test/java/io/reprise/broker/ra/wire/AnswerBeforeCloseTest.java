@@ -22,8 +22,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
-import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
-import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -173,9 +171,7 @@ class AnswerBeforeCloseTest {
         nodes.listenThrough(1, outcomes.decorate(nodes.node(1).broker()));
         nodes.put(0, "a");
         outcomes.hold();
-        ConnectionFactory factory = protocol == Protocol.CORE
-                ? core("")
-                : new JmsConnectionFactory("ann", "secret", "amqp://127.0.0.1:" + nodes.port(1, Protocol.AMQP));
+        ConnectionFactory factory = protocol == Protocol.CORE ? core("") : nodes.amqp(1, "");
         JMSContext context = nodes.closedLater(factory.createContext(sessionMode));
         JMSConsumer consumer = context.createConsumer(context.createQueue("orders"));
         return CompletableFuture.supplyAsync(
@@ -192,10 +188,6 @@ class AnswerBeforeCloseTest {
     }
 
     private ConnectionFactory core(String options) {
-        return nodes.closedLater(new ActiveMQConnectionFactory(
-                "tcp://127.0.0.1:" + nodes.port(1, Protocol.CORE)
-                        + "?useEpoll=false&useKQueue=false&blockOnAcknowledge=true" + options,
-                "ann",
-                "secret"));
+        return nodes.core(1, "&blockOnAcknowledge=true" + options);
     }
 }

@@ -141,6 +141,8 @@ final class HostedSession {
                     // consumes.
                     if (sent < limit && drain && connection == null) {
                         drained();
+                    } else if (session instanceof RemoteSession remote) {
+                        remote.request(0, drain);
                     }
                     return;
                 }
