@@ -7,6 +7,8 @@ import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.FlowEnd;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  * state is volatile.
  */
 public abstract class EngineFlow implements ConsumerFlow, WebhookFlow, Revocable {
+    private static final int DEFAULT_MAX_UNACKED =
+            EndpointSettings.defaults(EndpointKind.QUEUE).maxDeliveredUnackedMsgsPerFlow();
+    private static final long STALL_MILLIS = 10_000;
+
     private final EndpointDispatch dispatch;
     private final BindRequest request;
     private final ClientCounters client;
@@ -38,6 +45,7 @@ public abstract class EngineFlow implements ConsumerFlow, WebhookFlow, Revocable
     private volatile boolean closed;
     private volatile Optional<FlowEnd> end = Optional.empty();
     private volatile Optional<String> webhookOutage = Optional.empty();
+    private final AtomicInteger enlisted = new AtomicInteger();
     private final AtomicBoolean unbindCounted = new AtomicBoolean();
     // The following fields are guarded by the dispatch monitor.
     private int inFlight;
@@ -46,6 +54,8 @@ public abstract class EngineFlow implements ConsumerFlow, WebhookFlow, Revocable
     private long presented;
     private long redelivered;
     private long acknowledged;
+    private long acknowledgedAtCheck;
+    private long atLimitSinceMillis = Long.MAX_VALUE;
 
     protected EngineFlow(EndpointDispatch dispatch, BindRequest request, ClientCounters client) {
         this.client = client;
@@ -246,8 +256,28 @@ public abstract class EngineFlow implements ConsumerFlow, WebhookFlow, Revocable
         return inFlight;
     }
 
+    /**
+     * The default limit leaves out the messages that a remote client has accepted in its open transaction, or the client could never reach
+     * its commit. The listeners charge those to the memory budget.
+     */
     boolean hasCapacity(int maxUnacked) {
-        return inFlight < maxUnacked;
+        return inFlight - (maxUnacked == DEFAULT_MAX_UNACKED ? enlisted.get() : 0) < maxUnacked;
+    }
+
+    /** Changes the number of deliveries in a remote client's open transaction. Does not need the dispatch monitor. */
+    void addEnlisted(int deliveries) {
+        enlisted.addAndGet(deliveries);
+    }
+
+    /** Whether the flow has been at its limit for a while without acknowledging anything. Call it periodically. */
+    boolean isStalled(int maxUnacked, long nowMillis) {
+        if (hasCapacity(maxUnacked) || acknowledged != acknowledgedAtCheck) {
+            acknowledgedAtCheck = acknowledged;
+            atLimitSinceMillis = Long.MAX_VALUE;
+            return false;
+        }
+        atLimitSinceMillis = Math.min(atLimitSinceMillis, nowMillis);
+        return nowMillis - atLimitSinceMillis >= STALL_MILLIS;
     }
 
     void incrementInFlight() {

@@ -173,12 +173,16 @@ final class RemoteLink implements RemoteSession {
             answered(delivery);
             delivery.enlist();
             connection.enlisted().add(delivery);
+            session.flow().addEnlisted(1);
+            session.dispatch().sessionDispatcher().forwardSignal();
         }
     }
 
     private void answered(EngineDelivery delivery) {
         synchronized (connection) {
-            connection.enlisted().remove(delivery);
+            if (connection.enlisted().remove(delivery)) {
+                session.flow().addEnlisted(-1);
+            }
             if (open.remove(delivery)) {
                 gate.answered(delivery);
             }

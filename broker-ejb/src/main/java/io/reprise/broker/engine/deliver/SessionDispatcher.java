@@ -128,7 +128,7 @@ final class SessionDispatcher {
         }
     }
 
-    /** Signals another session, because this one may have been woken for a message that it does not match. */
+    /** Signals a session that can take a message, as when this one was woken for a message that it does not match. */
     void forwardSignal() {
         monitor.change(() -> {});
     }

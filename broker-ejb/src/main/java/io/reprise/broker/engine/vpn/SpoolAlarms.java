@@ -31,6 +31,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
         Map<String, String> held = new TreeMap<>();
         Map<String, String> consumersLost = new TreeMap<>();
         Map<String, String> skipped = new TreeMap<>();
+        Map<String, String> atLimit = new TreeMap<>();
         Map<String, String> stalled = new TreeMap<>();
         long nowMillis = core.clock().millis();
         Map<String, String> failing = new TreeMap<>();
@@ -49,6 +50,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
             dispatch.describeStrikeAlarm().ifPresent(detail -> consumersLost.put(endpoint.label(), detail));
             ConsumerAlarms consumers = new ConsumerAlarms(dispatch);
             consumers.describeSkipped().ifPresent(detail -> skipped.put(endpoint.label(), detail));
+            consumers.describeStalledFlow(nowMillis).ifPresent(detail -> atLimit.put(endpoint.label(), detail));
             core.replays().stall(endpoint.id(), nowMillis).ifPresent(reason -> stalled.put(endpoint.label(), reason));
             dispatch.oldestOftenFailed()
                     .filter(msgId -> ConsumerPolicy.isUnlimited(dispatch))
@@ -71,6 +73,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
         setAlarms(AlarmCode.REDELIVERY_UNBOUNDED, failing);
         setAlarms(AlarmCode.CONSUMERS_LOST, consumersLost);
         setAlarms(AlarmCode.MESSAGE_SKIPPED, skipped);
+        setAlarms(AlarmCode.CONSUMER_AT_LIMIT, atLimit);
         setAlarms(AlarmCode.REPLAY_STALLED, stalled);
         setAlarms(AlarmCode.ENDPOINT_FILLING, filling);
         setAlarms(AlarmCode.DEAD_MESSAGE_QUEUE_FILLING, fillingDeadMessageQueues);

@@ -171,7 +171,12 @@ public enum AlarmCode {
     MESSAGE_SKIPPED(
             "endpoint",
             "A consumer has skipped a message that is too large for its protocol. The message stays on its endpoint.",
-            "Consume the message inside the server, or download its payload and delete it. The alarm clears when the message is gone.");
+            "Consume the message inside the server, or download its payload and delete it. The alarm clears when the message is gone."),
+    @SinceLevel(2)
+    CONSUMER_AT_LIMIT(
+            "endpoint",
+            "For ten seconds, a consumer has been at a limit of 1,000 or more unacknowledged messages, and others are waiting.",
+            "Let the application acknowledge or commit more often, or raise the endpoint's `maxDeliveredUnackedMsgsPerFlow`.");
 
     private final String scope;
     private final String text;

@@ -58,8 +58,9 @@ final class LocalTransaction {
         unit.acknowledge(delivery);
     }
 
-    /** Registers an action that learns whether the transaction committed. */
+    /** Registers the action that settles a delivery once it is known whether the transaction committed. */
     void onCompletion(Consumer<Boolean> action) {
+        reservedBytes += connection.transport().wire().reserveEnlisted();
         completions.add(action);
     }
 

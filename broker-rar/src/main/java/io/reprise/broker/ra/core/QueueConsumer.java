@@ -214,7 +214,7 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
             } else if (transaction == null) {
                 session.connection.order.acceptances().add(receiver(), token, null);
             } else {
-                transaction.acknowledge(receiver(), token);
+                transaction.acknowledge(receiver(), token, wire, receiver().isLive() ? 0 : wire.reserveEnlisted());
             }
         }
         return true;

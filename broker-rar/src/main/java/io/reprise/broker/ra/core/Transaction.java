@@ -37,7 +37,9 @@ final class Transaction {
         }
     }
 
-    synchronized void acknowledge(NetworkReceiver receiver, long token) {
+    /** Adds an acknowledgement, and takes over the bytes that the connection has reserved for it. */
+    synchronized void acknowledge(NetworkReceiver receiver, long token, WireConnection wire, long bytes) {
+        reservedBytes.merge(wire, bytes, Long::sum);
         Delivery delivery = receiver.apply(token, DeliveryAction.ENLIST);
         if (delivery != null) {
             unit.acknowledge(delivery);

@@ -42,6 +42,10 @@ import org.jspecify.annotations.Nullable;
 public final class WireConnection {
     static final String INTERNAL_ERROR = "Internal error; see the server log";
     private static final System.Logger LOG = SafeLogger.of(WireConnection.class);
+
+    /** An estimate of the heap that the broker needs for a delivery in an open transaction. */
+    private static final int ENLISTED_DELIVERY_BYTES = 512;
+
     private static final int MAX_WAITING_CALLS = 512;
     private static final int WRITES_PER_FLUSH = 256;
 
@@ -256,6 +260,14 @@ public final class WireConnection {
         inbound.add(bytes);
         inbound.relieve();
         return !unregistered && context.budget().reserve(this, bytes);
+    }
+
+    /** Reserves memory for a delivery that the client accepts in a transaction, or disconnects. Returns the bytes to release. */
+    public long reserveEnlisted() {
+        if (!reserve(ENLISTED_DELIVERY_BYTES)) {
+            disconnectOverBudget();
+        }
+        return ENLISTED_DELIVERY_BYTES;
     }
 
     public void release(long bytes) {

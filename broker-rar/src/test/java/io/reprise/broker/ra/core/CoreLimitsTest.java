@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.access.Credentials;
 import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.model.spi.wire.Protocol;
+import io.reprise.broker.model.topic.TopicName;
 import jakarta.jms.InvalidDestinationRuntimeException;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
@@ -110,5 +113,23 @@ final class CoreLimitsTest extends CoreFixture {
         context().createProducer().send(orders, "a");
 
         assertThat(statistics("orders").spooledMsgCount()).isOne();
+    }
+
+    @Test
+    void oneAcknowledgementCoversMoreMessagesThanTheDefaultLimit() {
+        WorkUnit unit = new WorkUnit();
+        IntStream.range(0, 10_500)
+                .forEach(i -> unit.publish(
+                        Message.to(TopicName.queueTopic("orders")).text("m").build()));
+        broker.vpn().commit(unit).orThrow();
+        JMSContext context = context("", JMSContext.CLIENT_ACKNOWLEDGE);
+        JMSConsumer consumer = context.createConsumer(orders);
+
+        for (int i = 0; i < 10_500; i++) {
+            assertThat(text(consumer)).as("message %d", i).isEqualTo("m");
+        }
+        context.acknowledge();
+
+        awaitDepth("orders", 0);
     }
 }
