@@ -130,7 +130,16 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
 
     @Override
     public void onEnd(FlowEnd end) {
-        wire.execute(() -> fail(new BrokerException(end.code(), end.reason())));
+        BrokerException cause = new BrokerException(end.code(), end.reason());
+        wire.execute(() -> {
+            if (streamsAcknowledgedBody()) {
+                // Closing only the consumer would store the acknowledgement of a message whose body the client never
+                // gets.
+                session.connection.unavailable(cause);
+            } else {
+                fail(cause);
+            }
+        });
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.fixture.LargeMessages;
 import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
@@ -73,6 +74,26 @@ final class CoreInterruptionTest extends CoreFixture {
         assertThat(body.length()).isEqualTo(LARGE_BYTES);
         assertThat(((TextMessage) all.nextElement()).getText()).isEqualTo("next");
         assertThat(all.hasMoreElements()).isFalse();
+    }
+
+    @Test
+    void aHalfSentMessageStaysOnItsQueueWhenTheBrokerEndsItsConsumer() {
+        LargeMessages.publish(vpn, "orders", LARGE_BYTES);
+        JMSContext context = context("&blockOnAcknowledge=true", JMSContext.AUTO_ACKNOWLEDGE);
+        CompletableFuture<JMSException> failure = new CompletableFuture<>();
+        context.setExceptionListener(failure::complete);
+        assertThat(context.createConsumer(orders).receive(WAIT_MILLIS)).isNotNull();
+
+        broker.administration()
+                .changeEndpoint(
+                        EndpointKind.QUEUE,
+                        "orders",
+                        EndpointSettings.standard(EndpointKind.QUEUE).with(Map.of("permission", "no-access")),
+                        -1);
+
+        assertThat(failure).succeedsWithin(Duration.ofMillis(WAIT_MILLIS));
+        broker.flush("default");
+        assertThat(statistics("orders").spooledMsgCount()).isOne();
     }
 
     private Enumeration<?> browse(JMSContext context) {
