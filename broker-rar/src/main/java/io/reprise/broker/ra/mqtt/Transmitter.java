@@ -9,9 +9,11 @@ import io.reprise.broker.model.publish.WorkUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,11 +27,18 @@ final class Transmitter {
     private static final int MAX_IN_FLIGHT = 1024;
     private static final long MAX_WAITING_BYTES = 1 << 20;
 
+    /** MQTT 3.1.1 has no Receive Maximum. With this many unfinished, Mosquitto confirms further messages and drops them. */
+    private static final int MAX_QOS_2_IN_VERSION_3 = 20;
+
     private final SessionContext context;
     private final Client client;
     private final Consumer<MqttException> close;
     private final Map<Integer, InFlightPublish> inFlight = new HashMap<>();
     private final List<InFlightPublish> interrupted = new ArrayList<>(0);
+
+    /** The packet ids for which this connection has sent PUBLISH at QoS 2 or PUBREL, and awaits PUBCOMP. */
+    private final Set<Integer> unfinishedAtQos2 = new HashSet<>(0);
+
     private final Map<String, Integer> aliases = new HashMap<>();
     private final OrderedActions packets = new OrderedActions();
     private final ExpiryHolds holds;
@@ -55,6 +64,7 @@ final class Transmitter {
                     inFlight.put(flight.packetId, flight);
                     sequence = flight.sequence;
                     if (flight.state == InFlightPublish.State.RELEASED) {
+                        unfinishedAtQos2.add(flight.packetId);
                         sendRelease(flight.packetId, Reason.SUCCESS, false);
                     } else {
                         interrupted.add(flight);
@@ -75,6 +85,7 @@ final class Transmitter {
     boolean hasRoom() {
         return inFlight.size() - interrupted.size()
                         < Math.min(MAX_IN_FLIGHT, client.request().receiveMaximum())
+                && (client.packets().version5() || unfinishedAtQos2.size() < MAX_QOS_2_IN_VERSION_3)
                 && isWritable();
     }
 
@@ -131,6 +142,9 @@ final class Transmitter {
         InFlightPublish flight = resumed == null ? allocate(publish.qos(), message) : resumed;
         interrupted.remove(flight);
         flight.state = InFlightPublish.State.PUBLISHED;
+        if (flight.qos == 2) {
+            unfinishedAtQos2.add(flight.packetId);
+        }
         boolean duplicate = resumed != null;
         if (pending != null) {
             flight.delivery = pending.withoutContent();
@@ -213,6 +227,7 @@ final class Transmitter {
     private void release(InFlightPublish flight) {
         holds.end(flight.message, unit);
         flight.state = InFlightPublish.State.RELEASED;
+        unfinishedAtQos2.add(flight.packetId);
         flight.sequence = ++sequence;
         store(flight, unit);
         sendRelease(flight.packetId, Reason.SUCCESS, context.isPersistent());
@@ -221,6 +236,7 @@ final class Transmitter {
     private void finish(InFlightPublish flight) {
         holds.end(flight.message, unit);
         inFlight.remove(flight.packetId);
+        unfinishedAtQos2.remove(flight.packetId);
         if (flight.stored) {
             unit.change(context.store().remove(flight.key()));
         }

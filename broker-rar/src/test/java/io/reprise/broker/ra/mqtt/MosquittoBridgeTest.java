@@ -4,6 +4,8 @@ import static io.reprise.broker.model.testing.MqttPeer.CLEAN;
 import static io.reprise.broker.model.testing.MqttPeer.RETAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.wire.Protocol;
 import io.reprise.broker.model.testing.MqttPeer;
 import java.io.IOException;
@@ -12,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,8 +31,28 @@ class MosquittoBridgeTest extends MqttFixture {
     @ParameterizedTest
     @ValueSource(strings = {"", "bridge_protocol_version mqttv50"})
     void everyMessageCrossesOnceAndStaysRetained(String option) throws Exception {
+        bridge(option, 1, edge -> exchange(edge, clean("central")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "try_private false", "bridge_protocol_version mqttv50"})
+    void aBurstAtQos2ArrivesWhole(String option) throws Exception {
+        bridge(option, 2, edge -> {
+            edge.subscribe("x/#", 1);
+            WorkUnit burst = new WorkUnit();
+            IntStream.range(0, 100).forEach(i -> burst.publish(TestVpn.message("x/down", "" + i)));
+
+            engine.vpn().commit(burst).orThrow();
+
+            for (int i = 0; i < 100; i++) {
+                assertThat(edge.receive()).hasToString("x/down q1 " + i);
+            }
+        });
+    }
+
+    private void bridge(String option, int qos, ThrowingConsumer<MqttPeer> test) throws Exception {
         int edgePort = freePort();
-        Process mosquitto = startMosquitto(edgePort, option);
+        Process mosquitto = startMosquitto(edgePort, qos, option);
         try {
             eventually(() -> sessions()
                     .find(VPN, "edge")
@@ -37,7 +60,7 @@ class MosquittoBridgeTest extends MqttFixture {
                     .isPresent());
             try (MqttPeer edge = new MqttPeer(edgePort, 5)) {
                 edge.connect("device", "any", "any", CLEAN, "", "");
-                exchange(edge, clean("central"));
+                test.accept(edge);
             }
         } finally {
             mosquitto.destroyForcibly().waitFor();
@@ -74,7 +97,7 @@ class MosquittoBridgeTest extends MqttFixture {
         }
     }
 
-    private Process startMosquitto(int edgePort, String option) throws IOException {
+    private Process startMosquitto(int edgePort, int qos, String option) throws IOException {
         Path configuration = Files.writeString(
                 folder.resolve("mosquitto.conf"), """
                 listener %d 127.0.0.1
@@ -85,9 +108,9 @@ class MosquittoBridgeTest extends MqttFixture {
                 remote_clientid edge
                 remote_username ann
                 remote_password secret
-                topic x/# both 1
+                topic x/# both %d
                 %s
-                """.formatted(edgePort, port(Protocol.MQTT), option));
+                """.formatted(edgePort, port(Protocol.MQTT), qos, option));
         return new ProcessBuilder("/usr/sbin/mosquitto", "-c", configuration.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(Path.of("target", "mosquitto.log").toFile())

@@ -375,4 +375,26 @@ class MqttDeliveryTest extends MqttFixture {
         engine.store(VPN).failReads(false);
         assertThat(subscriber.receive().payload()).hasSize(400_000);
     }
+
+    @Test
+    void version3ClientHasAtMostTwentyUnfinishedMessagesAtQos2() throws IOException {
+        MqttPeer subscriber = connect(4, "sub", 0, "");
+        subscriber.subscribe("t", 2);
+        subscriber.subscribe("marker", 0);
+        MqttPeer publisher = clean("pub");
+        for (int i = 1; i <= 30; i++) {
+            publisher.publish("t", 2, "" + i);
+        }
+        int lastId = 0;
+        for (int i = 1; i <= 20; i++) {
+            lastId = subscriber.read().id();
+            subscriber.acknowledge(MqttPeer.PUBREC, lastId);
+            assertThat(subscriber.reply()).hasToString("PUBREL");
+        }
+
+        publisher.publish("marker", 0, "full");
+        assertThat(subscriber.read()).hasToString("marker q0 full");
+        subscriber.acknowledge(MqttPeer.PUBCOMP, lastId);
+        assertThat(subscriber.read()).hasToString("t q2 21");
+    }
 }
