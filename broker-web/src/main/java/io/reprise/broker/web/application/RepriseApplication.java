@@ -130,7 +130,7 @@ public final class RepriseApplication extends Application {
                 new MediaTypeWeights(),
                 new RequestTarget(),
                 new DestinationPath(),
-                new ToolPaths(source),
+                new ToolPaths(source, clock),
                 new DuplicateHeaderFilter(),
                 new ConditionalHeaders(),
                 new BrokerExceptionMapper(),

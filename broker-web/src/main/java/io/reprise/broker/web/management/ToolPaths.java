@@ -21,6 +21,7 @@ import jakarta.ws.rs.container.PreMatching;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -32,26 +33,48 @@ import java.util.stream.Stream;
 /**
  * Accepts two habits of SEMP tools at the server's root: Ansible's private API prefixes, and the {@code +} that Ansible and KEDA send for
  * a space. A {@code +} means a space only if the name does not exist as written and does exist with spaces. If both exist, a
- * request that changes something is refused, because its repetition would reach the other object. Stateless.
+ * request that changes something is refused, because its repetition would reach the other object. So is a deletion soon after the
+ * name with the plus was deleted. Thread-safe.
  */
 @PreMatching
 @Priority(Priorities.USER + 1)
 public final class ToolPaths implements ContainerRequestFilter {
     private static final Pattern PRIVATE_API = Pattern.compile("^/SEMP/v2/__private_(config|monitor|action)__/");
     private static final Pattern IN_VPN = Pattern.compile("(/SEMP/v2/(config|monitor|action)/msgVpns/)(.*\\+.*)");
+    private static final Pattern CONFIGURED_WITH_PLUS = Pattern.compile("/SEMP/v2/config/msgVpns/(.*(\\+|%2[Bb]).*)");
     private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
 
     private final BrokerSource source;
+    private final InstantSource clock;
 
-    public ToolPaths(BrokerSource source) {
+    public ToolPaths(BrokerSource source, InstantSource clock) {
         this.source = source;
+        this.clock = clock;
     }
 
     @Override
     public void filter(ContainerRequestContext request) {
-        if (request.getProperty(RequestTarget.AT_ROOT) == null) {
-            return;
+        String path = request.getProperty(RequestTarget.AT_ROOT) == null
+                ? request.getUriInfo().getRequestUri().getRawPath()
+                : rewrite(request);
+        if (request.getMethod().equals("DELETE") && request.getSecurityContext().isUserInRole(Roles.ADMIN)) {
+            rememberDeletion(path);
         }
+    }
+
+    private DeletedNames deleted() {
+        return source.broker().shared(DeletedNames.class, DeletedNames::new);
+    }
+
+    private void rememberDeletion(String path) {
+        Matcher object = CONFIGURED_WITH_PLUS.matcher(path);
+        if (object.find() && exists(object.group(1))) {
+            deleted().add(segments(object.group(1)), clock.instant());
+        }
+    }
+
+    /** Returns the path that the request has afterwards. */
+    private String rewrite(ContainerRequestContext request) {
         URI uri = request.getUriInfo().getRequestUri();
         String written = PRIVATE_API.matcher(uri.getRawPath()).replaceFirst("/SEMP/v2/$1/");
         String path = mayListNames(request) ? withSpaces(written, request.getMethod()) : written;
@@ -59,6 +82,7 @@ public final class ToolPaths implements ContainerRequestFilter {
             request.setRequestUri(URI.create(uri.getScheme() + "://" + uri.getRawAuthority() + path
                     + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery())));
         }
+        return path;
     }
 
     /** This filter runs before the role check, whose refusal quotes the path and would show whether the name exists. */
@@ -80,22 +104,26 @@ public final class ToolPaths implements ContainerRequestFilter {
         }
         String first = end < 0 ? names : names.substring(0, end);
         String spaced = first.replace("+", "%20");
-        if (!exists(first)) {
+        boolean mayBeRepeated = method.equals("DELETE") && deleted().contains(segments(first), clock.instant());
+        if (!exists(first) && !mayBeRepeated) {
             return exists(spaced) ? parts.group(1) + names.replace("+", "%20") : path;
         }
         if (!READS.contains(method) && exists(spaced)) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER,
                     "the path " + first,
-                    "ambiguous, because the name exists both with a plus and with a space",
+                    "ambiguous, because the name exists with a space, and exists or was just deleted with a plus",
                     "%2B for a plus, or %20 for a space");
         }
         return path;
     }
 
+    private static List<String> segments(String path) {
+        return Arrays.stream(path.split("/")).map(ToolPaths::decode).toList();
+    }
+
     private boolean exists(String path) {
-        List<String> segments =
-                Arrays.stream(path.split("/")).map(ToolPaths::decode).toList();
+        List<String> segments = segments(path);
         return segments.size() == 1
                 ? source.broker().vpnNames().contains(segments.get(0))
                 : exists(segments.get(0), segments.subList(1, segments.size()));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.web.HttpCalls;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -137,5 +138,30 @@ class AnsibleRequestsTest {
         assertThat(ok("PUT", trim, body).data()).containsKey("trimmedMsgCount");
         assertThat(server.as("monitor").atServerRoot().json("PUT", trim, body).status())
                 .isEqualTo(403);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/default/queues, queueName",
+        "/default/queues/q/subscriptions, subscriptionTopic",
+        "/default/clientUsernames, clientUsername"
+    })
+    void aRepeatedDeletionDoesNotReachTheNameWithASpace(String collection, String key) {
+        String path = VPNS + collection;
+        ok("POST", QUEUES, "{'queueName':'q'}");
+        for (String name : List.of("a+b", "c+d", "c d", "e+f", "e f")) {
+            ok("POST", path, "{'" + key + "':'" + name + "'}");
+        }
+        ok("DELETE", path + "/a+b", "");
+        ok("POST", path, "{'" + key + "':'a b'}");
+        ok("DELETE", path + "/c%2bd", "");
+        assertThat(server.as("admin").delete(path + "/e+f").status()).isEqualTo(200);
+
+        for (String name : List.of("/a+b", "/c+d", "/e+f")) {
+            assertThat(ansible().delete(path + name).text()).contains("ambiguous");
+            ok("GET", path + name.replace("+", "%20"), "");
+        }
+        server.advanceClock(Duration.ofMinutes(11));
+        ok("DELETE", path + "/a+b", "");
     }
 }
