@@ -73,7 +73,8 @@ export const VPNS = {
   noun: "VPN",
   title: "VPNs",
   about: "Each VPN is an isolated set of topics, endpoints and access rules.",
-  deletion: "Its snapshots and access rules are deleted too. It must have no endpoints, messages or replay log.",
+  deletion:
+    "Its snapshots, message history, duplicate ids and access rules are deleted too. It must have no endpoints, messages or replay log.",
 };
 
 /** @type {Kind} */

@@ -12,8 +12,10 @@ import { Table, textColumn } from "../../ui/table.js";
 
 const ALL = "SEMP/v2/config/definitions";
 const MAX_ROWS = 500;
+const MAX_WARNINGS = 5;
 const CONFLICT_POLICIES = {
   fail: "Report a conflict",
+  merge: "Change only the settings that it names",
   keep: "Keep the existing settings",
   replace: "Replace the settings",
 };
@@ -125,11 +127,12 @@ async function plan(body, query) {
   // The import is conditional on this version, so it cannot make changes that the plan did not show.
   // A compressing proxy may have weakened the tag.
   const version = (await request("GET", ALL)).headers.get("ETag")?.replace(/^W\//, "") ?? "*";
-  const { data } = await requestJson("PUT", ALL, { body, query: { ...query, dryRun: true } });
+  const { data, meta } = await requestJson("PUT", ALL, { body, query: { ...query, dryRun: true } });
   const total = data.createCount + data.changeCount + data.deleteCount;
   const rows = Object.keys(TONES).flatMap((action) =>
     data.changes.filter((/** @type {Row} */ change) => change.action === action),
   );
+  const { warnings = [] } = meta;
   const summary = [
     stats({
       Create: number(data.createCount),
@@ -138,6 +141,9 @@ async function plan(body, query) {
       Unchanged: number(data.unchangedCount),
     }),
     data.problems.map((/** @type {Row} */ problem) => notice("bad", problem.description)),
+    data.losses.map((/** @type {Row} */ loss) => notice("bad", loss.description)),
+    warnings.slice(0, MAX_WARNINGS).map((/** @type {string} */ text) => notice("warning", text)),
+    warnings.length > MAX_WARNINGS && hint("There are more warnings. The command reprise definitions plan lists them."),
     rows.length > 0 && h(Table, { columns: PLAN_COLUMNS, rows: rows.slice(0, MAX_ROWS) }),
     rows.length > MAX_ROWS && hint(`${number(rows.length - MAX_ROWS)} more are not shown.`),
   ];
@@ -154,7 +160,7 @@ async function plan(body, query) {
     wide: true,
     body: summary,
     submit: "Apply",
-    danger: data.deleteCount > 0,
+    danger: data.deleteCount > 0 || data.losses.length > 0,
     run,
   });
 }

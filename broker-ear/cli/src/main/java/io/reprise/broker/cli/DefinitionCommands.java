@@ -24,7 +24,8 @@ record DefinitionCommands(Session session) {
         @Option(
                 names = "--on-conflict",
                 paramLabel = "POLICY",
-                description = "For objects that exist with other settings: replace (default), keep or fail.")
+                description =
+                        "For objects that exist with other settings: merge (change only what the file names), replace (default), keep or fail.")
         private String onConflict = "replace";
 
         @Option(names = "--prune", description = "Delete objects that the file omits, in the VPNs that it names.")
@@ -65,11 +66,8 @@ record DefinitionCommands(Session session) {
         JsonObject plan = send(options.query() + "&dryRun=true", document, "");
         requireNoProblems(plan);
         if (Fields.number(plan, "changeCount") + Fields.number(plan, "deleteCount") > 0) {
-            long messages = Fields.rows(plan, "changes").stream()
-                    .mapToLong(change -> Fields.number(change, "deletedMsgCount"))
-                    .sum();
-            session.preview(terminal -> preview(plan, terminal));
-            session.confirm(summary(plan) + " Messages to delete: " + messages + ".");
+            session.preview(terminal -> preview(plan, options, terminal));
+            session.confirm(summary(plan) + " " + Losses.summary(plan));
         }
         // The ETag fails the import if the configuration changed after the plan. A proxy may weaken it.
         print(send(options.query(), document, current.etag().replaceFirst("^W/", "")));
@@ -106,14 +104,15 @@ record DefinitionCommands(Session session) {
         session.print(plan, () -> {
             session.terminal().line(summary(plan));
             table().append(changes(plan), session.terminal());
+            Losses.of(plan).forEach(session.terminal()::line);
         });
     }
 
-    private static void preview(JsonObject plan, Terminal terminal) {
+    private static void preview(JsonObject plan, Import options, Terminal terminal) {
         table().print(changes(plan), terminal);
-        if (Fields.number(plan, "changeCount") > 0) {
+        if (Fields.number(plan, "changeCount") > 0 && !options.onConflict.equalsIgnoreCase("merge")) {
             terminal.line(
-                    "An attribute that the file omits returns to its default. 'reprise queue update' changes single attributes.");
+                    "An attribute that the file omits returns to its default. --on-conflict merge keeps it, and 'reprise queue update' changes single attributes.");
         }
     }
 

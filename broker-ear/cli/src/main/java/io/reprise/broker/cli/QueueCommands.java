@@ -100,6 +100,7 @@ record QueueCommands(Session session) {
                     Map<String, String> settings) {
         Map<String, Object> attributes = new HashMap<>(Map.of("ingressEnabled", true, "egressEnabled", true));
         attributes.putAll(attributes(name, settings == null ? Map.of() : settings));
+        Losses.review(session, attributes, true);
         session.print(session.semp().create("/queues", attributes), "Created queue " + name + ".");
     }
 
@@ -114,6 +115,7 @@ record QueueCommands(Session session) {
                     Map<String, String> settings) {
         Map<String, Object> attributes = attributes(name, settings);
         JsonObject before = session.semp().config(Semp.queue(name));
+        Losses.review(session, attributes, false);
         JsonObject after = session.semp().change(Semp.queue(name), attributes);
         // One setting can replace another, as a quota in MB does an exact one. Aliases would repeat a change.
         String changes = after.keySet().stream()

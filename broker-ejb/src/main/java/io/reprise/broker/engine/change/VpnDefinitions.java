@@ -3,9 +3,13 @@ package io.reprise.broker.engine.change;
 import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
 import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
 
+import io.reprise.broker.model.definition.DataLoss;
 import io.reprise.broker.model.definition.ImportOptions;
+import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.model.definition.VpnDefinition;
 import io.reprise.broker.model.forwarding.Forwarded;
+import io.reprise.broker.model.forwarding.SinceLevel;
+import java.util.List;
 
 /** The steps of an export or import that run on the server that owns the VPN. They wait for the VPN's commit thread. */
 public interface VpnDefinitions {
@@ -15,6 +19,11 @@ public interface VpnDefinitions {
     /** Plans an import without changing anything. */
     @Forwarded(QUERY)
     VpnImportPlan plan(VpnDefinition definition, ImportOptions options);
+
+    /** Counts the stored data that changing the VPN's settings, and those of its existing objects, to these would destroy. */
+    @Forwarded(QUERY)
+    @SinceLevel(2)
+    List<DataLoss> losses(VpnDefinition definition, List<PlannedChange> changes);
 
     /**
      * Applies an import in one transaction.

@@ -8,6 +8,7 @@ import io.reprise.broker.model.definition.ReplayLogDefinition;
 import io.reprise.broker.model.definition.VpnDefinition;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.object.ObjectKind;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,5 +41,10 @@ public final class VpnExport {
                     .forEach(objects::add);
         }
         return new VpnDefinition(vpn, directory.vpn().settings(), endpoints, logs, objects);
+    }
+
+    /** Returns the settings and built-in objects with which a VPN starts. */
+    public static VpnDefinition ofNewVpn(String vpn, InstantSource clock) {
+        return of(vpn, ConfigurationDraft.ofNewVpn(vpn, clock).directory());
     }
 }

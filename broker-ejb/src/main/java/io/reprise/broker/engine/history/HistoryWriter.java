@@ -210,6 +210,28 @@ public final class HistoryWriter {
         }
     }
 
+    /** Returns how much of the history {@link #trim} would delete under other settings. */
+    public long bytesBeyond(VpnSettings settings) {
+        // A history that cannot be written must not keep an administrator from switching it off.
+        try {
+            catchUp();
+        } catch (RuntimeException failure) {
+            LOG.log(System.Logger.Level.DEBUG, "The newest commits are not counted", failure);
+        }
+        Extent stored = extent;
+        long start = Math.max(stored.start(), stored.end() - settings.maxMsgHistoryBytes());
+        while (start < stored.end()) {
+            List<MessageHistoryBlock> page = table.list(start, stored.end(), false, BLOCKS_PER_DELETE);
+            for (MessageHistoryBlock block : page) {
+                if (block.lastTime() >= minTimeMillis(settings)) {
+                    return block.startOffset() - stored.start();
+                }
+            }
+            start = page.isEmpty() ? stored.end() : page.get(page.size() - 1).endOffset();
+        }
+        return stored.end() - stored.start();
+    }
+
     private synchronized boolean trimOnce() {
         load();
         VpnSettings settings = core.directory().vpn().settings();

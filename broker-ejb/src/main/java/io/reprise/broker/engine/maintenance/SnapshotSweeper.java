@@ -53,17 +53,20 @@ public final class SnapshotSweeper implements BackgroundTask {
         }
     }
 
+    /** Returns the ids of the next batch of snapshots. Runs on the committer thread. */
+    public static List<Long> oldestAfter(VpnState state, long afterMsgId) {
+        List<Long> ids = new ArrayList<>();
+        for (int lane : state.snapshots().laneNumbers()) {
+            if (lane != DelayedSlots.LANE) {
+                state.snapshots().forEachInLane(lane, afterMsgId + 1, msgId -> ids.add(msgId) && ids.size() < BATCH);
+            }
+        }
+        return ids;
+    }
+
     /** Deletes one batch of snapshots spooled up to the cutoff, and returns whether there may be more. */
     private boolean sweep(long cutoffMillis) {
-        List<Long> oldest = core.callOnCommitter(state -> {
-            List<Long> ids = new ArrayList<>();
-            for (int lane : state.snapshots().laneNumbers()) {
-                if (lane != DelayedSlots.LANE) {
-                    state.snapshots().forEachInLane(lane, 0, msgId -> ids.add(msgId) && ids.size() < BATCH);
-                }
-            }
-            return ids;
-        });
+        List<Long> oldest = core.callOnCommitter(state -> oldestAfter(state, 0));
         List<MessageSlot> expired = new ArrayList<>();
         for (long msgId : oldest) {
             MessageSlot slot = core.reader().slot(msgId);

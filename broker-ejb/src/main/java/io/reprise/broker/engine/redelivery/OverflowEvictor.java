@@ -140,7 +140,11 @@ public final class OverflowEvictor implements BackgroundTask {
 
     /** While a replay holds new messages back, the endpoint has only its copies, and the replay waits for room instead. */
     private static long excessBytes(EndpointDispatch dispatch) {
-        EndpointSettings settings = dispatch.config().settings();
+        return excessBytes(dispatch, dispatch.config().settings());
+    }
+
+    /** Returns how much is to be evicted under these settings; zero or less if nothing is. */
+    static long excessBytes(EndpointDispatch dispatch, EndpointSettings settings) {
         EndpointSummary stored = dispatch.storedSummary();
         return OverflowControl.discardsOld(settings) && !stored.replay().state().holdsBack()
                 ? stored.usedBytes() - settings.maxSpoolBytes()

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.change.ConfigurationDraft;
 import io.reprise.broker.engine.change.VpnDefinitions;
+import io.reprise.broker.engine.change.VpnExport;
 import io.reprise.broker.engine.change.VpnImport;
 import io.reprise.broker.engine.change.VpnImportPlan;
 import io.reprise.broker.model.definition.BrokerDefinitions;
@@ -11,6 +12,7 @@ import io.reprise.broker.model.definition.Definitions;
 import io.reprise.broker.model.definition.DefinitionsDocument;
 import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.ImportPlan;
+import io.reprise.broker.model.definition.OnConflict;
 import io.reprise.broker.model.definition.PlannedAction;
 import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.model.definition.VpnDefinition;
@@ -21,6 +23,7 @@ import io.reprise.broker.model.vpn.VpnName;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +65,9 @@ record EngineDefinitions(Vpns vpns, InstantSource clock) implements BrokerDefini
 
     @Override
     public ImportPlan importDocument(DefinitionsDocument document, ImportOptions options) {
+        if (options.onConflict() == OnConflict.MERGE) {
+            return merge(document, options);
+        }
         List<DefinitionProblem> problems = new ArrayList<>(document.problems());
         // The unreadable parts of the document are unknown, so nothing may be deleted for being absent from it.
         ImportOptions planOptions = problems.isEmpty()
@@ -73,6 +79,8 @@ record EngineDefinitions(Vpns vpns, InstantSource clock) implements BrokerDefini
             planned.add(plan(vpn, planOptions, problems));
         }
         planned.forEach(each -> problems.addAll(each.plan().problems()));
+        ImportConsequences consequences = new ImportConsequences(vpns);
+        planned.forEach(each -> consequences.add(each.vpn(), each.plan().changes(), each.isNew()));
         boolean applied = problems.isEmpty() && !options.dryRun();
         if (applied) {
             apply(planned, options);
@@ -80,7 +88,37 @@ record EngineDefinitions(Vpns vpns, InstantSource clock) implements BrokerDefini
         return new ImportPlan(
                 applied,
                 planned.stream().flatMap(each -> each.plan().changes().stream()).toList(),
-                List.copyOf(problems));
+                List.copyOf(problems),
+                consequences.losses(),
+                consequences.warnings());
+    }
+
+    /** Completes the document from the current settings, and imports it only if they are still current. */
+    private ImportPlan merge(DefinitionsDocument document, ImportOptions options) {
+        List<VpnDefinition> wanted = document.readable().vpns();
+        Definitions current = options.expected()
+                .orElseGet(() -> export(wanted.stream()
+                        .map(VpnDefinition::name)
+                        .filter(name -> vpns.find(name) != null)
+                        .toList()));
+        List<VpnDefinition> merged = wanted.stream()
+                .map(vpn -> document.named().merge(vpn, currentOrInitial(vpn.name(), current)))
+                .toList();
+        return importDocument(
+                new DefinitionsDocument(new Definitions(merged), document.problems()),
+                new ImportOptions(
+                        options.dryRun(),
+                        options.prune(),
+                        options.pruneMessages(),
+                        OnConflict.REPLACE,
+                        Optional.of(current)));
+    }
+
+    private VpnDefinition currentOrInitial(String name, Definitions current) {
+        return current.vpns().stream()
+                .filter(vpn -> vpn.name().equals(name))
+                .findFirst()
+                .orElseGet(() -> VpnExport.ofNewVpn(name, clock));
     }
 
     private static DefinitionProblem problem(VpnDefinition vpn, BrokerException refusal) {

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.change.VpnImport;
 import io.reprise.broker.engine.change.VpnImportPlan;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.repair.DamagedVpn;
+import io.reprise.broker.model.definition.DataLoss;
 import io.reprise.broker.model.definition.DefinitionProblem;
 import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.PlannedChange;
@@ -40,6 +41,11 @@ record LocalDefinitions(VpnSupervisor supervisor) implements VpnDefinitions {
     public VpnImportPlan plan(VpnDefinition wanted, ImportOptions options) {
         VpnCore core = supervisor.epoch().core();
         return core.callOnCommitter(state -> VpnImport.plan(ConfigurationDraft.of(core, state), wanted, options));
+    }
+
+    @Override
+    public List<DataLoss> losses(VpnDefinition wanted, List<PlannedChange> changes) {
+        return SettingLosses.of(supervisor.epoch(), wanted, changes);
     }
 
     @Override

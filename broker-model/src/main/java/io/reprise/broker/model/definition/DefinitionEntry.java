@@ -5,6 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorText;
 import io.reprise.broker.model.settings.InvalidSettingsException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,6 +110,11 @@ final class DefinitionEntry {
             invalid.problems().forEach(each -> addProblem(each.code(), each.text()));
             return null;
         }
+    }
+
+    /** Returns a view of the attributes not yet taken, which in the end are the settings. */
+    Map<String, @Nullable Object> remaining() {
+        return Collections.unmodifiableMap(remaining);
     }
 
     void rejectUnknownAttributes() {

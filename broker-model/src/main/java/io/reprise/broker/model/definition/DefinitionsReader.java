@@ -16,10 +16,9 @@ import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DefinitionsReader {
     private final List<DefinitionProblem> problems = new ArrayList<>();
-    private final Set<Object> seen = new HashSet<>();
+    private final Map<Object, Map<String, @Nullable Object>> named = new HashMap<>();
 
     private DefinitionsReader() {}
 
@@ -75,7 +74,8 @@ public final class DefinitionsReader {
         }
         root.rejectUnknownAttributes();
         vpns.sort(Comparator.comparing(VpnDefinition::name));
-        return new DefinitionsDocument(new Definitions(List.copyOf(vpns)), List.copyOf(problems));
+        return new DefinitionsDocument(
+                new Definitions(List.copyOf(vpns)), List.copyOf(problems), new NamedSettings(named));
     }
 
     private static <T> void addIfPresent(List<T> to, @Nullable T item) {
@@ -84,14 +84,14 @@ public final class DefinitionsReader {
         }
     }
 
-    private void rejectDuplicate(DefinitionEntry entry, Object key) {
-        if (!seen.add(key)) {
+    private void register(DefinitionEntry entry, Object key) {
+        if (named.putIfAbsent(key, entry.remaining()) != null) {
             entry.addProblem(ErrorCode.INVALID_PARAMETER, "it is defined twice; allowed: once");
         }
     }
 
     private @Nullable VpnDefinition vpn(DefinitionEntry entry, String name) {
-        rejectDuplicate(entry, name);
+        register(entry, name);
         List<EndpointDefinition> endpoints = new ArrayList<>();
         for (EndpointKind kind : EndpointKind.values()) {
             entry.takeList(DefinitionNames.collection(kind))
@@ -120,7 +120,7 @@ public final class DefinitionsReader {
             return null;
         }
         DefinitionEntry entry = unnamedEntry.withLocation(kind.text() + " '" + name + "' of VPN '" + vpn + "'");
-        rejectDuplicate(entry, List.of(vpn, kind, name));
+        register(entry, NamedSettings.key(vpn, kind, name));
         List<TopicFilter> filters = readFilters(entry, DefinitionNames.SUBSCRIPTIONS, DefinitionNames.SUBSCRIPTION);
         EndpointSettings settings = entry.takeSettings(EndpointSettings.defaults(kind)::with);
         return settings == null || !entry.isValid() ? null : new EndpointDefinition(kind, name, settings, filters);
@@ -159,7 +159,7 @@ public final class DefinitionsReader {
             return null;
         }
         DefinitionEntry entry = unnamedEntry.withLocation("replay log '" + name + "' of VPN '" + vpn + "'");
-        rejectDuplicate(entry, List.of(vpn, DefinitionNames.REPLAY_LOGS, name));
+        register(entry, NamedSettings.key(vpn, DefinitionNames.REPLAY_LOGS, name));
         List<TopicFilter> filters = readFilters(entry, DefinitionNames.TOPIC_FILTERS, DefinitionNames.TOPIC_FILTER);
         ReplayLogSettings settings = entry.takeSettings(ReplayLogSettings.DEFAULTS::with);
         return settings == null || !entry.isValid() ? null : new ReplayLogDefinition(name, settings, filters);
@@ -173,7 +173,7 @@ public final class DefinitionsReader {
         }
         ObjectName name = new ObjectName(kind, parent, text);
         DefinitionEntry entry = unnamedEntry.withLocation(name.label() + " of VPN '" + vpn + "'");
-        rejectDuplicate(entry, List.of(vpn, name));
+        register(entry, NamedSettings.key(vpn, kind, name));
         if (!kind.syntaxAttribute().isEmpty()) {
             Object syntax = entry.take(kind.syntaxAttribute());
             if (syntax != null && !syntax.equals(ObjectKind.SYNTAX)) {

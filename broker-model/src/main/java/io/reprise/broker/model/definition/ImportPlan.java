@@ -8,5 +8,17 @@ import java.util.List;
  * @param applied whether the changes have been stored durably
  * @param changes one per object, grouped by VPN
  * @param problems the reasons why the import cannot be applied; empty if it can
+ * @param losses the stored data that the changes destroy
+ * @param warnings why the result may not be what was meant; at most 100
  */
-public record ImportPlan(boolean applied, List<PlannedChange> changes, List<DefinitionProblem> problems) {}
+public record ImportPlan(
+        boolean applied,
+        List<PlannedChange> changes,
+        List<DefinitionProblem> problems,
+        List<DataLoss> losses,
+        List<String> warnings) {
+    /** A plan without losses or warnings. */
+    public ImportPlan(boolean applied, List<PlannedChange> changes, List<DefinitionProblem> problems) {
+        this(applied, changes, problems, List.of(), List.of());
+    }
+}

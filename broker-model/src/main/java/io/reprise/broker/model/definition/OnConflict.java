@@ -1,5 +1,6 @@
 package io.reprise.broker.model.definition;
 
+import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.Locale;
 
 /** How an import treats an existing object whose settings differ from the document's. */
@@ -9,7 +10,10 @@ public enum OnConflict {
     /** Applies the document's settings. */
     REPLACE,
     /** Leaves the object unchanged. */
-    KEEP;
+    KEEP,
+    /** Applies the settings that the document names, and keeps the others. */
+    @SinceLevel(2)
+    MERGE;
 
     /** Returns the value used in request parameters and settings. */
     public String word() {

@@ -180,6 +180,6 @@ public final class DefinitionsResource extends EngineResource {
             plan.problems().forEach(problem -> problems.add(problem.code(), problem.text()));
             problems.throwIfAny();
         }
-        return SempResponses.done(call, DefinitionsText.plan(plan), DefinitionsText.warnings(plan));
+        return SempResponses.done(call, DefinitionsText.plan(plan), plan.warnings());
     }
 }

@@ -1,13 +1,13 @@
 package io.reprise.broker.web.definition;
 
 import io.reprise.broker.model.definition.AttributeChange;
+import io.reprise.broker.model.definition.DataLoss;
 import io.reprise.broker.model.definition.Definitions;
 import io.reprise.broker.model.definition.DefinitionsWriter;
 import io.reprise.broker.model.definition.ImportPlan;
 import io.reprise.broker.model.definition.PlannedAction;
 import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.model.message.Sha256;
-import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.web.json.JsonText;
 import jakarta.ws.rs.core.EntityTag;
 import java.util.HexFormat;
@@ -18,7 +18,6 @@ import java.util.Map;
 /** Writes definitions documents and import plans as JSON. Stateless. */
 final class DefinitionsText {
     private static final int TAG_BYTES = 16;
-    private static final int MAX_WARNINGS = 100;
 
     private DefinitionsText() {}
 
@@ -40,6 +39,7 @@ final class DefinitionsText {
             json.put(action.word() + "Count", count(plan, action));
         }
         json.put("changes", plan.changes().stream().map(DefinitionsText::change).toList());
+        json.put("losses", plan.losses().stream().map(DefinitionsText::loss).toList());
         json.put(
                 "problems",
                 plan.problems().stream()
@@ -54,17 +54,16 @@ final class DefinitionsText {
         return json;
     }
 
-    /** Returns the warnings about the first topic filters that an import adds. */
-    static List<String> warnings(ImportPlan plan) {
-        return plan.changes().stream()
-                .filter(change -> change.action() == PlannedAction.CREATE
-                        && change.collection().matches("subscriptions|topicFilterSubscriptions"))
-                .flatMap(change -> TopicFilter.of(change.name())
-                        .warning()
-                        .map(text -> "'" + change.owner() + "' of VPN '" + change.vpn() + "': " + text)
-                        .stream())
-                .limit(MAX_WARNINGS)
-                .toList();
+    private static Map<String, Object> loss(DataLoss loss) {
+        return Map.of(
+                "msgVpnName",
+                loss.vpn(),
+                "kind",
+                loss.kind().slug(),
+                "count",
+                loss.count(),
+                "description",
+                loss.description());
     }
 
     private static long count(ImportPlan plan, PlannedAction action) {

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.openapi;
 
+import io.reprise.broker.model.definition.DataLoss;
 import io.reprise.broker.model.definition.PlannedAction;
 import io.reprise.broker.model.error.ErrorCode;
 import io.swagger.v3.oas.models.media.ObjectSchema;
@@ -37,20 +38,22 @@ final class DefinitionOperations {
 
     private static Description asImport(Description description) {
         return description
-                .with(List.of(
-                        Parameters.query("dryRun", Parameters.flag(false), "Returns the plan without applying it."),
-                        Parameters.query(
-                                "prune",
-                                Parameters.flag(false),
-                                "Deletes objects that the document omits, in the VPNs that it names."),
-                        Parameters.query(
-                                "pruneMessages",
-                                Parameters.flag(false),
-                                "Allows pruning endpoints and replay logs that contain messages."),
-                        Parameters.query(
-                                "onConflict",
-                                Parameters.oneOf("fail", "fail", "replace", "keep"),
-                                "How to handle an existing object with different settings.")))
+                .with(
+                        List.of(
+                                Parameters.query(
+                                        "dryRun", Parameters.flag(false), "Returns the plan without applying it."),
+                                Parameters.query(
+                                        "prune",
+                                        Parameters.flag(false),
+                                        "Deletes objects that the document omits, in the VPNs that it names."),
+                                Parameters.query(
+                                        "pruneMessages",
+                                        Parameters.flag(false),
+                                        "Allows pruning endpoints and replay logs that contain messages."),
+                                Parameters.query(
+                                        "onConflict",
+                                        Parameters.oneOf("fail", "fail", "replace", "keep", "merge"),
+                                        "How to handle an existing object with different settings. merge changes only those that the document names.")))
                 .accepts("Definitions", EXAMPLE)
                 .returns("ImportPlan")
                 .versioned()
@@ -81,6 +84,7 @@ final class DefinitionOperations {
         Fields plan = Fields.of("The plan or result of an import.")
                 .flag("applied", "Whether the import was applied.")
                 .list("changes", "PlannedChange", "One entry per object.")
+                .list("losses", "DataLoss", "The stored data that the import destroys.")
                 .list(
                         "problems",
                         "DefinitionProblem",
@@ -90,6 +94,19 @@ final class DefinitionOperations {
         }
         schemas.put("ImportPlan", plan.schema());
         schemas.put("PlannedChange", change());
+        schemas.put(
+                "DataLoss",
+                Fields.of("Stored data that an import destroys.")
+                        .text("msgVpnName", "The data's VPN.")
+                        .oneOf(
+                                "kind",
+                                "What is counted.",
+                                Arrays.stream(DataLoss.Kind.values())
+                                        .map(DataLoss.Kind::slug)
+                                        .toArray(String[]::new))
+                        .number("count", "How many.")
+                        .text("description", "A sentence that names the object, the amount and the cause.")
+                        .schema());
         schemas.put(
                 "PlannedAttribute",
                 Fields.of("An attribute that differs.")

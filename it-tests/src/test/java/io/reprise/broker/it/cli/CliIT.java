@@ -342,6 +342,16 @@ class CliIT {
                         .ok())
                 .contains("1 changed, 1 deleted", "deletes 1 message");
         assertThat(cli.run("definitions export").ok()).isEqualTo(edited);
+
+        cli.run("publish -q kept x").ok();
+        String shrunk =
+                partial.replace("\"maxRedelivery\":3", "\"maxMsgSpoolBytes\":1,\"overflowPolicy\":\"discardOld\"");
+        assertThat(cli.pipe(shrunk, "definitions apply - --on-conflict merge").failed(2))
+                .contains("dead-letters 1 message");
+        Cli.Result updated = cli.run(
+                "queue update kept --set maxMsgSpoolBytes=1 --set overflowPolicy=discardOld --set deadMsgQueue= --set maxTtl=5");
+        assertThat(updated.ok()).contains("Changed queue");
+        assertThat(updated.err()).contains("deletes 1 message", "maxTtl has no effect");
     }
 
     @Test

@@ -1,0 +1,61 @@
+package io.reprise.broker.cli;
+
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+
+/** Reports the stored data that a change destroys, from the broker's plan of an import. */
+final class Losses {
+    private Losses() {}
+
+    /** Returns one sentence for each loss. */
+    static List<String> of(JsonObject plan) {
+        return Fields.rows(plan, "losses").stream()
+                .map(loss -> Fields.text(loss, "description"))
+                .toList();
+    }
+
+    /** An older broker lists no losses, and counts only the messages of deleted objects. */
+    static String summary(JsonObject plan) {
+        long pruned = Fields.rows(plan, "changes").stream()
+                .mapToLong(change -> Fields.number(change, "deletedMsgCount"))
+                .sum();
+        List<String> losses = of(plan);
+        return losses.isEmpty() ? "Messages to delete: " + pruned + "." : String.join(" ", losses);
+    }
+
+    /** Shows the warnings about a queue's new attributes. If they remove messages, a terminal is asked and a script is warned. */
+    static void review(Session session, Map<String, Object> queue, boolean creates) {
+        Map<String, Object> document = Map.of(
+                "definitionsVersion",
+                1,
+                "msgVpns",
+                List.of(Map.of("msgVpnName", session.vpn(), "queues", List.of(queue))));
+        JsonObject envelope;
+        try {
+            envelope = session.http()
+                    .send(
+                            "PUT",
+                            session.semp()
+                                    .path(
+                                            "config",
+                                            "/definitions?dryRun=true&onConflict=" + (creates ? "keep" : "merge")),
+                            document);
+        } catch (CommandFailure refused) {
+            if (refused.exitCode() == ExitCode.UNAVAILABLE) {
+                throw refused;
+            }
+            return; // An older broker cannot merge. The change itself reports any other refusal.
+        }
+        JsonObject plan = Fields.child(envelope, "data");
+        if (Fields.rows(plan, "problems").isEmpty()) {
+            session.warn(envelope);
+        }
+        List<String> losses = of(plan);
+        if (!losses.isEmpty() && session.terminal().isInteractive()) {
+            session.confirm(String.join(" ", losses));
+        } else {
+            losses.forEach(loss -> session.terminal().note("Warning: " + loss));
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package io.reprise.broker.engine.change;
+
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.endpoint.ReplayLogConfig;
+import io.reprise.broker.model.definition.AttributeChange;
+import io.reprise.broker.model.definition.DefinitionNames;
+import io.reprise.broker.model.definition.EndpointDefinition;
+import io.reprise.broker.model.definition.PlannedAction;
+import io.reprise.broker.model.definition.PlannedChange;
+import io.reprise.broker.model.definition.ReplayLogDefinition;
+import io.reprise.broker.model.definition.VpnDefinition;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.endpoint.RejectToSender;
+import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.settings.AttributeValues;
+import io.reprise.broker.model.topic.TopicFilter;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Finds what is valid in the objects that an import creates or changes, but probably not what was meant. Used for one VPN. */
+public final class ImportWarnings {
+    private static final Pattern HIDDEN_SPACE = Pattern.compile("^ | \\z|[\\p{Z}\\p{Cc}\\p{Cf}&&[^ ]]");
+
+    /** By setting, the one that must differ from its default for it to have an effect. */
+    private static final Map<String, String> REQUIRED = Map.of(
+            "maxTtl",
+            "respectTtlEnabled",
+            "defaultTtl",
+            "respectTtlEnabled",
+            "expiryMsgQueue",
+            "respectTtlEnabled",
+            "redeliveryDelayInitialInterval",
+            "redeliveryDelayEnabled",
+            "redeliveryDelayMaxInterval",
+            "redeliveryDelayEnabled",
+            "redeliveryDelayMultiplier",
+            "redeliveryDelayEnabled",
+            "rejectLowPriorityMsgLimit",
+            "rejectLowPriorityMsgEnabled",
+            "msgHistoryExpireTime",
+            "maxMsgHistoryUsage");
+
+    private final VpnDefinition vpn;
+    private final Set<List<String>> written = new HashSet<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    private ImportWarnings(VpnDefinition vpn) {
+        this.vpn = vpn;
+    }
+
+    public static List<String> of(VpnDefinition vpn, List<PlannedChange> changes) {
+        ImportWarnings check = new ImportWarnings(vpn);
+        changes.forEach(check::checkChange);
+        if (check.isWritten(DefinitionNames.VPNS, vpn.name())) {
+            check.checkEffects("the settings", vpn.settings().values(), VpnSettings.DEFAULTS.values());
+        }
+        vpn.endpoints().stream()
+                .filter(each -> check.isWritten(DefinitionNames.collection(each.kind()), each.name()))
+                .forEach(check::checkEndpoint);
+        vpn.replayLogs().stream()
+                .filter(each -> check.isWritten(DefinitionNames.REPLAY_LOGS, each.name()))
+                .forEach(check::checkLog);
+        return check.warnings;
+    }
+
+    private boolean isWritten(String collection, String name) {
+        return written.contains(List.of(collection, name));
+    }
+
+    private void checkChange(PlannedChange change) {
+        if (change.action() == PlannedAction.CREATE || change.action() == PlannedAction.CHANGE) {
+            written.add(List.of(change.collection(), change.name()));
+        }
+        if (change.action() == PlannedAction.CREATE) {
+            boolean isFilter = List.of(DefinitionNames.SUBSCRIPTIONS, DefinitionNames.TOPIC_FILTERS)
+                    .contains(change.collection());
+            Optional<String> ofFilter = isFilter ? TopicFilter.of(change.name()).warning() : Optional.empty();
+            ofFilter.or(() -> hiddenSpace(change.name()))
+                    .ifPresent(text ->
+                            add(change.owner().isEmpty() ? change.collection() : "'" + change.owner() + "'", text));
+        }
+    }
+
+    private static Optional<String> hiddenSpace(String name) {
+        return HIDDEN_SPACE
+                .matcher(name)
+                .results()
+                .findFirst()
+                .map(found -> "The name '%s' has outer or invisible white space (U+%04X), which clients must give too."
+                        .formatted(name, found.group().codePointAt(0)));
+    }
+
+    private void checkEndpoint(EndpointDefinition endpoint) {
+        String label = EndpointConfig.label(endpoint.kind(), endpoint.name());
+        EndpointSettings settings = endpoint.settings();
+        if (!settings.ingressEnabled()) {
+            String fate = settings.rejectMsgToSender() == RejectToSender.ALWAYS ? "refuses" : "discards";
+            add(label, "It " + fate + " what is published to it, because ingressEnabled is false.");
+        }
+        if (!settings.egressEnabled()) {
+            add(label, "It delivers nothing, because egressEnabled is false.");
+        }
+        checkEffects(
+                label,
+                settings.values(),
+                EndpointSettings.defaults(endpoint.kind()).values());
+    }
+
+    private void checkLog(ReplayLogDefinition log) {
+        String label = ReplayLogConfig.label(log.name());
+        if (!log.settings().ingressEnabled()) {
+            add(label, "It records nothing, because ingressEnabled is false.");
+        }
+        if (!log.filters().isEmpty() && !log.settings().topicFilterEnabled()) {
+            add(label, "Its filters have no effect without topicFilterEnabled.");
+        }
+    }
+
+    private void checkEffects(String label, AttributeValues values, AttributeValues defaults) {
+        List<String> set = ImportPlanBuilder.differences(defaults, values).stream()
+                .map(AttributeChange::name)
+                .toList();
+        for (String name : set) {
+            String required = REQUIRED.get(name);
+            if (required != null && !set.contains(required)) {
+                add(label, name + " has no effect without " + required + ".");
+            }
+        }
+    }
+
+    private void add(String label, String text) {
+        warnings.add(label + " of VPN '" + vpn.name() + "': " + text);
+    }
+}

@@ -1,0 +1,124 @@
+package io.reprise.broker.engine.redelivery;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.MessageStatus;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.model.definition.DataLoss;
+import io.reprise.broker.model.definition.EndpointDefinition;
+import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.live.Expiry;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** Counts the waiting messages that an endpoint's new settings would remove. Used for one plan; blocks on the database. */
+public final class BacklogLosses {
+    private static final int PAGE_SIZE = 1_000;
+
+    /** Further messages are not examined, and count as possibly removed. */
+    private static final int MAX_EXAMINED = 100_000;
+
+    private final VpnCore core;
+    private final EndpointDispatch dispatch;
+    private final EndpointConfig after;
+
+    /** The reasons for which the change can remove messages, with the number found so far. */
+    private final Map<DeathReason, Long> counts = new EnumMap<>(DeathReason.class);
+
+    private long excessBytes;
+
+    private BacklogLosses(VpnCore core, EndpointDispatch dispatch, EndpointSettings settings) {
+        this.core = core;
+        this.dispatch = dispatch;
+        this.after = dispatch.config().withSettings(settings);
+        this.excessBytes = OverflowEvictor.excessBytes(dispatch, settings);
+    }
+
+    public static List<DataLoss> of(VpnCore core, EndpointDefinition wanted) {
+        return new BacklogLosses(core, core.dispatchOf(core.endpoint(wanted.kind(), wanted.name())), wanted.settings())
+                .count();
+    }
+
+    private List<DataLoss> count() {
+        findReasons(dispatch.config().settings(), after.settings());
+        long unexamined = counts.isEmpty() ? 0 : examineOldest();
+        List<DataLoss> losses = new ArrayList<>();
+        counts.forEach((reason, count) -> {
+            long possible = reason == DeathReason.OVERFLOW && excessBytes <= 0 ? 0 : unexamined;
+            losses.add(DataLoss.of(
+                    core.store().vpn(),
+                    cause(reason) + (possible > 0 ? " up to" : ""),
+                    count + possible,
+                    DataLoss.Kind.MESSAGES));
+        });
+        return losses;
+    }
+
+    private void findReasons(EndpointSettings old, EndpointSettings next) {
+        // Messages that a dead message queue has refused leave as soon as they have another way out.
+        boolean releasesHeld = dispatch.metrics().held() > 0
+                && !(old.deadMsgQueue().equals(next.deadMsgQueue())
+                        && old.expiryMsgQueue().equals(next.expiryMsgQueue())
+                        && old.respectDmqEligibleEnabled() == next.respectDmqEligibleEnabled());
+        if (excessBytes > 0) {
+            counts.put(DeathReason.OVERFLOW, 0L);
+        }
+        if (next.respectTtlEnabled() && (releasesHeld || !old.respectTtlEnabled())) {
+            counts.put(DeathReason.TTL, 0L);
+        }
+        if (releasesHeld || deliveryLimit(next) < deliveryLimit(old)) {
+            counts.put(DeathReason.REDELIVERY, 0L);
+        }
+    }
+
+    private static int deliveryLimit(EndpointSettings settings) {
+        return settings.maxRedelivery() == 0 ? Integer.MAX_VALUE : settings.maxRedelivery();
+    }
+
+    /** Returns the number of messages that were left out. */
+    private long examineOldest() {
+        long lastMsgId = 0;
+        for (int examined = 0; examined < MAX_EXAMINED; examined += PAGE_SIZE) {
+            long from = lastMsgId;
+            List<Long> page = core.callOnCommitter(state -> MessagePages.after(state, after.id(), from, PAGE_SIZE));
+            page.forEach(this::examine);
+            if (page.size() < PAGE_SIZE) {
+                return 0;
+            }
+            lastMsgId = page.get(PAGE_SIZE - 1);
+        }
+        return Math.max(0, dispatch.storedSummary().messages() - MAX_EXAMINED);
+    }
+
+    private void examine(long msgId) {
+        MessageSlot slot = excessBytes > 0 || counts.containsKey(DeathReason.TTL)
+                ? core.reader().slot(msgId)
+                : null;
+        MessageStatus status = dispatch.status(msgId);
+        if (slot != null && excessBytes > 0) {
+            excessBytes -= slot.sizeBytes();
+            counts.merge(DeathReason.OVERFLOW, 1L, Long::sum);
+        } else if (slot != null
+                && Expiry.hasPassed(
+                        slot.expirationMillis(after.id()), core.clock().millis())) {
+            counts.merge(DeathReason.TTL, 1L, Long::sum);
+        } else if (status.isDead() || status.attempts() >= deliveryLimit(after.settings())) {
+            counts.computeIfPresent(DeathReason.REDELIVERY, (reason, count) -> count + 1);
+        }
+    }
+
+    private String cause(DeathReason reason) {
+        String limit = switch (reason) {
+            case OVERFLOW -> "quota";
+            case TTL -> "time to live";
+            default -> "delivery limit";
+        };
+        String moves = after.settings().respectDmqEligibleEnabled() ? "dead-letters or deletes" : "dead-letters";
+        return "the " + limit + " of " + after.label() + " "
+                + (DeadLetters.targetName(after, reason).isEmpty() ? "deletes" : moves);
+    }
+}

@@ -1,0 +1,77 @@
+package io.reprise.broker.model.definition;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The settings that a document spells out for each object, which are the only ones that {@link OnConflict#MERGE} changes. Immutable. */
+public final class NamedSettings {
+    static final NamedSettings ALL = new NamedSettings(Map.of());
+
+    /** An object without an entry names all its settings. The values may be secrets. */
+    private final Map<Object, Map<String, @Nullable Object>> byObject;
+
+    NamedSettings(Map<Object, Map<String, @Nullable Object>> byObject) {
+        this.byObject = Map.copyOf(byObject);
+    }
+
+    /** Identifies an object of a VPN; the VPN's own key is its name. */
+    static Object key(String vpn, Object kind, Object name) {
+        return List.of(vpn, kind, name);
+    }
+
+    /** Returns the document's VPN, in which each existing object has its current values for the settings that are not named. */
+    public VpnDefinition merge(VpnDefinition wanted, VpnDefinition current) {
+        String vpn = wanted.name();
+        Map<String, @Nullable Object> own = byObject.get(vpn);
+        return new VpnDefinition(
+                vpn,
+                own == null ? wanted.settings() : current.settings().with(own),
+                merge(
+                        wanted.endpoints(),
+                        current.endpoints(),
+                        each -> key(vpn, each.kind(), each.name()),
+                        (each, old, named) -> new EndpointDefinition(
+                                each.kind(), each.name(), old.settings().with(named), each.subscriptions())),
+                merge(
+                        wanted.replayLogs(),
+                        current.replayLogs(),
+                        each -> key(vpn, DefinitionNames.REPLAY_LOGS, each.name()),
+                        (each, old, named) -> new ReplayLogDefinition(
+                                each.name(), old.settings().with(named), each.filters())),
+                merge(
+                        wanted.objects(),
+                        current.objects(),
+                        each -> key(vpn, each.name().kind(), each.name()),
+                        (each, old, named) ->
+                                new ObjectDefinition(each.name(), old.values().with(named))));
+    }
+
+    private interface Merger<T> {
+        T merge(T wanted, T current, Map<String, @Nullable Object> named);
+    }
+
+    private <T> List<T> merge(List<T> wanted, List<T> current, Function<T, Object> key, Merger<T> merger) {
+        Map<Object, T> existing = current.stream().collect(Collectors.toMap(key, each -> each));
+        List<T> merged = new ArrayList<>();
+        for (T each : wanted) {
+            T old = existing.get(key.apply(each));
+            Map<String, @Nullable Object> named = byObject.get(key.apply(each));
+            merged.add(old == null || named == null ? each : merger.merge(each, old, named));
+        }
+        return merged;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof NamedSettings that && byObject.equals(that.byObject);
+    }
+
+    @Override
+    public int hashCode() {
+        return byObject.hashCode();
+    }
+}
