@@ -8,6 +8,7 @@ import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.traffic.Traffic;
 import io.reprise.broker.model.endpoint.EndpointName;
+import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.FlowView;
@@ -37,6 +38,7 @@ public final class EndpointDispatch {
     private final RecentFailures failures = new RecentFailures();
     private final BacklogTrend trend = new BacklogTrend();
     private volatile boolean receivesDeadLetters;
+    private volatile Optional<Discard> lastDiscard = Optional.empty();
     private volatile EndpointSummary storedSummary = EndpointSummary.NONE;
     private volatile boolean canDiscard = true;
 
@@ -347,8 +349,16 @@ public final class EndpointDispatch {
                 monitor.counters().rejected++;
             } else {
                 monitor.counters().discarded++;
+                lastDiscard = Optional.of(new Discard(cause, context().clock().millis(), config().settings()));
             }
         }
+    }
+
+    /** A published message that the endpoint dropped without telling its sender, and the settings at that time. */
+    public record Discard(ErrorCode cause, long timeMillis, EndpointSettings settings) {}
+
+    public Optional<Discard> lastDiscard() {
+        return lastDiscard;
     }
 
     /** Returns a summary of the stored backlog as of the last commit. Never blocks. */

@@ -10,6 +10,7 @@ import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.MessageState;
@@ -21,6 +22,7 @@ public final class ConditionCheck {
     /** After this time without a failure, a streak says nothing about the consumer any more. */
     private static final Duration STREAK_AGE = Duration.ofMinutes(5);
 
+    private static final Duration DISCARD_AGE = Duration.ofMinutes(5);
     private static final int FULL_PERCENT = 90;
     private static final int DEAD_MESSAGE_QUEUE_FULL_PERCENT = 80;
 
@@ -54,6 +56,7 @@ public final class ConditionCheck {
                 .or(check::consumerFailing)
                 .or(check::nearlyFull)
                 .or(check::deadLetters)
+                .or(check::discarding)
                 .or(check::disabled)
                 .or(check::noConsumer)
                 .or(check::fallingBehind)
@@ -168,8 +171,24 @@ public final class ConditionCheck {
                         && endpoint.config().name().equals(EndpointName.DEAD_MESSAGE_QUEUE.text()));
     }
 
+    /** A full endpoint is reported by {@link #nearlyFull}, which clears as soon as there is room. */
+    private Optional<EndpointHealth> discarding() {
+        return endpoint.lastDiscard()
+                .filter(last -> last.settings().equals(settings))
+                .flatMap(last -> {
+                    boolean isRecent = core.clock().millis() - last.timeMillis() < DISCARD_AGE.toMillis();
+                    String cause = settings.ingressEnabled() ? last.cause().slug() : "ingressEnabled is false";
+                    return when(
+                            !settings.ingressEnabled() || (isRecent && last.cause() != ErrorCode.QUEUE_QUOTA_EXCEEDED),
+                            EndpointCondition.DISCARDING,
+                            "Published messages are discarded (" + cause + "); "
+                                    + metrics.counters().discarded() + " so far.");
+                });
+    }
+
     private Optional<EndpointHealth> disabled() {
-        return when(!settings.egressEnabled(), EndpointCondition.DISABLED, "Delivery is disabled.")
+        String reason = settings.ingressEnabled() ? "Delivery is disabled." : "Publishing and delivery are disabled.";
+        return when(!settings.egressEnabled(), EndpointCondition.DISABLED, reason)
                 .or(() -> when(!settings.ingressEnabled(), EndpointCondition.DISABLED, "Publishing is disabled."));
     }
 

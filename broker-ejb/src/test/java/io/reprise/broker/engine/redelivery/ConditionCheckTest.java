@@ -274,4 +274,21 @@ class ConditionCheckTest {
         assertThat(broker.drain(broker.consume("q"))).hasSize(2).allMatch(text -> text.startsWith("Can't"));
         assertThat(messages(DMQ).deadLetterGroups()).isEqualTo(groups.subList(1, 3));
     }
+
+    @Test
+    void anEndpointThatDiscardsNeedsAttentionUntilItIsCorrected() {
+        change(Map.of("ingressEnabled", false, "egressEnabled", false));
+        assertThat(describe("q")).isEqualTo("disabled Publishing and delivery are disabled.");
+        publish(2);
+        broker.clock.advance(Duration.ofHours(1));
+        assertThat(describe("q"))
+                .isEqualTo("discarding Published messages are discarded (ingressEnabled is false); 2 so far.");
+
+        change(Map.of("maxMsgSize", 1, "rejectMsgToSenderOnDiscardBehavior", "never"));
+        assertThat(describe("q")).isEqualTo("ok");
+        publish(1);
+        assertThat(describe("q")).contains("discarding", "message-too-big");
+        broker.clock.advance(Duration.ofMinutes(5));
+        assertThat(describe("q")).isEqualTo("ok");
+    }
 }

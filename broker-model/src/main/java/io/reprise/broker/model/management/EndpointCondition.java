@@ -1,5 +1,6 @@
 package io.reprise.broker.model.management;
 
+import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.Locale;
 
 /** What is wrong with an endpoint. If several conditions hold, the first one applies. See docs/monitoring.md. */
@@ -16,6 +17,9 @@ public enum EndpointCondition {
     NEARLY_FULL(Severity.WARNING),
     /** Dead letters wait on this dead message queue, or messages are held on the endpoint. */
     DEAD_LETTERS(Severity.WARNING),
+    /** Published messages are dropped, and their senders are not told. */
+    @SinceLevel(value = 2, fallback = "DISABLED")
+    DISCARDING(Severity.WARNING),
     /** Ingress or egress is disabled. */
     DISABLED(Severity.INFO),
     /** Messages wait, and no consumer is bound. */

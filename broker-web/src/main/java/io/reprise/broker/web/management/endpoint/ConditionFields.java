@@ -6,7 +6,7 @@ import io.reprise.broker.model.management.EndpointView;
 /**
  * An endpoint's condition, effective limit and quota use, as attributes of the monitor API.
  *
- * @param condition what is wrong: ok, unavailable, webhook-down, blocked, consumer-failing, nearly-full, dead-letters, disabled,
+ * @param condition what is wrong: ok, unavailable, webhook-down, blocked, consumer-failing, nearly-full, dead-letters, discarding, disabled,
  *     no-consumer or falling-behind
  * @param conditionSeverity the condition's severity: ok, info, warning or critical
  * @param conditionReason one sentence that explains the condition; empty if it is ok
