@@ -10,6 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -31,6 +32,7 @@ record ReplayCommands(Session session) {
                     LogPosition from,
             @Option(names = "--to", paramLabel = "POSITION", description = "Default: the end of the log.") @Nullable
                     LogPosition to,
+            @Mixin ConsumedOptions consumed,
             @Option(
                             names = "--rate",
                             paramLabel = "N",
@@ -69,11 +71,13 @@ record ReplayCommands(Session session) {
         if (keepBacklog != null) {
             request.put("keepBacklog", keepBacklog);
         }
-        JsonObject plan = plan(queue, request, from == null ? null : from.age());
+        consumed.addTo(request);
+        JsonObject plan = plan(queue, request, from == null || consumed.hasPeriod() ? null : from.age());
         if (dryRun) {
             session.print(plan, consequences(plan));
             return;
         }
+        consumed.requireNoGap(plan);
         if (session.terminal().isInteractive() || Fields.number(plan, "removedMsgCount") > 0) {
             session.confirm(consequences(plan));
         }

@@ -294,7 +294,7 @@ final class Committer implements Runnable {
             return true;
         }
         logQuota.trimFor(draft);
-        EntryHead head = draft.head();
+        EntryHead head = head(draft);
         if (failIfAboveLevel(draft, head)) {
             return true;
         }
@@ -415,13 +415,17 @@ final class Committer implements Runnable {
         Draft draft = newDraft();
         plan.effects().forEach(draft::addEffect);
         draft.include(operation, Outcomes.DONE);
-        EntryHead head = draft.head();
+        EntryHead head = head(draft);
         LogEntry entry = entry(head, draft.body());
         AppendResult result = store.appendWithConfiguration(entry, plan.write());
         return handleAppendResult(result, entry, head, draft, () -> {
             counters.committed(head, 0);
             plan.apply().run();
         });
+    }
+
+    private EntryHead head(Draft draft) {
+        return new AckMarker(state, directory).mark(draft.head(), draft.formatLevel());
     }
 
     private LogEntry entry(EntryHead head, byte[] body) {

@@ -1,10 +1,12 @@
 package io.reprise.broker.engine.log;
 
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.session.SessionChange;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A state change that a log entry (the database row of one commit) records in addition to its messages. Effects are results with
@@ -171,6 +173,15 @@ public sealed interface Effect {
 
     /** Marks an entry for the message history, and adds what its other parts do not record. Changes no state [LOG.md L33]. */
     record HistoryNotes(List<HistoryNote> notes) implements Effect {}
+
+    /**
+     * Adds this entry's {@link Removal#ACKNOWLEDGED} removals to the record of acknowledgements [LOG.md L38].
+     *
+     * @param beginMillis in the record's first entry, the time of the last entry before it; otherwise 0
+     * @param rootMsgIds the published id of each of those messages that has a new id, by that new id
+     */
+    @SinceLevel(2)
+    record AcksRecorded(long beginMillis, Map<Long, Long> rootMsgIds) implements Effect {}
 
     /** A change to the VPN's message keys [LOG.md L31]. */
     sealed interface KeyChange extends Effect {}

@@ -23,6 +23,7 @@ import io.reprise.broker.engine.log.Effect.ReplayJoined;
 import io.reprise.broker.engine.log.Effect.ReplaySkipped;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.engine.log.Effect.Trimmed;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -30,6 +31,8 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.session.SessionChange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
 
@@ -68,6 +71,7 @@ public final class EntryCodec {
     private static final int BYTES_CORRECTED = 23;
     private static final int REPLAY_SKIPPED = 24;
     private static final int SCOPED_REPLAY_STARTED = 25;
+    private static final int ACKS_RECORDED = 26;
     private static final int PUBLISHER_FORGOTTEN = 50;
     private static final int GROUPED = 60;
     private static final int REPLACEABLE = 61;
@@ -217,6 +221,8 @@ public final class EntryCodec {
             out.writeByte(DUPLICATE_IDS_FORGOTTEN).writeVarLong(forgotten.throughMsgId());
         } else if (effect instanceof Effect.HistoryNotes notes) {
             HistoryNoteCodec.write(out.writeByte(HISTORY_NOTES), notes);
+        } else if (effect instanceof Effect.AcksRecorded recorded) {
+            writeRecorded(out, recorded);
         } else if (effect instanceof EpochOpened opened) {
             out.writeByte(EPOCH_OPENED).writeVarLong(opened.epoch());
         } else {
@@ -255,6 +261,7 @@ public final class EntryCodec {
             case REPLAY_SKIPPED -> ReplayCodec.readSkipped(in);
             case REPLAY_JOINED -> ReplayCodec.readJoined(in);
             case REPLAY_ENDED -> ReplayCodec.readEnded(in);
+            case ACKS_RECORDED -> readRecorded(in);
             case GROUPED -> KeyCodec.readGrouped(in);
             case REPLACEABLE -> KeyCodec.readReplaceable(in);
             case WITHDRAWN -> new Effect.Withdrawn(in.readVarLong());
@@ -262,6 +269,23 @@ public final class EntryCodec {
             case DUPLICATE_IDS_FORGOTTEN -> new Effect.DuplicateIdsForgotten(in.readVarLong());
             default -> throw new MalformedWireException("effect " + tag + " is unknown: written by a newer broker");
         };
+    }
+
+    @SinceLevel(2)
+    private static void writeRecorded(WireWriter out, Effect.AcksRecorded recorded) {
+        out.writeByte(ACKS_RECORDED)
+                .writeVarLong(recorded.beginMillis())
+                .writeVarInt(recorded.rootMsgIds().size());
+        recorded.rootMsgIds().forEach((msgId, root) -> out.writeVarLong(msgId).writeVarLong(root));
+    }
+
+    private static Effect readRecorded(WireReader in) {
+        long beginMillis = in.readVarLong();
+        Map<Long, Long> roots = new TreeMap<>();
+        for (int left = in.readCount(); left > 0; left--) {
+            roots.put(in.readVarLong(), in.readVarLong());
+        }
+        return new Effect.AcksRecorded(beginMillis, roots);
     }
 
     private static void writeCounted(WireWriter out, AttemptsCounted counted) {

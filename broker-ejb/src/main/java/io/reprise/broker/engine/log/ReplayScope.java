@@ -4,6 +4,7 @@ import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,27 +13,36 @@ import org.jspecify.annotations.Nullable;
  * @param selector the message selector that logged messages must match; empty for all
  * @param keepsBacklog whether the backlog returns at the end of the range. Its messages are then not replayed
  * @param routes null if the replay started at format level 1. It then uses the current routes, which must not change
+ * @param consumed the commits whose acknowledgements select the messages, in place of subscriptions and routes; or null [LOG.md L38]
  */
 public record ReplayScope(
         String selector,
         boolean keepsBacklog,
-        @SinceLevel(2) @Nullable ReplayRoutes routes) {
+        @SinceLevel(2) @Nullable ReplayRoutes routes,
+        @SinceLevel(2) @Nullable CommitRange consumed) {
     /** Replaces the backlog with all messages of the range. */
     public static final ReplayScope REPLACE = new ReplayScope("", false);
 
     private static final int KEEPS_BACKLOG = 1;
     private static final int HAS_ROUTES = 1 << 1;
+    private static final int BY_CONSUMPTION = 1 << 2;
 
     public ReplayScope(String selector, boolean keepsBacklog) {
-        this(selector, keepsBacklog, null);
+        this(selector, keepsBacklog, null, null);
     }
 
     public ReplayScope with(ReplayRoutes fixed) {
-        return new ReplayScope(selector, keepsBacklog, fixed);
+        return new ReplayScope(selector, keepsBacklog, fixed, consumed);
+    }
+
+    public ReplayScope consumedIn(CommitRange commits) {
+        return new ReplayScope(selector, keepsBacklog, new ReplayRoutes("", List.of()), commits);
     }
 
     public void write(WireWriter out) {
-        int flags = (keepsBacklog ? KEEPS_BACKLOG : 0) | (routes == null ? 0 : HAS_ROUTES);
+        int flags = (keepsBacklog ? KEEPS_BACKLOG : 0)
+                | (routes == null ? 0 : HAS_ROUTES)
+                | (consumed == null ? 0 : BY_CONSUMPTION);
         out.writeString(selector).writeByte(flags);
         writeSelection(out);
     }
@@ -42,16 +52,22 @@ public record ReplayScope(
         if (routes != null) {
             routes.writeTo(out);
         }
+        if (consumed != null) {
+            out.writeVarLong(consumed.first()).writeVarLong(consumed.last());
+        }
     }
 
     /** Reads the output of {@link #write}, or throws a {@link MalformedWireException}. */
     public static ReplayScope read(WireReader in) {
         String selector = in.readString();
         int flags = in.readByte();
-        if ((flags & ~(KEEPS_BACKLOG | HAS_ROUTES)) != 0) {
+        if ((flags & ~(KEEPS_BACKLOG | HAS_ROUTES | BY_CONSUMPTION)) != 0) {
             throw new MalformedWireException("flags " + flags + " of a replay are unknown");
         }
         return new ReplayScope(
-                selector, (flags & KEEPS_BACKLOG) != 0, (flags & HAS_ROUTES) == 0 ? null : ReplayRoutes.read(in));
+                selector,
+                (flags & KEEPS_BACKLOG) != 0,
+                (flags & HAS_ROUTES) == 0 ? null : ReplayRoutes.read(in),
+                (flags & BY_CONSUMPTION) == 0 ? null : new CommitRange(in.readVarLong(), in.readVarLong()));
     }
 }

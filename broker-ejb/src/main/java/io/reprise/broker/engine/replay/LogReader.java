@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.roaringbitmap.longlong.PeekableLongIterator;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
  * Reads the replay log page by page from the metadata (heads) of log entries (one row per commit), and tolerates
@@ -88,6 +90,46 @@ public record LogReader(VpnStore store, EntryIndex index) {
     public boolean isLogged(long msgId) {
         List<LoggedEntry> entry = index.logged().entries(msgId - 1, msgId, 1);
         return !entry.isEmpty() && (entry.get(0).isFullyLogged() || slot(msgId) != null);
+    }
+
+    /** Returns those of the ids that the replay log holds. Reads the database only for entries that are partly logged. */
+    Roaring64Bitmap loggedAmong(Roaring64Bitmap msgIds) {
+        Roaring64Bitmap logged = new Roaring64Bitmap();
+        PeekableLongIterator ids = msgIds.getLongIterator();
+        while (ids.hasNext()) {
+            List<LoggedEntry> entries = index.logged().entries(ids.peekNext() - 1, Long.MAX_VALUE, ENTRIES_PER_PAGE);
+            if (entries.isEmpty()) {
+                break;
+            }
+            List<LoggedEntry> partial = new ArrayList<>();
+            for (LoggedEntry entry : entries) {
+                if (takeThrough(entry, ids, logged) && !entry.isFullyLogged()) {
+                    partial.add(entry);
+                }
+            }
+            while (!partial.isEmpty()) {
+                HeadBatch batch = read(partial);
+                batch.slots().stream()
+                        .mapToLong(MessageSlot::msgId)
+                        .filter(msgIds::contains)
+                        .forEach(logged::addLong);
+                partial.subList(0, batch.entries()).clear();
+            }
+        }
+        return logged;
+    }
+
+    /** Advances past an entry, and adds its ids if it is fully logged. Returns whether it has any of them. */
+    private static boolean takeThrough(LoggedEntry entry, PeekableLongIterator ids, Roaring64Bitmap logged) {
+        boolean hasAny = false;
+        while (ids.hasNext() && ids.peekNext() <= entry.lastMsgId()) {
+            long msgId = ids.next();
+            hasAny = msgId >= entry.firstMsgId();
+            if (hasAny && entry.isFullyLogged()) {
+                logged.addLong(msgId);
+            }
+        }
+        return hasAny;
     }
 
     /**

@@ -285,7 +285,9 @@ final class ReplayDecider {
 
         /** Adds a copy. Returns false if it does not fit now. */
         boolean add(MessageSlot message) {
-            if (draft.keys().isWithdrawn(message)) {
+            // A cancellation came too late for a message that this endpoint has consumed.
+            if (endpointState.replay().scope().consumed() == null
+                    && draft.keys().isWithdrawn(message)) {
                 withdrawn++;
                 return true;
             }

@@ -4,6 +4,7 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.DispatchMetrics;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.log.CommitRange;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
@@ -127,13 +128,18 @@ final class ReplayFeeder {
             setTimer(wake);
             return false;
         }
+        if (selected == null || selected.generation() != replay.generation()) {
+            selected = select(replay, dispatch.config());
+        }
+        if (selected == null) {
+            new ReplayDecider(core)
+                    .end(endpointId, replay.generation(), ReplayFailure.MESSAGE_UNAVAILABLE)
+                    .await();
+            return false;
+        }
         return feed(
                 replay,
-                scan(
-                        replay,
-                        select(replay, dispatch.config()),
-                        Math.min(room, allowedByRate),
-                        freeBytes(window.settings(), feederState)));
+                scan(replay, selected, Math.min(room, allowedByRate), freeBytes(window.settings(), feederState)));
     }
 
     private boolean join(FeederState feederState, ReplayWindow window) {
@@ -257,20 +263,22 @@ final class ReplayFeeder {
         return new ScanResult(messages, scannedThroughMsgId, lost);
     }
 
-    private Selected select(EndpointReplay replay, EndpointConfig endpoint) {
-        if (selected == null || selected.generation() != replay.generation()) {
-            ReplaySelection selection = new ReplaySelection(
-                    core,
-                    endpoint,
-                    replay.filters().stream().map(TopicFilter::of).toList(),
-                    replay.scope());
-            Roaring64Bitmap roots = selection.needsBacklog()
-                    ? core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpointId))
-                            .map(EndpointState::setAsideRoots)
-                            .orElseGet(Roaring64Bitmap::new))
-                    : new Roaring64Bitmap();
-            selected = new Selected(replay.generation(), selection, roots);
+    /** Returns null if the acknowledgements that select the messages are no longer recorded. */
+    private @Nullable Selected select(EndpointReplay replay, EndpointConfig endpoint) {
+        CommitRange commits = replay.scope().consumed();
+        Roaring64Bitmap consumed = commits == null
+                ? null
+                : new AckReader(core, endpointId).in(commits).orElse(null);
+        if (commits != null && consumed == null) {
+            return null;
         }
-        return selected;
+        ReplaySelection selection = new ReplaySelection(
+                core, endpoint, replay.filters().stream().map(TopicFilter::of).toList(), replay.scope(), consumed);
+        Roaring64Bitmap roots = selection.needsBacklog()
+                ? core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpointId))
+                        .map(EndpointState::setAsideRoots)
+                        .orElseGet(Roaring64Bitmap::new))
+                : new Roaring64Bitmap();
+        return new Selected(replay.generation(), selection, roots);
     }
 }

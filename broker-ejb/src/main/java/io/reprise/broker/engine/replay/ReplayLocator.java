@@ -8,6 +8,7 @@ import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.replay.ConsumedPeriod;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -59,6 +60,7 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
         }
         requireRate(description, request.ratePerSecond());
         requireEndAfterStart(description, request);
+        request.consumed().ifPresent(period -> requireValid(description, request, period));
         ReplayScope scope = scope(description, endpoint, request);
         long throughMsgId = throughMsgId(description, request.to());
         if (request.from() instanceof ReplayStart.AfterMessage after) {
@@ -119,6 +121,26 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
             Selector.compile(selector);
         }
         return new ReplayScope(selector, request.keepBacklog());
+    }
+
+    private void requireValid(String description, ReplayRequest request, ConsumedPeriod period) {
+        boolean isWholeLog =
+                request.from() instanceof ReplayStart.Beginning && request.to() instanceof ReplayEnd.WholeLog;
+        if (!isWholeLog || !request.keepBacklog()) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER,
+                    description + " with consumedAfter or consumedBefore",
+                    isWholeLog ? "keepBacklog=false" : "fromTime, afterMsg, toTime or toMsg",
+                    "only a selector and a rate; the waiting messages always stay");
+        }
+        Instant latest = period.before().filter(clock.instant()::isAfter).orElseGet(clock::instant);
+        if (period.after().filter(latest::isBefore).isPresent()) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER,
+                    "consumedAfter of " + description,
+                    period.after().orElseThrow(),
+                    "neither in the future nor after consumedBefore");
+        }
     }
 
     private static void requireRate(String description, int ratePerSecond) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /** Computes the preview of a replay from the metadata of the whole replay log. Not thread-safe. */
 public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator) {
@@ -25,7 +26,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
         StartingRoutes routes = new StartingRoutes(core);
         core.callOnCommitter(state -> routes.refusal(plan, endpoint)).ifPresent(Rejected::orThrow);
         ReplayScope scope = core.callOnCommitter(state -> routes.fix(plan, endpoint));
-        ReplaySelection selection = new ReplaySelection(core, endpoint, endpoint.routingFilters(), scope);
+        ReplaySelection selection = new ReplaySelection(core, endpoint, endpoint.routingFilters(), scope, null);
         Backlog backlog = core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
                 .map((EndpointState found) -> new Backlog(found.publishedMessages(), found.aliasesByRoot()))
                 .orElse(new Backlog(0, Map.of())));
@@ -61,6 +62,48 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 topicFilterEnabled,
                 Math.max(0, removed - replayed),
                 backlog.messages() - removed);
+    }
+
+    /** Returns the counts for a replay of consumed messages. It reads the log only for a selector. */
+    ReplayPreview preview(
+            EndpointConfig endpoint, ReplayPlan plan, ConsumedMessages consumed, boolean topicFilterEnabled) {
+        Roaring64Bitmap wanted = consumed.logged().clone();
+        long kept = core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
+                .map(found -> removeWaiting(found, wanted))
+                .orElse(0L));
+        long matching = plan.scope().selector().isEmpty()
+                ? wanted.getLongCardinality()
+                : count(plan, new ReplaySelection(core, endpoint, List.of(), plan.scope(), wanted));
+        return new ReplayPreview(
+                locator.range(plan.fromMsgId(), plan.throughMsgId()),
+                matching,
+                0,
+                0,
+                topicFilterEnabled,
+                0,
+                kept,
+                consumed.missing(),
+                consumed.unrecordedBeforeMillis());
+    }
+
+    /** Removes the published ids of the endpoint's own messages from a set, and returns how many messages it has. */
+    private static long removeWaiting(EndpointState endpoint, Roaring64Bitmap msgIds) {
+        endpoint.publishedGenerations()
+                .forEach(generation -> endpoint.forEach(generation, (lane, msgId) -> msgIds.removeLong(msgId)));
+        endpoint.aliasesByRoot().keySet().forEach(msgIds::removeLong);
+        return endpoint.publishedMessages();
+    }
+
+    private long count(ReplayPlan plan, ReplaySelection selection) {
+        long matching = 0;
+        for (long from = plan.fromMsgId(); from < plan.throughMsgId(); ) {
+            LogReader.Page page = log.after(from, plan.throughMsgId());
+            matching += page.slots().stream()
+                    .filter(slot -> selection.selects(slot, Set.of(), false))
+                    .count();
+            from = page.scannedThroughMsgId();
+        }
+        return matching;
     }
 
     private List<MessageSlot> withoutWithdrawn(List<MessageSlot> slots) {

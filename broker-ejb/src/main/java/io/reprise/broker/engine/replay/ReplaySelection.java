@@ -25,6 +25,8 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /** Selects the logged messages for an endpoint's replay: by topic, by diverts, and by the selectors of the endpoint and the replay. */
 final class ReplaySelection {
@@ -36,13 +38,24 @@ final class ReplaySelection {
     private final EndpointConfig endpoint;
     private final List<Selector> selectors = new ArrayList<>(2);
     private final Diverts diverts;
+    private final @Nullable Roaring64Bitmap consumed;
     private final boolean hasDatedDiverts;
     private final boolean keepsBacklog;
     /** A routing table with a single endpoint, so that matching time does not depend on the number of filters. */
     private final RoutingTable filters = new RoutingTable();
 
-    /** Waits for the committer. */
-    ReplaySelection(VpnCore core, EndpointConfig endpoint, List<TopicFilter> filters, ReplayScope scope) {
+    /**
+     * Waits for the committer.
+     *
+     * @param consumed the ids that take the place of topics and diverts in a replay of consumed messages; otherwise null
+     */
+    ReplaySelection(
+            VpnCore core,
+            EndpointConfig endpoint,
+            List<TopicFilter> filters,
+            ReplayScope scope,
+            @Nullable Roaring64Bitmap consumed) {
+        this.consumed = consumed;
         ReplayRoutes routes = core.callOnCommitter(state -> new StartingRoutes(core).of(scope, endpoint, filters));
         addSelector(scope.selector());
         addSelector(routes.selector());
@@ -88,7 +101,8 @@ final class ReplaySelection {
                     matches(topic),
                     message -> isRoutedHere(slot, topic, message, isWaiting) && matchesSelector(message));
         }
-        return matches(topic) && (selectors.isEmpty() || test(slot, true, this::matchesSelector));
+        return (consumed == null ? matches(topic) : consumed.contains(slot.msgId()))
+                && (selectors.isEmpty() || test(slot, true, this::matchesSelector));
     }
 
     /** A waiting message may have come through an earlier version of a divert. It is no secret, and must not be discarded. */

@@ -45,7 +45,10 @@ public class ReplayService extends Feature<Replay> implements Replay {
         ReplayFeeders feeders = new ReplayFeeders(epoch.core(), epoch.background());
         ReplayWakeup link = epoch.core().replays();
         link.setListener(feeders::wake);
-        return List.of(epoch.schedule("replays", feeders), () -> link.setListener(endpointId -> {}));
+        return List.of(
+                epoch.schedule("replays", feeders),
+                epoch.schedule("record of acknowledgements", new AckTrimmer(epoch.core())),
+                () -> link.setListener(endpointId -> {}));
     }
 
     @Override
@@ -86,6 +89,15 @@ public class ReplayService extends Feature<Replay> implements Replay {
             ReplayPlan plan = replayAccess
                     .locator()
                     .locate(core.directory().replayLog(), endpoint, replayId, request, replayAccess.byClient());
+            if (request.consumed().isPresent()) {
+                plan = ConsumedMessages.find(
+                                core,
+                                replayAccess.log(),
+                                endpoint,
+                                request.consumed().get())
+                        .requireNoGap(endpoint)
+                        .narrow(plan);
+            }
             if (!new ReplayDecider(core).start(plan)) {
                 return Optional.empty();
             }
@@ -129,8 +141,12 @@ public class ReplayService extends Feature<Replay> implements Replay {
         EndpointConfig endpoint = requireReplayable(caller, kind, endpointName);
         ReplayLogConfig config = core.directory().replayLog();
         ReplayPlan plan = replayAccess.locator().locate(config, endpoint, "", request, replayAccess.byClient());
-        return new ReplayPreviewer(core, replayAccess.log(), replayAccess.locator())
-                .preview(endpoint, plan, config != null && config.settings().topicFilterEnabled());
+        ReplayPreviewer previewer = new ReplayPreviewer(core, replayAccess.log(), replayAccess.locator());
+        boolean isFiltered = config != null && config.settings().topicFilterEnabled();
+        return request.consumed()
+                .map(period -> ConsumedMessages.find(core, replayAccess.log(), endpoint, period))
+                .map(consumed -> previewer.preview(endpoint, consumed.narrow(plan), consumed, isFiltered))
+                .orElseGet(() -> previewer.preview(endpoint, plan, isFiltered));
     }
 
     @Override

@@ -17,7 +17,7 @@ record StartingRoutes(VpnCore core) {
 
     /** Returns the scope with the endpoint's present routes, if the format level can store them. */
     ReplayScope fix(ReplayPlan plan, EndpointConfig endpoint) {
-        if (!core.formatLevel().allows(FormatLevel.TWO)) {
+        if (plan.scope().consumed() != null || !core.formatLevel().allows(FormatLevel.TWO)) {
             return plan.scope();
         }
         ReplayRoutes routes = finder().routesTo(endpoint, endpoint.routingFilters());

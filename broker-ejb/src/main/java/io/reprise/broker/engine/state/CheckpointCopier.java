@@ -45,7 +45,9 @@ public record CheckpointCopier(String vpn, VpnState state) {
     }
 
     public int pendingRows() {
-        return state.dirty().size() + (state.entries().shouldSaveOpenBlock() ? 1 : 0);
+        return state.dirty().size()
+                + (state.entries().shouldSaveOpenBlock() ? 1 : 0)
+                + (state.acks().isDirty() ? 1 : 0);
     }
 
     public CheckpointBatch copy() {
@@ -61,7 +63,7 @@ public record CheckpointCopier(String vpn, VpnState state) {
         if (state.entries().shouldSaveOpenBlock()) {
             saveOpenBlock();
         }
-        List<Object> upserts = new ArrayList<>();
+        List<Object> upserts = new ArrayList<>(state.acks().copy(vpn));
         List<Object> deletes = new ArrayList<>();
         List<Long> deletedEndpoints = new ArrayList<>();
         List<DroppedBacklog> droppedBacklogs = new ArrayList<>();
@@ -95,6 +97,7 @@ public record CheckpointCopier(String vpn, VpnState state) {
 
     public void batchWritten() {
         state.dirty().batchWritten();
+        state.acks().copyWritten();
     }
 
     public void batchFailed() {

@@ -62,6 +62,7 @@ public final class VpnState {
     private final Set<PreparedWork> leased = Collections.newSetFromMap(new IdentityHashMap<>());
     private final SpoolTotals totals = new SpoolTotals();
     private final LogTotals log = new LogTotals();
+    private final AckRecord acks = new AckRecord();
     private final EntryReferences references = new EntryReferences();
     private final DroppedBacklogs dropped = new DroppedBacklogs(references);
     private final DirtyRows dirty = new DirtyRows();
@@ -128,6 +129,8 @@ public final class VpnState {
         if (effect instanceof Removed removed) {
             remove(removed, commitNo);
             keys.removed(removed);
+        } else if (effect instanceof Effect.AcksRecorded recorded) {
+            acks.apply(recorded, head, commitNo);
         } else if (effect instanceof Effect.KeyChange change) {
             keys.apply(change);
         } else if (effect instanceof Effect.SessionChanged changed) {
@@ -339,6 +342,10 @@ public final class VpnState {
     /** Returns whether a prepared branch holds this duplicate id, so that its acceptance is still undecided. */
     public boolean isPrepared(KeyDigest duplicateId) {
         return branches.holds(duplicateId);
+    }
+
+    public AckRecord acks() {
+        return acks;
     }
 
     public StoredKeys keys() {

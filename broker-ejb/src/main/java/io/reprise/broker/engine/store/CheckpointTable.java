@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.store;
 
+import io.reprise.broker.model.store.AckBlock;
 import io.reprise.broker.model.store.BacklogRow;
 import io.reprise.broker.model.store.Checkpoint;
 import io.reprise.broker.model.store.ClientSessionRow;
@@ -43,6 +44,7 @@ record CheckpointTable(String name, List<Field> fields) {
                     PublisherSequence.class,
                     ClientSessionRow.class,
                     KeyBlock.class,
+                    AckBlock.class,
                     PreparedBranch.class,
                     EntryBlock.class)
             .collect(Collectors.toMap(type -> type, CheckpointTable::fromMapping));

@@ -40,6 +40,9 @@ record DeletedVpnCleaner(SessionRunner sessions, String vpn) {
             "commit_slot_key",
             "body_chunk");
 
+    /** Those that exist only from format level 2 on. */
+    static final List<String> CLEARED_AT_LEVEL_TWO = List.of("ack_block");
+
     /**
      * @throws FencedException if the VPN was recreated meanwhile, or another broker is also cleaning it up
      */
@@ -48,6 +51,7 @@ record DeletedVpnCleaner(SessionRunner sessions, String vpn) {
         openingEntry.ifPresent(opening -> {
             long epoch = opening.epoch();
             CLEARED_TABLES.forEach(table -> clear(epoch, table, ""));
+            CLEARED_AT_LEVEL_TWO.stream().filter(this::exists).forEach(table -> clear(epoch, table, ""));
             sessions.inOwnerTransaction(vpn, epoch, session -> endLog(session, opening));
             clear(
                     epoch,
@@ -63,6 +67,15 @@ record DeletedVpnCleaner(SessionRunner sessions, String vpn) {
         return nothingToClean
                 ? Optional.empty()
                 : Optional.of(new Takeover(session, vpn, "deleted").runWithoutExistenceCheck());
+    }
+
+    private boolean exists(String table) {
+        return sessions.call(session -> !session.createNativeQuery(
+                        "SELECT table_name FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = :name",
+                        String.class)
+                .setParameter("name", table)
+                .getResultList()
+                .isEmpty());
     }
 
     private void clear(long epoch, String table, String condition) {

@@ -25,6 +25,7 @@ class JpaVpnStore implements VpnStore {
     private final EntryCleaner cleaner;
     private final CheckpointStore checkpoints;
     private final MessageHistoryTable messageHistory;
+    private final AckTable acks;
     private final SlotStore slots;
     private final LevelTable levels;
 
@@ -36,6 +37,7 @@ class JpaVpnStore implements VpnStore {
             Liveness liveness,
             LevelTable levels) {
         this.levels = levels;
+        this.acks = new JpaAckTable(sessions, writes);
         this.vpn = writes.vpn();
         this.openingEntry = writes.opening();
         this.status = writes.status();
@@ -177,6 +179,11 @@ class JpaVpnStore implements VpnStore {
     @Override
     public MessageHistoryTable messageHistory() {
         return messageHistory;
+    }
+
+    @Override
+    public AckTable acks() {
+        return acks;
     }
 
     @Override

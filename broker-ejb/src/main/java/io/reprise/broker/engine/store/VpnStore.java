@@ -165,6 +165,9 @@ public interface VpnStore extends AutoCloseable {
     /** Returns the blocks of the message history. Any thread; never blocks. */
     MessageHistoryTable messageHistory();
 
+    /** Returns the stored record of acknowledgements. Any thread; never blocks. */
+    AckTable acks();
+
     /** Returns the database's epoch milliseconds, to confirm jumps of the clock [LOG.md L20]. Any thread. */
     long databaseMillis();
 

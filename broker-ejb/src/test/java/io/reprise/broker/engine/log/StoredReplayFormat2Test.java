@@ -7,7 +7,9 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Pins the bytes that replays store from format level 2 on. Databases hold them, so the files never change. */
@@ -20,6 +22,18 @@ class StoredReplayFormat2Test {
                 new ReplayRoutes("kü = 1", List.of(new ReplayRoutes.Route("a", "b", "n > 2", true, TIME)));
 
         assertStoredAs("replay-routes-format-2.hex", start(ReplayScope.REPLACE.with(routes)));
+    }
+
+    @Test
+    void readsAndWritesTheStartOfAReplayOfConsumedMessages() throws IOException {
+        assertStoredAs(
+                "replay-consumed-format-2.hex",
+                start(new ReplayScope("", true).consumedIn(new CommitRange(500, 70_000))));
+    }
+
+    @Test
+    void readsAndWritesTheMarkOfRecordedAcknowledgements() throws IOException {
+        assertStoredAs("effect-26-format-2.hex", new Effect.AcksRecorded(TIME, new TreeMap<>(Map.of(900L, 7L))));
     }
 
     private static Effect start(ReplayScope scope) {

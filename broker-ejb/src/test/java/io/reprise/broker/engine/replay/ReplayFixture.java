@@ -7,6 +7,7 @@ import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -60,6 +61,20 @@ abstract class ReplayFixture {
             Delivery delivery = next(session);
             texts.add(text(delivery));
             broker.acknowledge(delivery);
+        }
+        return texts;
+    }
+
+    /** Consumes until the replay is complete and the queue is empty, and returns the texts. */
+    List<String> drainReplay() {
+        List<String> texts = new ArrayList<>();
+        try (Flow flow = broker.bind("q")) {
+            DeliverySession session = flow.openSession();
+            Awaitility.await().pollInterval(Duration.ofMillis(1)).until(() -> {
+                texts.addAll(broker.drain(session));
+                return status().state() == ReplayState.COMPLETE;
+            });
+            texts.addAll(broker.drain(session));
         }
         return texts;
     }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -18,16 +17,12 @@ import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
-import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -219,17 +214,5 @@ class ReplayRoutesTest extends ReplayFixture {
                 broker.connect(ClientIdentity.DEFAULT).bind(new BindRequest(EndpointKind.QUEUE, "q", "test"))) {
             flow.startReplay("first", ALL);
         }
-    }
-
-    private List<String> drainReplay() {
-        List<String> texts = new ArrayList<>();
-        try (Flow flow = broker.bind("q")) {
-            DeliverySession session = flow.openSession();
-            Awaitility.await().pollInterval(Duration.ofMillis(1)).until(() -> {
-                texts.addAll(broker.drain(session));
-                return status().state() == ReplayState.COMPLETE;
-            });
-        }
-        return texts;
     }
 }

@@ -31,6 +31,8 @@ final class EndpointLedger {
     /** The copies of a replay that has just failed by itself. They may have been delivered before that. */
     final List<ExpectedCopy> withdrawn = new ArrayList<>();
 
+    final List<ConsumedSelection.Ack> acks = new ArrayList<>();
+
     /** The flows, in the order of binding. A closed flow may still have deliveries. */
     final List<Binding> bindings = new ArrayList<>();
 

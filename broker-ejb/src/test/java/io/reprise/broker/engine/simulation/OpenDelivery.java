@@ -42,6 +42,9 @@ final class OpenDelivery {
         ignored |= !prepared && !copy.preparedBy.isEmpty();
         end();
         if (!ignored) {
+            if (copy.present) {
+                copy.endpoint.acks.add(new ConsumedSelection.Ack(copy.sent, copy.endpoint.ledger.nowMillis()));
+            }
             copy.endpoint.remove(copy);
         }
     }

@@ -39,6 +39,7 @@ final class Simulation {
                 new RemoteProbes(),
                 new ProbeOrder(),
                 new ReplayRate(),
+                new ConsumedSelection(),
                 new MessageStates(),
                 new LiveStreams(),
                 new DirectMessages(),

@@ -25,6 +25,7 @@ class DeletedVpnCleanerTest {
     @Test
     void everyTableWithAVpnColumnIsClearedOrExplicitlyKept() throws SQLException {
         List<String> handledTables = new ArrayList<>(DeletedVpnCleaner.CLEARED_TABLES);
+        handledTables.addAll(DeletedVpnCleaner.CLEARED_AT_LEVEL_TWO);
         handledTables.addAll(List.of("log_entry", "checkpoint", "vpn_owner", "vpn_takeover"));
 
         assertThat(handledTables).containsExactlyInAnyOrderElementsOf(tablesWithAVpn());

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.store;
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.LargeBody;
+import io.reprise.broker.model.store.AckBlock;
 import io.reprise.broker.model.store.Checkpoint;
 import io.reprise.broker.model.store.EndpointEntity;
 import io.reprise.broker.model.store.LogEntry;
@@ -535,6 +536,29 @@ public final class InMemoryVpnStore implements VpnStore {
                 writeIfOwner(
                         Call.WRITE_HISTORY,
                         () -> rows.messageHistory.headMap(offset).clear());
+            }
+        };
+    }
+
+    @Override
+    public AckTable acks() {
+        return new AckTable() {
+            @Override
+            public List<AckBlock> newestBefore(long offset, int limit) {
+                return read(() -> rows.acks.headMap(offset, false).descendingMap().values().stream()
+                        .limit(limit)
+                        .toList());
+            }
+
+            @Override
+            public List<AckBlock> oldest(int limit) {
+                return read(() -> rows.acks.values().stream().limit(limit).toList());
+            }
+
+            @Override
+            public void deleteBefore(long offset) {
+                writeIfOwner(
+                        Call.WRITE_CHECKPOINT, () -> rows.acks.headMap(offset).clear());
             }
         };
     }

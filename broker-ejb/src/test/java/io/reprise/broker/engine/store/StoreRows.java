@@ -3,6 +3,7 @@ package io.reprise.broker.engine.store;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.store.CheckpointBatch.DroppedBacklog;
+import io.reprise.broker.model.store.AckBlock;
 import io.reprise.broker.model.store.BacklogRow;
 import io.reprise.broker.model.store.Checkpoint;
 import io.reprise.broker.model.store.ClientSessionRow;
@@ -41,6 +42,7 @@ final class StoreRows {
     final TreeMap<Long, LogEntry> log = new TreeMap<>();
     final Map<UploadRef, Upload> uploads = new HashMap<>();
     final TreeMap<Long, MessageHistoryBlock> messageHistory = new TreeMap<>();
+    final TreeMap<Long, AckBlock> acks = new TreeMap<>();
     final Map<Object, Object> configuration = new LinkedHashMap<>();
     final InMemorySlots slots = new InMemorySlots();
     InMemoryLevelTable levels = new InMemoryLevelTable();
@@ -124,7 +126,13 @@ final class StoreRows {
     void write(CheckpointBatch batch) {
         drop(batch);
         batch.deletes().forEach(row -> checkpointRows.remove(keyOf(row)));
-        batch.upserts().forEach(row -> checkpointRows.put(keyOf(row), row));
+        for (Object row : batch.upserts()) {
+            if (row instanceof AckBlock block) {
+                acks.put(block.startOffset(), block);
+            } else {
+                checkpointRows.put(keyOf(row), row);
+            }
+        }
         checkpoint = batch.checkpoint();
     }
 

@@ -1,5 +1,7 @@
 package io.reprise.broker.model.replay;
 
+import io.reprise.broker.model.forwarding.SinceLevel;
+
 /**
  * The result of a dry run of a replay. The counts are exact at the time of the preview.
  *
@@ -11,6 +13,9 @@ package io.reprise.broker.model.replay;
  *     never logged
  * @param discardedMsgs the removed messages that this replay would not deliver
  * @param keptMsgs the messages that would stay on the endpoint
+ * @param missingMsgs the messages of a {@link ConsumedPeriod} that are not in the log
+ * @param unrecordedBeforeMillis when the record of acknowledgements begins, in Unix milliseconds, if that is after the start of a
+ *     {@link ConsumedPeriod}; otherwise 0
  */
 public record ReplayPreview(
         ReplayRange range,
@@ -19,7 +24,21 @@ public record ReplayPreview(
         long removedNotLoggedMsgs,
         boolean topicFilterEnabled,
         long discardedMsgs,
-        long keptMsgs) {
+        long keptMsgs,
+        @SinceLevel(2) long missingMsgs,
+        @SinceLevel(2) long unrecordedBeforeMillis) {
+
+    /** A preview of a replay that selects by publication. */
+    public ReplayPreview(
+            ReplayRange range,
+            long matchingMsgs,
+            long removedMsgs,
+            long removedNotLoggedMsgs,
+            boolean topicFilterEnabled,
+            long discardedMsgs,
+            long keptMsgs) {
+        this(range, matchingMsgs, removedMsgs, removedNotLoggedMsgs, topicFilterEnabled, discardedMsgs, keptMsgs, 0, 0);
+    }
 
     /** A preview of a replay that delivers every removed message that is in the log. */
     public ReplayPreview(

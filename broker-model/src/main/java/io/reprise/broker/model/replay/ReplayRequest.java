@@ -1,5 +1,8 @@
 package io.reprise.broker.model.replay;
 
+import io.reprise.broker.model.forwarding.SinceLevel;
+import java.util.Optional;
+
 /**
  * The range, rate and scope of a replay.
  *
@@ -9,9 +12,21 @@ package io.reprise.broker.model.replay;
  *     they are consumed. It does not limit the newly published messages that follow the range
  * @param selector the message selector that logged messages must match; empty for all
  * @param keepBacklog whether the messages on the endpoint stay, and follow the replayed ones. They are then not replayed
+ * @param consumed selects by acknowledgement instead of by subscription. The range must then be the whole log, and the backlog kept
  */
-public record ReplayRequest(ReplayStart from, ReplayEnd to, int ratePerSecond, String selector, boolean keepBacklog) {
+public record ReplayRequest(
+        ReplayStart from,
+        ReplayEnd to,
+        int ratePerSecond,
+        String selector,
+        boolean keepBacklog,
+        @SinceLevel(2) Optional<ConsumedPeriod> consumed) {
     public static final int MAX_RATE_PER_SECOND = 1_000_000;
+
+    /** A replay of the messages that were published in a range. */
+    public ReplayRequest(ReplayStart from, ReplayEnd to, int ratePerSecond, String selector, boolean keepBacklog) {
+        this(from, to, ratePerSecond, selector, keepBacklog, Optional.empty());
+    }
 
     /** A replay of all messages in the range, which replaces the backlog. */
     public ReplayRequest(ReplayStart from, ReplayEnd to, int ratePerSecond) {
@@ -21,5 +36,11 @@ public record ReplayRequest(ReplayStart from, ReplayEnd to, int ratePerSecond, S
     /** Returns a request to replay from {@code start} to the end of the log, without a rate limit. */
     public static ReplayRequest from(ReplayStart start) {
         return new ReplayRequest(start, new ReplayEnd.WholeLog(), 0);
+    }
+
+    /** Returns a request to replay what the endpoint acknowledged in a period, without a rate limit. The waiting messages stay. */
+    public static ReplayRequest consumedIn(ConsumedPeriod period) {
+        return new ReplayRequest(
+                new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 0, "", true, Optional.of(period));
     }
 }

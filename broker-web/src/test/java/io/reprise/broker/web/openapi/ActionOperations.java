@@ -264,6 +264,14 @@ final class ActionOperations {
                 .text("afterMsg", "Starts after this replicationGroupMsgId.")
                 .text("toTime", "End time." + TIME)
                 .text("toMsg", "Ends with this replicationGroupMsgId.")
+                .text(
+                        "consumedAfter",
+                        "Replays what the endpoint acknowledged from this time on, and keeps the waiting messages."
+                                + TIME)
+                .text("consumedBefore", "Replays what the endpoint acknowledged until this time." + TIME)
+                .flag(
+                        "acceptGap",
+                        "Starts even if consumed messages are not in the log, or the period is not fully recorded.")
                 .number(
                         "ratePerSecond",
                         "Maximum messages per second; 0 means no limit.",
@@ -272,7 +280,7 @@ final class ActionOperations {
                 .text("selector", "Replays only the messages that match this message selector.")
                 .flag(
                         "keepBacklog",
-                        "Keeps the waiting messages. The default is true with a selector, and false without.")
+                        "Keeps the waiting messages. The default is true with a selector or a consumed period, and otherwise false.")
                 .flag("dryRun", "Counts the affected messages without changing anything.")
                 .schema();
     }
@@ -290,6 +298,10 @@ final class ActionOperations {
                 .number("removedNotLoggedMsgCount", "With dryRun: how many of these are not in the log.")
                 .number("discardedMsgCount", "With dryRun: how many of the removed ones would not be delivered at all.")
                 .number("keptMsgCount", "With dryRun: how many would stay on the endpoint.")
+                .number("missingMsgCount", "With dryRun: how many of the consumed messages are not in the log.")
+                .number(
+                        "unrecordedBeforeTime",
+                        "With dryRun: when the record of acknowledgements begins, in Unix seconds, if the period begins earlier; otherwise 0.")
                 .text("summary", "With dryRun: the counts in words.")
                 .flag("topicFilterEnabled", "With dryRun: whether the log has a topic filter.")
                 .text("topicFilterRemark", "With dryRun: what the filter means for the replay.")

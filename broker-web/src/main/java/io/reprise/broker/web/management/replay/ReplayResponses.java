@@ -3,6 +3,7 @@ package io.reprise.broker.web.management.replay;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -35,9 +36,13 @@ final class ReplayResponses {
         result.put("removedNotLoggedMsgCount", preview.removedNotLoggedMsgs());
         result.put("discardedMsgCount", preview.discardedMsgs());
         result.put("keptMsgCount", preview.keptMsgs());
+        result.put("missingMsgCount", preview.missingMsgs());
+        result.put("unrecordedBeforeTime", (preview.unrecordedBeforeMillis() + 999) / 1_000);
         result.put("summary", summary(preview));
         result.put("topicFilterEnabled", preview.topicFilterEnabled());
-        result.put("topicFilterRemark", preview.topicFilterEnabled() ? TOPIC_FILTER_REMARK : "");
+        result.put(
+                "topicFilterRemark",
+                preview.topicFilterEnabled() && request.consumed().isEmpty() ? TOPIC_FILTER_REMARK : "");
         return result;
     }
 
@@ -54,6 +59,13 @@ final class ReplayResponses {
         }
         if (preview.removedNotLoggedMsgs() > 0) {
             text.append(" " + messages(preview.removedNotLoggedMsgs()) + " not in the log would be lost for good.");
+        }
+        if (preview.missingMsgs() > 0) {
+            text.append(" Warning: the log lacks " + messages(preview.missingMsgs()) + " consumed in this period.");
+        }
+        if (preview.unrecordedBeforeMillis() != 0) {
+            text.append(" Warning: acknowledgements are recorded only from "
+                    + Instant.ofEpochMilli(preview.unrecordedBeforeMillis()) + ".");
         }
         return text.toString();
     }

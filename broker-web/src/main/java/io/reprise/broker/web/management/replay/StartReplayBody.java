@@ -2,6 +2,7 @@ package io.reprise.broker.web.management.replay;
 
 import io.reprise.broker.model.management.ReplayLogView;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.replay.ConsumedPeriod;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
@@ -24,8 +25,22 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
     private static final String DRY_RUN = "dryRun";
     private static final String SELECTOR = "selector";
     private static final String KEEP_BACKLOG = "keepBacklog";
-    private static final Set<String> FIELDS =
-            Set.of(LOG_NAME, FROM_TIME, AFTER_MSG, TO_TIME, TO_MSG, RATE, DRY_RUN, SELECTOR, KEEP_BACKLOG);
+    private static final String CONSUMED_AFTER = "consumedAfter";
+    private static final String CONSUMED_BEFORE = "consumedBefore";
+    private static final String ACCEPT_GAP = "acceptGap";
+    private static final Set<String> FIELDS = Set.of(
+            LOG_NAME,
+            FROM_TIME,
+            AFTER_MSG,
+            TO_TIME,
+            TO_MSG,
+            RATE,
+            DRY_RUN,
+            SELECTOR,
+            KEEP_BACKLOG,
+            CONSUMED_AFTER,
+            CONSUMED_BEFORE,
+            ACCEPT_GAP);
 
     /** Relative times count back from {@code clock}. Throws {@code INVALID_PARAMETER} listing all errors. */
     static StartReplayBody read(SempCall call, InputStream json, InstantSource clock) {
@@ -38,10 +53,11 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
         fields.rejectBoth(TO_TIME, TO_MSG);
         rejectEndBeforeStart(fields, from, toTime);
         String selector = fields.text(SELECTOR, "a message selector").orElse("");
+        Optional<ConsumedPeriod> consumed = consumed(fields, clock);
         // A replay of a few messages must not discard all others unless the caller asks for that.
-        boolean keepBacklog = fields.flag(KEEP_BACKLOG).orElse(!selector.isBlank());
-        ReplayRequest request =
-                new ReplayRequest(start(from, after), end(toTime, toMsg), rate(fields), selector, keepBacklog);
+        boolean keepBacklog = fields.flag(KEEP_BACKLOG).orElse(!selector.isBlank() || consumed.isPresent());
+        ReplayRequest request = new ReplayRequest(
+                start(from, after), end(toTime, toMsg), rate(fields), selector, keepBacklog, consumed);
         boolean dryRun = fields.flag(DRY_RUN).orElse(false);
         Optional<String> logName = fields.text(LOG_NAME, "the name of the VPN's replay log");
         fields.problems().throwIfAny();
@@ -56,9 +72,26 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
         ReplayStart created = new ReplayStart.FromTime(Instant.ofEpochMilli(log.createdMillis()));
         return new StartReplayBody(
                 new ReplayRequest(
-                        created, request.to(), request.ratePerSecond(), request.selector(), request.keepBacklog()),
+                        created,
+                        request.to(),
+                        request.ratePerSecond(),
+                        request.selector(),
+                        request.keepBacklog(),
+                        request.consumed()),
                 dryRun,
                 logName);
+    }
+
+    private static Optional<ConsumedPeriod> consumed(JsonFields fields, InstantSource clock) {
+        boolean acceptGap = fields.flag(ACCEPT_GAP).orElse(false);
+        if (fields.has(CONSUMED_AFTER) || fields.has(CONSUMED_BEFORE)) {
+            return Optional.of(new ConsumedPeriod(
+                    fields.time(CONSUMED_AFTER, clock), fields.endTime(CONSUMED_BEFORE, clock), acceptGap));
+        }
+        if (acceptGap) {
+            fields.problems().addInvalid(ACCEPT_GAP, "true", "only with " + CONSUMED_AFTER + " or " + CONSUMED_BEFORE);
+        }
+        return Optional.empty();
     }
 
     private static int rate(JsonFields fields) {

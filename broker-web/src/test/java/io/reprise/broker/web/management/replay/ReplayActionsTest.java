@@ -7,6 +7,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.replay.ConsumedPeriod;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,45 @@ class ReplayActionsTest {
     }
 
     @Test
+    void aConsumedPeriodBeforeTheRecordIsPreviewedButStartsOnlyIfTheGapIsAccepted() {
+        String period = "'consumedAfter':1600000000,'consumedBefore':1700000000";
+
+        TestResponse dryRun = putAction("operator", QUEUE + "/startReplay", "{" + period + ",'dryRun':true}");
+        TestResponse refused = putAction("operator", QUEUE + "/startReplay", "{" + period + "}");
+        putAction("operator", QUEUE + "/startReplay", "{" + period + ",'acceptGap':true}");
+
+        assertThat(dryRun.data().getInt("keptMsgCount")).isEqualTo(10);
+        assertThat(dryRun.data().getInt("unrecordedBeforeTime")).isEqualTo(1_700_000_001);
+        assertThat(refused.status()).isEqualTo(400);
+        assertThat(refused.sempDescription()).contains("recorded only from 2023-11-14", "acceptGap");
+        assertThat(acceptedActions()).containsOnlyOnce("start queue a/b");
+        assertThat(requests())
+                .endsWith(ReplayRequest.consumedIn(new ConsumedPeriod(
+                        Optional.of(Instant.ofEpochSecond(1_600_000_000)),
+                        Optional.of(Instant.ofEpochMilli(1_700_000_000_999L)),
+                        true)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{'consumedAfter':'-PT0S','fromTime':'-PT0S'} | fromTime",
+                "{'consumedAfter':'-PT0S','keepBacklog':false} | keepBacklog",
+                "{'consumedAfter':'-PT1M','consumedBefore':'-PT2M'} | consumedBefore",
+                "{'consumedAfter':1800000000} | future",
+                "{'consumedAfter':''} | consumedAfter",
+                "{'consumedAfter':null} | consumedAfter",
+                "{'acceptGap':true} | acceptGap"
+            })
+    void rejectsAnAmbiguousConsumedPeriod(String json, String cause) {
+        TestResponse answer = putAction("operator", QUEUE + "/startReplay", json);
+
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.sempDescription()).contains(cause);
+    }
+
+    @Test
     void answersWithTheEffectiveStartAndTheSizeOfTheRange() {
         TestResponse answer = putAction("admin", QUEUE + "/startReplay", "{'ratePerSecond':500}");
 
@@ -140,7 +181,7 @@ class ReplayActionsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{'fromtime':5}                             | fromtime: 5; allowed: the attributes afterMsg, dryRun, fromTime",
+                "{'fromtime':5}                             | fromtime: 5; allowed: the attributes acceptGap, afterMsg, consumedAfter",
                 "{'start':'beginning'}                      | start: beginning",
                 "{'sourceReplayLogName':'l'}                | sourceReplayLogName: l",
                 "{'fromTime':5,'afterMsg':'RMID'}           | fromTime and afterMsg: 5 and rmid1:",

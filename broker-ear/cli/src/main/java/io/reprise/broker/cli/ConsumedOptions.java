@@ -1,0 +1,47 @@
+package io.reprise.broker.cli;
+
+import jakarta.json.JsonObject;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that select a replay's messages by when the queue's consumers acknowledged them. */
+final class ConsumedOptions {
+    @Option(
+            names = "--consumed-after",
+            paramLabel = "TIME",
+            description =
+                    "Replay what was acknowledged since an age (1h), a time with an offset or Unix seconds. Keeps the backlog.")
+    private @Nullable LogPosition after;
+
+    @Option(names = "--consumed-before", paramLabel = "TIME", description = "Replay what was acknowledged until then.")
+    private @Nullable LogPosition before;
+
+    @Option(names = "--accept-gap", description = "Start even if some consumed messages cannot be replayed.")
+    private boolean acceptGap;
+
+    boolean hasPeriod() {
+        return after != null || before != null;
+    }
+
+    void addTo(Map<String, Object> request) {
+        if (after != null) {
+            request.put("consumedAfter", after.value());
+        }
+        if (before != null) {
+            request.put("consumedBefore", before.value());
+        }
+        if (acceptGap) {
+            request.put("acceptGap", true);
+        }
+    }
+
+    /** Fails before the user is asked to confirm a start that the broker would refuse. */
+    void requireNoGap(JsonObject plan) {
+        boolean applies = hasPeriod() && !acceptGap;
+        if (applies
+                && (Fields.number(plan, "missingMsgCount") > 0 || Fields.number(plan, "unrecordedBeforeTime") > 0)) {
+            throw ExitCode.FAILED.failure(Fields.text(plan, "summary") + " Add --accept-gap to start it anyway.");
+        }
+    }
+}

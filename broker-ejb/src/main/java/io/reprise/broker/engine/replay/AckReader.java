@@ -1,0 +1,91 @@
+package io.reprise.broker.engine.replay;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.log.CommitRange;
+import io.reprise.broker.engine.state.AckBlockCodec;
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.store.AckBlock;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
+
+/**
+ * Reads which messages an endpoint acknowledged. It goes backwards through the record, one page of blocks at a time. A damaged block ends
+ * the record like a deleted one [LOG.md L38]. Thread-safe; blocks on the database.
+ */
+record AckReader(VpnCore core, long endpointId) {
+    private static final System.Logger LOG = SafeLogger.of(AckReader.class);
+    private static final int BLOCKS_PER_PAGE = 128;
+
+    /**
+     * The acknowledgements of a period.
+     *
+     * @param msgIds the ids under which the messages were published
+     * @param commits the commits that hold exactly these acknowledgements of the endpoint
+     * @param completeFromMillis a time from which none is missing; later than the period's start only if the record begins there
+     */
+    record Found(Roaring64Bitmap msgIds, CommitRange commits, long completeFromMillis) {}
+
+    /** The blocks in memory, and the position after the last commit, at one moment. */
+    private record End(List<AckBlock> blocks, long offset, AckBlock.Position position) {}
+
+    /** Both bounds are inclusive. */
+    Found between(long fromMillis, long throughMillis) {
+        Roaring64Bitmap msgIds = new Roaring64Bitmap();
+        LongSummaryStatistics commits = new LongSummaryStatistics();
+        AckBlock.Position reached = read(first -> first.timeMillis() <= fromMillis, (commitNo, timeMillis, msgId) -> {
+            if (timeMillis >= fromMillis && timeMillis <= throughMillis) {
+                msgIds.addLong(msgId);
+                commits.accept(commitNo);
+            }
+        });
+        return new Found(
+                msgIds, new CommitRange(commits.getMin(), Math.max(0, commits.getMax())), reached.timeMillis());
+    }
+
+    /** Returns the published ids, or empty if the record no longer covers these commits. */
+    Optional<Roaring64Bitmap> in(CommitRange commits) {
+        Roaring64Bitmap msgIds = new Roaring64Bitmap();
+        Predicate<AckBlock.Position> covers = first -> first.commitNo() <= commits.first();
+        AckBlock.Position reached = read(covers, (commitNo, timeMillis, msgId) -> {
+            if (commits.contains(commitNo)) {
+                msgIds.addLong(msgId);
+            }
+        });
+        return covers.test(reached) ? Optional.of(msgIds) : Optional.empty();
+    }
+
+    /** Reads back to a block that starts early enough, and returns the position from which everything was visited. */
+    private AckBlock.Position read(Predicate<AckBlock.Position> isEarlyEnough, AckBlockCodec.AckVisitor visitor) {
+        End end = core.callOnCommitter(state -> new End(
+                state.acks().newest(core.store().vpn()),
+                state.acks().endOffset(),
+                new AckBlock.Position(state.lastCommitNo() + 1, state.lastTimeMillis())));
+        Deque<AckBlock> page = new ArrayDeque<>();
+        end.blocks().forEach(page::addFirst);
+        AckBlock.Position reached = end.position();
+        for (long offset = end.offset(); offset > 0; ) {
+            if (page.isEmpty()) {
+                page.addAll(core.store().acks().newestBefore(offset, BLOCKS_PER_PAGE));
+            }
+            AckBlock block = page.poll();
+            if (block == null) {
+                break;
+            }
+            if (block.endOffset() != offset || !AckBlockCodec.read(block, endpointId, visitor)) {
+                LOG.log(
+                        System.Logger.Level.ERROR,
+                        "The record of acknowledgements of VPN '" + core.store().vpn() + "' is damaged before offset "
+                                + offset);
+                break;
+            }
+            reached = block.first();
+            offset = isEarlyEnough.test(reached) ? 0 : block.startOffset();
+        }
+        return reached;
+    }
+}

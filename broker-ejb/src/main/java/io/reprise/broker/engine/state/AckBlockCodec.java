@@ -1,0 +1,107 @@
+package io.reprise.broker.engine.state;
+
+import io.reprise.broker.engine.log.Effect;
+import io.reprise.broker.engine.log.Effect.Removal;
+import io.reprise.broker.engine.log.Effect.Removed;
+import io.reprise.broker.engine.log.EntryCodec;
+import io.reprise.broker.model.forwarding.SinceLevel;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.store.AckBlock;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Builds and reads the content of an {@link AckBlock}: a format number, groups of acknowledgements, and a CRC-32C. A group has a commit
+ * number, a time, an endpoint id, a count and the message ids. Commit numbers, times and ids are differences from the previous one. Not
+ * thread-safe.
+ */
+@SinceLevel(2)
+public final class AckBlockCodec {
+    private static final int FORMAT = 1;
+
+    private final WireWriter out = new WireWriter(256).writeByte(FORMAT);
+    private final long startOffset;
+    private final AckBlock.Position first;
+    private AckBlock.Position written;
+    private AckBlock.Position last;
+    private long lastMsgId;
+    private long highestMsgId;
+
+    /** Receives one acknowledgement, with the id under which the message was published. */
+    public interface AckVisitor {
+        void visit(long commitNo, long timeMillis, long msgId);
+    }
+
+    AckBlockCodec(long startOffset, AckBlock.Position first) {
+        this.startOffset = startOffset;
+        this.first = first;
+        this.written = first;
+        this.last = first;
+    }
+
+    void add(AckBlock.Position entry, List<Effect> effects, Map<Long, Long> rootMsgIds) {
+        last = entry;
+        for (Effect effect : effects) {
+            if (effect instanceof Removed removed && removed.reason() == Removal.ACKNOWLEDGED) {
+                addGroup(removed, rootMsgIds);
+            }
+        }
+    }
+
+    private void addGroup(Removed removed, Map<Long, Long> rootMsgIds) {
+        out.writeVarLong(last.commitNo() - written.commitNo()).writeSigned(last.timeMillis() - written.timeMillis());
+        out.writeVarLong(removed.endpointId()).writeVarInt(removed.msgIds().length);
+        written = last;
+        for (long msgId : removed.msgIds()) {
+            long published = rootMsgIds.isEmpty() ? msgId : rootMsgIds.getOrDefault(msgId, msgId);
+            out.writeSigned(published - lastMsgId);
+            lastMsgId = published;
+            highestMsgId = Math.max(highestMsgId, published);
+        }
+    }
+
+    int sizeBytes() {
+        return out.size() + Integer.BYTES;
+    }
+
+    long endOffset() {
+        return startOffset + sizeBytes();
+    }
+
+    long lastCommitNo() {
+        return last.commitNo();
+    }
+
+    AckBlock toRow(String vpn) {
+        byte[] groups = out.toByteArray();
+        ByteBuffer content =
+                ByteBuffer.allocate(sizeBytes()).put(groups).putInt(EntryCodec.crc32c(groups, 0, groups.length));
+        return new AckBlock(vpn, startOffset, first, last, highestMsgId, content.array());
+    }
+
+    /** Visits one endpoint's acknowledgements in commit order. Returns false, and visits none, if the block is damaged. */
+    public static boolean read(AckBlock block, long endpointId, AckVisitor visitor) {
+        byte[] content = block.content();
+        if (!EntryCodec.isIntact(content) || content[0] != FORMAT) {
+            return false;
+        }
+        WireReader in = new WireReader(content, 1, content.length - 1 - Integer.BYTES);
+        long commitNo = block.first().commitNo();
+        long timeMillis = block.first().timeMillis();
+        long msgId = 0;
+        while (in.hasMore()) {
+            commitNo += in.readVarLong();
+            timeMillis += in.readSigned();
+            boolean wanted = in.readVarLong() == endpointId;
+            for (int left = in.readCount(); left > 0; left--) {
+                msgId += in.readSigned();
+                if (wanted) {
+                    visitor.visit(commitNo, timeMillis, msgId);
+                }
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,80 @@
+package io.reprise.broker.engine.state;
+
+import io.reprise.broker.engine.log.Effect;
+import io.reprise.broker.engine.log.EntryHead;
+import io.reprise.broker.model.store.AckBlock;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * The end of a VPN's record of acknowledgements: the block being filled, and the full ones since the last checkpoint. Every checkpoint
+ * stores all of them, so the entries that it lets go are recorded [LOG.md L38]. Used only by the committer thread.
+ */
+public final class AckRecord {
+    /** A block is rewritten until it has this size, which still fits in InnoDB's row. */
+    private static final int BLOCK_BYTES = 4_800;
+
+    private final Deque<AckBlockCodec> blocks = new ArrayDeque<>();
+    private AckBlock.Position last = new AckBlock.Position(0, 0);
+    private long endOffset;
+    private long copiedCommitNo;
+    private long savedCommitNo;
+
+    public boolean hasBegun() {
+        return last.commitNo() != 0;
+    }
+
+    /** Returns the bytes of all blocks so far, including deleted ones. */
+    public long endOffset() {
+        return endOffset;
+    }
+
+    /** Continues after the newest stored block, without reading its content. */
+    void load(AckBlock newest) {
+        last = newest.last();
+        endOffset = newest.endOffset();
+        savedCommitNo = last.commitNo();
+    }
+
+    void apply(Effect.AcksRecorded recorded, EntryHead head, long commitNo) {
+        if (commitNo <= last.commitNo()) {
+            return;
+        }
+        if (!hasBegun()) {
+            // The time is missing if a log repair has discarded the record's first entry.
+            long beginMillis = recorded.beginMillis() == 0 ? head.lastTimeMillis() : recorded.beginMillis();
+            blocks.add(new AckBlockCodec(0, new AckBlock.Position(commitNo, beginMillis)));
+        } else if (blocks.isEmpty() || blocks.getLast().sizeBytes() >= BLOCK_BYTES) {
+            blocks.add(new AckBlockCodec(endOffset, new AckBlock.Position(last.commitNo() + 1, last.timeMillis() + 1)));
+        }
+        last = new AckBlock.Position(commitNo, head.lastTimeMillis());
+        blocks.getLast().add(last, head.effects(), recorded.rootMsgIds());
+        endOffset = blocks.getLast().endOffset();
+    }
+
+    /** Returns the blocks in memory, oldest first. The table has all earlier ones, and may have outdated rows of these. */
+    public List<AckBlock> newest(String vpn) {
+        return blocks.stream().map(block -> block.toRow(vpn)).toList();
+    }
+
+    boolean isDirty() {
+        return last.commitNo() > savedCommitNo;
+    }
+
+    /** Returns the rows for the next checkpoint. */
+    List<AckBlock> copy(String vpn) {
+        copiedCommitNo = last.commitNo();
+        return blocks.stream()
+                .filter(block -> block.lastCommitNo() > savedCommitNo)
+                .map(block -> block.toRow(vpn))
+                .toList();
+    }
+
+    void copyWritten() {
+        savedCommitNo = copiedCommitNo;
+        while (blocks.size() > 1 && blocks.getFirst().lastCommitNo() <= savedCommitNo) {
+            blocks.removeFirst();
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package io.reprise.broker.engine.store;
+
+import io.reprise.broker.model.store.AckBlock;
+import java.util.List;
+
+/**
+ * The stored blocks of a VPN's record of acknowledgements, which checkpoints write [LOG.md L38]. It exists from format level 2 on. Any
+ * thread may call it. It fails as {@link VpnStore} does.
+ */
+public interface AckTable {
+
+    /** Returns up to {@code limit} blocks that start before an offset, newest first. */
+    List<AckBlock> newestBefore(long offset, int limit);
+
+    /** Returns up to {@code limit} blocks, oldest first. */
+    List<AckBlock> oldest(int limit);
+
+    /** Deletes the blocks that start before an offset, of which there should be few [LOG.md L18]. Checks the owner's epoch. */
+    void deleteBefore(long offset);
+}

@@ -1,0 +1,37 @@
+package io.reprise.broker.engine.store;
+
+import io.reprise.broker.model.store.AckBlock;
+import java.util.List;
+
+/** The table {@code ack_block}, for one owner of a VPN. */
+record JpaAckTable(SessionRunner sessions, OwnerWrites writes) implements AckTable {
+    private static final String BEFORE =
+            "from AckBlock b where b.vpn = :vpn and b.startOffset < :offset order by b.startOffset";
+
+    @Override
+    public List<AckBlock> newestBefore(long offset, int limit) {
+        return list(BEFORE + " desc", offset, limit);
+    }
+
+    @Override
+    public List<AckBlock> oldest(int limit) {
+        return list(BEFORE, Long.MAX_VALUE, limit);
+    }
+
+    private List<AckBlock> list(String query, long offset, int limit) {
+        return sessions.call(session -> session.createSelectionQuery(query, AckBlock.class)
+                .setParameter("vpn", writes.vpn())
+                .setParameter("offset", offset)
+                .setMaxResults(limit)
+                .getResultList());
+    }
+
+    @Override
+    public void deleteBefore(long offset) {
+        writes.inTransaction(session -> session.createNativeMutationQuery(
+                        "DELETE FROM ack_block WHERE vpn = :vpn AND start_offset < :offset")
+                .setParameter("vpn", writes.vpn())
+                .setParameter("offset", offset)
+                .executeUpdate());
+    }
+}

@@ -1,0 +1,86 @@
+package io.reprise.broker.engine.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.configuration.EngineSettings;
+import io.reprise.broker.engine.fixture.ChildJvm;
+import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.engine.fixture.TestBroker;
+import io.reprise.broker.engine.fixture.TestSettings;
+import io.reprise.broker.engine.history.HistoryWriter;
+import io.reprise.broker.engine.maintenance.Checkpointer;
+import io.reprise.broker.engine.store.AckTable;
+import io.reprise.broker.engine.store.MariaDbServer;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ConsumedPeriod;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.Replays;
+import io.reprise.broker.model.topic.TopicName;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The record of acknowledgements on MariaDB. A killed owner leaves one part of it in a checkpoint, and the rest in the log's tail. */
+@Tag("system")
+class ConsumedReplayCrashTest {
+    private static final ReplayRequest ALL =
+            ReplayRequest.consumedIn(new ConsumedPeriod(Optional.empty(), Optional.empty(), false));
+    private static final int CHECKPOINTED = 300;
+
+    @Test
+    void theRecordSurvivesAKill() throws IOException {
+        MariaDbServer server = MariaDbServer.shared();
+        String url = server.url(server.newDatabase());
+        Process owner = ChildJvm.start(ConsumedReplayCrashTest.class, url, server.user(), server.password());
+        try {
+            assertThat(owner.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
+        } finally {
+            owner.destroyForcibly().onExit().join();
+        }
+
+        try (TestBroker successor = TestBroker.onDatabase(url, server.user(), server.password())) {
+            Replays replays = successor.administration.replays();
+            replays.start(EndpointKind.QUEUE, "q", ALL);
+            DeliverySession session = successor.consume("q");
+            for (int n = 0; n < CHECKPOINTED + 10; n++) {
+                assertThat(TestVpn.text(TestVpn.next(session))).isEqualTo("m" + n);
+            }
+
+            AckTable table = successor.core().store().acks();
+            table.deleteBefore(table.oldest(1).get(0).endOffset());
+            assertThat(replays.preview(EndpointKind.QUEUE, "q", ALL).matchingMsgs())
+                    .isEqualTo(10);
+        }
+    }
+
+    /** The owner. Its arguments are the database's URL, user and password. */
+    public static void main(String[] args) throws IOException {
+        EngineSettings settings = TestSettings.defaults("killed")
+                .withCheckpointInterval(Duration.ofHours(1))
+                .build();
+        TestBroker broker = TestBroker.onDatabase(args[0], args[1], args[2], settings);
+        ReplayLogs.enable(broker.administration);
+        broker.createQueue("q", TestVpn.queue());
+        DeliverySession session = broker.consume("q");
+        Checkpointer checkpointer =
+                new Checkpointer(broker.core(), new AtomicLong(), new HistoryWriter(broker.core(), 1));
+        for (int n = 0; n < CHECKPOINTED + 10; n++) {
+            if (n % 100 == 0) {
+                checkpointer.runOnce();
+            }
+            broker.vpn
+                    .commit(WorkUnit.publishing(TestVpn.message(TopicName.QUEUE_PREFIX + "q", "m" + n)))
+                    .orThrow();
+            broker.vpn.commit(WorkUnit.acknowledging(TestVpn.next(session))).orThrow();
+        }
+        System.out.println("ready");
+        System.in.readAllBytes();
+    }
+}
