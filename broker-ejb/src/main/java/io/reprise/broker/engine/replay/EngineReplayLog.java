@@ -183,7 +183,7 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
         return trim(access.core(), translatingReadFailures(() -> access.reader().cutBefore(id.msgId())));
     }
 
-    private static <T> T translatingReadFailures(Supplier<T> read) {
+    static <T> T translatingReadFailures(Supplier<T> read) {
         try {
             return read.get();
         } catch (StoreUnavailableException e) {

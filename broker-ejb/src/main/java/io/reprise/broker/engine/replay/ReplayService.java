@@ -9,9 +9,9 @@ import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.Feature;
 import io.reprise.broker.engine.feature.VpnEpoch;
-import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointSummary;
+import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
@@ -86,9 +86,9 @@ public class ReplayService extends Feature<Replay> implements Replay {
         VpnCore core = replayAccess.core();
 
         try {
-            ReplayPlan plan = replayAccess
+            ReplayPlan plan = EngineReplayLog.translatingReadFailures(() -> replayAccess
                     .locator()
-                    .locate(core.directory().replayLog(), endpoint, replayId, request, replayAccess.byClient());
+                    .locate(core.directory().replayLog(), endpoint, replayId, request, replayAccess.byClient()));
             if (request.consumed().isPresent()) {
                 plan = ConsumedMessages.find(
                                 core,
@@ -107,7 +107,15 @@ public class ReplayService extends Feature<Replay> implements Replay {
         }
 
         EndpointReplay started = committedState(core, endpoint).replay();
-        return Optional.of(replayAccess.locator().range(started.fromMsgId(), started.throughMsgId()));
+        try {
+            return Optional.of(replayAccess.locator().range(started.fromMsgId(), started.throughMsgId()));
+        } catch (StoreUnavailableException e) {
+            throw new BrokerException(
+                    ErrorCode.OUTCOME_UNKNOWN,
+                    "The replay of " + endpoint.label() + " has started, but its range could not be read: "
+                            + e.getMessage(),
+                    e);
+        }
     }
 
     @Override
@@ -136,9 +144,12 @@ public class ReplayService extends Feature<Replay> implements Replay {
 
     @Override
     public ReplayPreview preview(Caller caller, EndpointKind kind, String endpointName, ReplayRequest request) {
-        ReplayAccess replayAccess = replayAccess(caller);
+        return EngineReplayLog.translatingReadFailures(
+                () -> preview(replayAccess(caller), requireReplayable(caller, kind, endpointName), request));
+    }
+
+    private static ReplayPreview preview(ReplayAccess replayAccess, EndpointConfig endpoint, ReplayRequest request) {
         VpnCore core = replayAccess.core();
-        EndpointConfig endpoint = requireReplayable(caller, kind, endpointName);
         ReplayLogConfig config = core.directory().replayLog();
         ReplayPlan plan = replayAccess.locator().locate(config, endpoint, "", request, replayAccess.byClient());
         ReplayPreviewer previewer = new ReplayPreviewer(core, replayAccess.log(), replayAccess.locator());
@@ -218,9 +229,11 @@ public class ReplayService extends Feature<Replay> implements Replay {
         ReplayAccess replayAccess = replayAccess(caller);
         EndpointConfig endpoint =
                 requireAdministrator(caller, "copying a logged message").core().endpoint(kind, endpointName);
-        MessageSlot logged = replayAccess.locator().requireLogged(id);
-        CopyOperation copy =
-                new CopyOperation(replayAccess.core(), logged, CopyOperation.FROM_REPLAY_LOG, endpoint.id());
+        CopyOperation copy = EngineReplayLog.translatingReadFailures(() -> new CopyOperation(
+                replayAccess.core(),
+                replayAccess.locator().requireLogged(id),
+                CopyOperation.FROM_REPLAY_LOG,
+                endpoint.id()));
         long msgId = replayAccess.core().offer(copy).await().orThrow().firstMsgId();
         return new ReplicationGroupMsgId(id.origin(), msgId);
     }
