@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /** See docs/campaigns.md. */
 class SimulationTest {
-    private static final int SINGLE_RUNS = 70;
-    private static final int CLUSTER_RUNS = 3;
+    private static final int SINGLE_RUNS = 100;
+    private static final int CLUSTER_RUNS = 5;
     private static final int AUDITED_RUNS = 40;
 
     /** A run in a cluster takes far longer, because failover is timed by the real clock. */
