@@ -1,5 +1,8 @@
 package io.reprise.broker.engine.routing;
 
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.feature.CallScope;
+import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.delivery.DurableSubscription.Sharing;
@@ -16,7 +19,6 @@ import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.model.vpn.Caller;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -27,7 +29,7 @@ import java.util.Optional;
  * recreated when the topic or selector changes, and deleted by unsubscribing. An endpoint that an administrator created
  * under the same name is used as well. Thread-safe.
  */
-record DurableSubscriptions(EndpointAdministration endpoints, Caller caller) {
+record DurableSubscriptions(EndpointAdministration endpoints, CallScope scope) {
     private static final Logger LOG = SafeLogger.of(DurableSubscriptions.class);
 
     /** Creates the subscription, or recreates it if its topic or selector differs. Fails if that would affect another consumer. */
@@ -102,16 +104,21 @@ record DurableSubscriptions(EndpointAdministration endpoints, Caller caller) {
 
     /** Refuses to drop messages if the topic differs only by Artemis's prefix, which a change of {@code reprise.mode} adds or removes. */
     private void rejectLossByModeChange(EndpointView view, TopicFilter topic) {
-        if (withoutPrefix(view.subscriptions().get(0)).equals(withoutPrefix(topic))
-                && endpoints
-                                .endpointStatistics(EndpointKind.TOPIC_ENDPOINT, view.name())
-                                .spooledMsgCount()
-                        > 0) {
+        if (withoutPrefix(view.subscriptions().get(0)).equals(withoutPrefix(topic)) && hasMessages(view)) {
             throw new BrokerException(
                     ErrorCode.NOT_ALLOWED,
                     "Subscription '" + view.name() + "' still has messages of topic " + view.subscriptions()
                             + ". Consume them in the previous reprise.mode, or delete them");
         }
+    }
+
+    /** Includes the messages that a replay has set aside or holds back, and those that prepared transactions will add. */
+    private boolean hasMessages(EndpointView view) {
+        VpnCore core = scope.core();
+        EndpointSummary stored = core.dispatchOf(core.endpoint(EndpointKind.TOPIC_ENDPOINT, view.name()))
+                .storedSummary();
+        return stored.messages() + stored.setAsideMessages() + stored.heldBackMessages() + stored.reservedMessages()
+                > 0;
     }
 
     private static String withoutPrefix(TopicFilter topic) {
@@ -151,7 +158,7 @@ record DurableSubscriptions(EndpointAdministration endpoints, Caller caller) {
 
     /** A user's subscription is private. Those of the server's own applications are as open as its declared queues. */
     private boolean isPrivate() {
-        ClientIdentity client = caller.client();
+        ClientIdentity client = scope.caller().client();
         return client != null && !client.username().equals(ClientIdentity.DEFAULT_USERNAME);
     }
 

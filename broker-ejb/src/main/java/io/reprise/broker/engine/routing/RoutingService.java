@@ -48,12 +48,12 @@ public class RoutingService extends Feature<RoutingSpi> implements RoutingSpi {
 
     @Override
     public void subscribe(Caller caller, DurableSubscription subscription) {
-        new DurableSubscriptions(endpoints(caller), caller).subscribe(subscription);
+        new DurableSubscriptions(endpoints(caller), host().scope(caller)).subscribe(subscription);
     }
 
     @Override
     public void unsubscribe(Caller caller, String endpointName) {
-        new DurableSubscriptions(endpoints(caller), caller).unsubscribe(endpointName);
+        new DurableSubscriptions(endpoints(caller), host().scope(caller)).unsubscribe(endpointName);
     }
 
     @Override

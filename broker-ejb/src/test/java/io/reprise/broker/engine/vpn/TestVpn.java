@@ -184,6 +184,10 @@ public final class TestVpn implements AutoCloseable {
         return supervisor.epoch().state(Publishing.class).liveStore(backgroundTasks);
     }
 
+    public RoutingAdapter routing() {
+        return new RoutingAdapter(features);
+    }
+
     public VpnSpi spi() {
         return features.routing().open(Caller.management("default"));
     }
