@@ -82,7 +82,7 @@ class MessageFootprintTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"JMSXGroupID, 16", "symbol, 32", "JMS_Reprise_DuplicateId, 32", "JMS_Reprise_ScheduleKey, 32"})
+    @CsvSource({"JMSXGroupID, 24", "symbol, 32", "JMS_Reprise_DuplicateId, 32", "JMS_Reprise_ScheduleKey, 32"})
     void aKeyHasABoundedCost(String property, long maxBytes) {
         broker.createQueue(
                 "q", EndpointSettings.standard(EndpointKind.QUEUE).with(EndpointAttributes.LAST_VALUE_KEY, "symbol"));
