@@ -124,6 +124,11 @@ final class Audit {
         String topic = entry.message().topic();
         Predicate<Map<String, Object>> withholds =
                 is("sourceTopic", topic).and(is("exclusive", true)).and(is("enabled", true));
+        // If a new owner decides an XA transaction, its history names no client and no skipped endpoints.
+        boolean lacksSkips = history.events().get(0).clientUsername().isEmpty();
+        if (lacksSkips && settings.mayHave(endpoint, fromMillis, toMillis, RemovalCauses.MAY_SKIP)) {
+            return false;
+        }
         return !settings.mayHave(endpoint, fromMillis, toMillis, values -> !Configuration.attracts(values, topic))
                 && !mayBeForbidden(endpoint)
                 && Configuration.DIVERTS.stream()
@@ -175,7 +180,7 @@ final class Audit {
                 events.stream().filter(event -> ARRIVALS.contains(event.type())).count();
         require(receipts.isEmpty() || arrivals > 0, entry, "was received from " + endpoint + ", where it never was");
         require(
-                Collections.frequency(receipts, Outcome.CONFIRMED) <= arrivals,
+                Collections.frequency(receipts, Outcome.CONFIRMED) <= arrivals + allowedRepeats(entry, endpoint),
                 entry,
                 "was consumed twice from " + endpoint);
         long acknowledged = events.stream()
@@ -189,6 +194,19 @@ final class Audit {
                     "was acknowledged on " + endpoint + ", but not by an application");
             round.count("receives interrupted by a fault");
         }
+    }
+
+    /** A replay repeats a delivery only if it starts or is cancelled before that delivery is settled, and a later one follows. */
+    private long allowedRepeats(Entry entry, String endpoint) {
+        long[] settledMillis = entry.receipts().stream()
+                .filter(receipt -> receipt.endpoint().equals(endpoint) && outcome(receipt.unit()) == Outcome.CONFIRMED)
+                .mapToLong(receipt -> receipt.unit().endMillis())
+                .sorted()
+                .toArray();
+        return settledMillis.length < 2
+                ? 0
+                : operator.replays.interruptions(
+                        endpoint, entry.send().startMillis, settledMillis[settledMillis.length - 2]);
     }
 
     /** An MQTT session drops a diverted message whose own topic it did not subscribe to. */

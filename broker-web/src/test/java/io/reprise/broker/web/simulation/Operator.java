@@ -73,8 +73,7 @@ final class Operator {
     }
 
     private void cancelReplay() {
-        round.journal.note("operator", "cancels the replay of " + endpoint);
-        vpn.broker().replay().cancel(vpn.administrator, Vpn.kind(endpoint), endpoint);
+        replays.cancel(endpoint);
     }
 
     private void trimLog() {

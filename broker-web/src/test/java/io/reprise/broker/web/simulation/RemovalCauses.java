@@ -14,17 +14,15 @@ import java.util.function.Predicate;
 
 /** The causes that the manual names for a message to leave or miss an endpoint. The cause that the broker gives must have existed. */
 record RemovalCauses(Operator operator) {
+    /** The settings under which a message can miss a subscribed endpoint although its send succeeds. */
+    static final Predicate<Map<String, Object>> MAY_SKIP =
+            isNot("selector", "").or(is("ingressEnabled", false)).or(is("rejectMsgToSenderOnDiscardBehavior", "never"));
+
     /** @param earlier the message's preceding events on the same endpoint */
     boolean explain(Entry entry, List<MessageEvent> earlier, MessageEvent event) {
         return switch (event.type()) {
             case ACKNOWLEDGED -> true; // The audit compares these with the receipts.
-            case SKIPPED ->
-                had(
-                        entry,
-                        event,
-                        isNot("selector", "")
-                                .or(is("ingressEnabled", false))
-                                .or(is("rejectMsgToSenderOnDiscardBehavior", "never")));
+            case SKIPPED -> had(entry, event, MAY_SKIP);
             case EXPIRED -> mayExpire(entry, event);
             case REPLACED -> had(entry, event, isNot("lastValueKey", "").or(SettingsHistory.KEEPS_ONLY_NEWEST));
             case DELETED, MOVED, RETRIED -> operator.askedFor(event);

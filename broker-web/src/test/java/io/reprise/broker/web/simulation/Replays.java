@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Starts replays after a dry run, and holds each to what that predicted. Used by the operator's thread. */
 final class Replays {
@@ -24,6 +25,10 @@ final class Replays {
         long discardsLeft = Long.MAX_VALUE;
     }
 
+    /** The period in which a start or cancellation took effect. */
+    private record Interruption(String endpoint, long fromMillis, long toMillis) {}
+
+    private final List<Interruption> interruptions = new ArrayList<>();
     private final Round round;
     private final Vpn vpn;
     private final SettingsHistory settings;
@@ -55,7 +60,8 @@ final class Replays {
         ReplayPreview preview = vpn.broker().replay().preview(vpn.administrator, Vpn.kind(endpoint), endpoint, request);
         round.journal.note("operator", "replays " + endpoint + " with " + request + " after " + preview);
         predictions.computeIfAbsent(endpoint, first -> new ArrayList<>()).add(prediction);
-        ReplayRange range = vpn.broker().replay().start(vpn.administrator, Vpn.kind(endpoint), endpoint, request);
+        ReplayRange range = interrupting(
+                endpoint, () -> vpn.broker().replay().start(vpn.administrator, Vpn.kind(endpoint), endpoint, request));
         round.count("replays");
         // The quota may have trimmed the log since the dry run, and an MQTT session may have lost its subscription.
         if (range.firstMsgId() == preview.range().firstMsgId() && previewed.equals(vpn.endpoint(endpoint))) {
@@ -63,6 +69,32 @@ final class Replays {
             prediction.matchingMsgs = request.keepBacklog() ? 0 : preview.matchingMsgs();
             unchecked.put(endpoint, prediction);
         }
+    }
+
+    void cancel(String endpoint) {
+        round.journal.note("operator", "cancels the replay of " + endpoint);
+        interrupting(endpoint, () -> {
+            vpn.broker().replay().cancel(vpn.administrator, Vpn.kind(endpoint), endpoint);
+            return endpoint;
+        });
+    }
+
+    private <T> T interrupting(String endpoint, Supplier<T> request) {
+        long fromMillis = Journal.now();
+        try {
+            return request.get();
+        } finally {
+            interruptions.add(new Interruption(endpoint, fromMillis, Journal.now()));
+        }
+    }
+
+    /** Counts the starts and cancellations in a period. Each can repeat a delivery that is in progress [docs/replay.md]. */
+    long interruptions(String endpoint, long fromMillis, long toMillis) {
+        return interruptions.stream()
+                .filter(each -> each.endpoint().equals(endpoint)
+                        && each.toMillis() >= fromMillis
+                        && each.fromMillis() <= toMillis)
+                .count();
     }
 
     /** Checks the endpoint's last replay, if it has read its whole range. Call it before that replay's status is lost. */
