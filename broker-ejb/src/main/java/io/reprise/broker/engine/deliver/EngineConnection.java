@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongPredicate;
 
 /**
  * The consumers ({@link RemoteLink}s) of one AMQP or MQTT connection. Its monitor guards them; it is taken before a
@@ -18,6 +19,17 @@ public final class EngineConnection implements ConsumerConnection {
     private final ProbeGate gate = new ProbeGate(this);
     private final List<RemoteLink> links = new ArrayList<>();
     private final Set<EngineDelivery> enlisted = new LinkedHashSet<>();
+    private final LongPredicate forwarded;
+
+    /** For a client of this node, which may have a message from the moment it is taken. */
+    public EngineConnection() {
+        this(token -> true);
+    }
+
+    /** @param forwarded whether the delivery with a token was sent to the client's node. It must not block */
+    public EngineConnection(LongPredicate forwarded) {
+        this.forwarded = forwarded;
+    }
 
     @Override
     public synchronized ConsumerSession openSession(ConsumerFlow flow) {
@@ -39,6 +51,10 @@ public final class EngineConnection implements ConsumerConnection {
             links.forEach(link -> link.doubtOpen(blame));
         }
         List.copyOf(links).forEach(RemoteLink::close);
+    }
+
+    boolean mayHaveReachedClient(EngineDelivery delivery) {
+        return forwarded.test(delivery.token());
     }
 
     /** The deliveries accepted in unfinished transactions. */

@@ -191,11 +191,13 @@ final class RemoteLink implements RemoteSession {
 
     /**
      * Returns the unsettled deliveries to the endpoint after a lost connection. The loss is attributed to the oldest
-     * (see {@link RemoteDeliveryHistory}), unless the broker itself ended the flow.
+     * (see {@link RemoteDeliveryHistory}), unless the broker itself ended the flow. A delivery that cannot have
+     * reached the client is left for {@link #close} to release.
      */
     void doubtOpen(boolean blame) {
         boolean strike = blame && session.flow().end().isEmpty();
-        for (EngineDelivery delivery : List.copyOf(open)) {
+        for (EngineDelivery delivery :
+                open.stream().filter(connection::mayHaveReachedClient).toList()) {
             returns.returnDoubted(delivery, strike, gate.isProbe(delivery));
             answered(delivery);
             strike = false;

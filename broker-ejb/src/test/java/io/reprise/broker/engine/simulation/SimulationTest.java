@@ -6,6 +6,7 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.testing.Seeds;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -53,9 +54,52 @@ class SimulationTest {
                 .isEmpty();
     }
 
+    /**
+     * Message 3 waits behind the doubted message 1, until the first link gives up its credit. The owner then takes it while the
+     * connection ends. A strike for that would double the last pause. {@code UnforwardedDeliveryTest} forces this race.
+     */
+    @Test
+    void messageTakenWhileItsConnectionEndsDoesNotLengthenThePause() {
+        Map<String, ?> limited = Map.of("maxRedelivery", 20, "countLostDeliveries", false);
+        List<Step> steps = List.of(
+                new EndpointSteps.Create("a", EndpointSteps.Type.SHARED, "t/0"),
+                new EndpointSteps.Create("b", EndpointSteps.Type.SHARED, "t/1"),
+                new EndpointSteps.Configure("a", limited),
+                new EndpointSteps.Configure("b", limited),
+                publish(1, "t/0"),
+                bindOverLink(2, "a", 1),
+                bindOverLink(0, "a", 3),
+                publish(2, "t/0"),
+                new RemoteSteps.AddLink(1, "b", 3),
+                new ConsumerSteps.Stop(2, ConsumerSteps.StopMode.LOSE),
+                publish(3, "t/1"),
+                new Step.Series(List.of(
+                        new ConsumerSteps.Credit(0, 0), new ConsumerSteps.Stop(0, ConsumerSteps.StopMode.LOSE))),
+                bindOverLink(0, "b", 3),
+                new RemoteSteps.Reconnect(false),
+                publish(4, "t/1"),
+                new TimeSteps.Advance(1_000, false),
+                new FinalDrain());
+
+        assertThat(Simulation.run(Trace.of(0, Trace.Mode.CLUSTER, steps)).map(Failure::violation))
+                .isEmpty();
+    }
+
+    private static Step bindOverLink(int slot, String queue, int credit) {
+        return new ConsumerSteps.Bind(slot, queue, Client.Kind.REMOTE, Selection.ALL, credit, 1, false);
+    }
+
+    private static Step publish(int number, String topic) {
+        return new SendSteps.Publish(0, false, List.of(send(number, topic)));
+    }
+
     private static Send send(int number) {
+        return send(number, "t/0");
+    }
+
+    private static Send send(int number, String topic) {
         return new Send(
-                number, "t/0", 0, Message.DEFAULT_PRIORITY, 0, 0, 8, false, DeliveryMode.PERSISTENT, Send.KeyUse.NONE);
+                number, topic, 0, Message.DEFAULT_PRIORITY, 0, 0, 8, false, DeliveryMode.PERSISTENT, Send.KeyUse.NONE);
     }
 
     private void run(int runs, Trace.Mode mode) {

@@ -15,9 +15,12 @@ import java.util.concurrent.Executor;
  */
 record HostedConnection(EngineConnection engine, Executor reads, Map<Long, HostedSession> enlisted) {
 
-    static HostedConnection open(Link link) {
+    /** @param byHandle the unsettled deliveries that were sent on the link */
+    static HostedConnection open(Link link, Map<Long, HostedSession> byHandle) {
         return new HostedConnection(
-                new EngineConnection(), link.withBackPressure(HostedFlow.serialTasks(link)), new ConcurrentHashMap<>());
+                new EngineConnection(byHandle::containsKey),
+                link.withBackPressure(HostedFlow.serialTasks(link)),
+                new ConcurrentHashMap<>());
     }
 
     void end(ConnectionEnd how) {

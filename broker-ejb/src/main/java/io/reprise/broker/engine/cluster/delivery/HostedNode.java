@@ -163,7 +163,7 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
                             flow,
                             id,
                             byHandle,
-                            connections.computeIfAbsent(connectionId, first -> HostedConnection.open(link))));
+                            connections.computeIfAbsent(connectionId, first -> HostedConnection.open(link, byHandle))));
         } catch (BrokerException e) {
             flow.reportEnd(flow.flow().end().orElse(new FlowEnd(e.code(), String.valueOf(e.getMessage()))));
         }
