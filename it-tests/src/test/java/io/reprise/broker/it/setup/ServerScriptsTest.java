@@ -35,6 +35,8 @@ class ServerScriptsTest {
         Set<String> undone = changedResources("reprise-undo.cli");
         Set<String> changed = changedResources("reprise-setup.cli");
 
+        // The installer sets this one itself, for --hold-format-level.
+        changed.add("/system-property=reprise.upgrade.hold");
         // One loop removes the properties that a server may lack.
         assertThat(undone.remove("/system-property=$reprise_property")).isTrue();
         changed.removeIf(resource -> resource.matches("/system-property=reprise.(factory..*|artemis.redirectBeans)"));
