@@ -69,6 +69,7 @@ class AmqpIT extends AmqpSuite {
 
     @Test
     void anAdministratorSeesAndClosesAConnection() throws Exception {
+        double closedBefore = closedByAdministrators();
         try (JMSContext context = factory("amqp", "?jms.clientID=watched").createContext()) {
             CompletableFuture<String> failure = failureOf(context);
             context.createProducer().send(createQueue("amqp.watched"), "a");
@@ -86,8 +87,16 @@ class AmqpIT extends AmqpSuite {
 
             assertThat(failure.get()).contains("Disconnected by an administrator");
         }
-        await().untilAsserted(() -> assertThat(Listeners.http("GET", "metrics"))
-                .contains("reprise_wire_disconnects_total{protocol=\"amqp\",reason=\"administrator\"} 1"));
+        await().untilAsserted(() -> assertThat(closedByAdministrators()).isEqualTo(closedBefore + 1));
+    }
+
+    private static double closedByAdministrators() throws Exception {
+        String series = "reprise_wire_disconnects_total{protocol=\"amqp\",reason=\"administrator\"} ";
+        return Listeners.http("GET", "metrics")
+                .lines()
+                .filter(line -> line.startsWith(series))
+                .mapToDouble(line -> Double.parseDouble(line.substring(series.length())))
+                .sum();
     }
 
     private static ModelNode monitor(String path) throws Exception {
