@@ -107,14 +107,14 @@ final class VpnSupervisor implements LocalVpn {
         return failure;
     }
 
-    /** Reports whether the VPN is served, and its commit thread has spent at most the threshold on the current commit. */
+    /** Reports whether the VPN is served with its built-in objects, and its commit thread has spent at most the threshold on the current commit. */
     HealthCheck health(Duration stallThreshold) {
         OwnedVpn current = epochOrNull();
         Duration busy = current == null ? Duration.ZERO : current.core().committerBusyTime();
         boolean isStalled = busy.compareTo(stallThreshold) > 0;
         return new HealthCheck(
                 "committer." + vpn,
-                status() == VpnStatus.ACTIVE && !isStalled,
+                status() == VpnStatus.ACTIVE && initialized && !isStalled,
                 isStalled ? "one commit has taken " + busy.toSeconds() + " s" : detail(),
                 requiredForReadiness ? Set.of() : Set.of(vpn));
     }

@@ -1,0 +1,57 @@
+package io.reprise.broker.engine.vpn;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.commit.CommitCounters;
+import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.fixture.ManualScheduler;
+import io.reprise.broker.engine.fixture.ScriptedStore;
+import io.reprise.broker.engine.fixture.SettableClock;
+import io.reprise.broker.engine.fixture.TestSettings;
+import io.reprise.broker.engine.store.InMemoryVpnStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A script that has waited for readiness can create a queue, which needs the VPN's dead message queue. */
+class FirstOpeningTest {
+    private final SettableClock clock = new SettableClock();
+    private final ManualScheduler tasks = new ManualScheduler();
+    private final ScriptedStore.Script script = new ScriptedStore.Script();
+    private final VpnSupervisor supervisor = new VpnSupervisor(
+            "default",
+            () -> new ScriptedStore(InMemoryVpnStore.create("default", clock), script),
+            new OwnedVpn.EngineContext(
+                    new EngineThreads(Thread::new, tasks, tasks, clock),
+                    TestSettings.defaults("test").build(),
+                    clock,
+                    new FeatureHost(name -> this.supervisor)),
+            new CommitCounters(),
+            (nanos, operations, messages, bytes) -> {});
+
+    @AfterEach
+    void stop() {
+        supervisor.stop(TestVpn.SOON);
+        tasks.shutdownNow();
+    }
+
+    @Test
+    void aNewVpnIsHealthyOnlyOnceItsBuiltInObjectsAreStored() {
+        List<Boolean> healthyAtEachCommit = new CopyOnWriteArrayList<>();
+        script.interceptAppends((entry, append) -> {
+            healthyAtEachCommit.add(isHealthy());
+            return append.get();
+        });
+
+        supervisor.openNow();
+
+        assertThat(healthyAtEachCommit).containsOnly(false);
+        assertThat(isHealthy()).isTrue();
+    }
+
+    private boolean isHealthy() {
+        return supervisor.health(Duration.ofHours(1)).up();
+    }
+}
