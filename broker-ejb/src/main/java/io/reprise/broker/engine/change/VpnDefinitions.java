@@ -25,6 +25,10 @@ public interface VpnDefinitions {
     @SinceLevel(2)
     List<DataLoss> losses(VpnDefinition definition, List<PlannedChange> changes);
 
+    @Forwarded(QUERY)
+    @SinceLevel(2)
+    List<DataLoss> lossesOfDeletion();
+
     /**
      * Applies an import in one transaction.
      *

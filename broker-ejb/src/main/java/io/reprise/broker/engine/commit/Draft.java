@@ -506,6 +506,12 @@ public final class Draft {
         return branches.contains(branch);
     }
 
+    /** Like {@link #remove}, for a message that this entry puts on a dead message queue. */
+    public void removeDeadLettered(AckRef ref, Removal reason) {
+        remove(ref, reason);
+        removals.markDeadLettered(ref, reason);
+    }
+
     public void markBranchTouched(BranchId branch) {
         branches.add(branch);
     }
@@ -513,6 +519,9 @@ public final class Draft {
     public EntryHead head() {
         List<Effect> all = new ArrayList<>(effects.size() + 8);
         removals.forEach(all::add);
+        if (formatLevel().allows(FormatLevel.TWO)) {
+            removals.forEachUnconsumed(all::add);
+        }
         all.addAll(effects);
         horizons.forEach(all::add);
         duplicateIds.forEach(all::add);

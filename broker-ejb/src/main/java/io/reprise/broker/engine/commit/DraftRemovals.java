@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -21,6 +22,7 @@ final class DraftRemovals {
     private static final class Ids {
         private long[] msgIds = new long[8];
         private int count;
+        private int deadLettered;
         private long bytes;
 
         void add(long msgId, int sizeBytes) {
@@ -55,5 +57,19 @@ final class DraftRemovals {
     void forEach(Consumer<Effect> action) {
         byReason.forEach((key, ids) ->
                 action.accept(new Removed(key.endpointId(), key.generation(), key.reason(), ids.sorted(), ids.bytes)));
+    }
+
+    void markDeadLettered(AckRef ref, Removal reason) {
+        Objects.requireNonNull(byReason.get(new Key(ref.endpointId(), ref.generation(), reason))).deadLettered++;
+    }
+
+    /** Passes on the counts of the replayed copies that leave without an acknowledgement. */
+    void forEachUnconsumed(Consumer<Effect> action) {
+        byReason.forEach((key, ids) -> {
+            if (key.reason() != Removal.ACKNOWLEDGED && AckRef.replayOf(key.generation()) != 0) {
+                action.accept(new Effect.ReplayUnconsumed(
+                        key.endpointId(), key.generation(), ids.deadLettered, ids.count - ids.deadLettered));
+            }
+        });
     }
 }

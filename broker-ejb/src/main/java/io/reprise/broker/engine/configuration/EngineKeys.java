@@ -141,11 +141,11 @@ public final class EngineKeys {
                     + " VPNs are created. Empty for none.");
     public static final Attribute<String> DEFINITIONS_CONFLICT = ALL.declare(
             "reprise.engine.definitionsConflict",
-            new AttributeType.Form(Pattern.compile("fail|replace|keep"), "fail, replace, keep"),
+            new AttributeType.Form(Pattern.compile("fail|replace|keep|merge"), "fail, replace, keep, merge"),
             "",
             OnConflict.KEEP.word(),
             "How to handle an existing object that differs from the definitions file: keep it, replace "
-                    + "it, or fail and apply nothing.");
+                    + "it, merge the settings that the file names, or fail and apply nothing.");
 
     static {
         ALL.declareFormerName("reprise.engine.dutyInterval", BACKGROUND_TASK_INTERVAL);

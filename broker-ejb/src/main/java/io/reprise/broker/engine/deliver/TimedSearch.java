@@ -5,6 +5,7 @@ import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.MalformedWireException;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.model.search.SearchProgress;
@@ -23,6 +24,7 @@ public final class TimedSearch {
     private final @Nullable Selector selector;
     private final MessageReader reader;
     private final InstantSource clock;
+    private String nearMiss = "";
 
     /** Lists the next messages. Fewer than {@code limit} mean the end. */
     public interface Batches<T> {
@@ -47,7 +49,7 @@ public final class TimedSearch {
             for (T message : batch) {
                 boolean isFull = found.size() == search.limit();
                 if (isFull || (last != search.fromMsgId() && clock.millis() >= deadlineMillis)) {
-                    return new SearchProgress(last, false, !isFull);
+                    return new SearchProgress(last, false, !isFull, nearMiss);
                 }
                 if (matches.test(message)) {
                     found.add(message);
@@ -55,7 +57,7 @@ public final class TimedSearch {
                 last = msgId.applyAsLong(message);
             }
             if (batch.size() < batchSize) {
-                return new SearchProgress(last, true, false);
+                return new SearchProgress(last, true, false, nearMiss);
             }
         }
     }
@@ -67,7 +69,19 @@ public final class TimedSearch {
         }
         try {
             StoredContent stored = reader.read(msgId);
-            return stored != null && selector.matches(MessageCodec.decode(stored.content()), attempts + 1, deadLetter);
+            if (stored == null) {
+                return false;
+            }
+            Message message = MessageCodec.decode(stored.content());
+            boolean matches = selector.matches(message, attempts + 1, deadLetter);
+            if (!matches && nearMiss.isEmpty()) {
+                String mismatch = selector.typeMismatch(message, attempts + 1, deadLetter);
+                nearMiss = mismatch.isEmpty()
+                        ? ""
+                        : "Message " + msgId + " would match, but " + mismatch
+                                + ". In a selector, only strings are in single quotes.";
+            }
+            return matches;
         } catch (MalformedWireException damaged) {
             return false;
         } catch (BrokerException e) {

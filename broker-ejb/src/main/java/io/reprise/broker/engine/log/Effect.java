@@ -158,6 +158,15 @@ public sealed interface Effect {
             implements Effect {}
 
     /**
+     * Counts a replay's copies that this entry removes without an acknowledgement.
+     *
+     * @param deadLettered those that move to a dead message queue
+     * @param discarded the others
+     */
+    @SinceLevel(2)
+    record ReplayUnconsumed(long endpointId, int generation, long deadLettered, long discarded) implements Effect {}
+
+    /**
      * A replay reached the end of its range. The held-back messages, and the set-aside ones if it keeps them, become the
      * endpoint's backlog beside the remaining copies [LOG.md L21].
      */

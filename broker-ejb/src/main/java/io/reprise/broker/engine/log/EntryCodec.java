@@ -72,6 +72,7 @@ public final class EntryCodec {
     private static final int REPLAY_SKIPPED = 24;
     private static final int SCOPED_REPLAY_STARTED = 25;
     private static final int ACKS_RECORDED = 26;
+    private static final int REPLAY_UNCONSUMED = 39;
     private static final int PUBLISHER_FORGOTTEN = 50;
     private static final int GROUPED = 60;
     private static final int REPLACEABLE = 61;
@@ -207,6 +208,8 @@ public final class EntryCodec {
             ReplayCodec.write(out.writeByte(REPLAY_FED), fed);
         } else if (effect instanceof ReplaySkipped skipped) {
             ReplayCodec.write(out.writeByte(REPLAY_SKIPPED), skipped);
+        } else if (effect instanceof Effect.ReplayUnconsumed unconsumed) {
+            ReplayCodec.write(out, REPLAY_UNCONSUMED, unconsumed);
         } else if (effect instanceof ReplayJoined joined) {
             ReplayCodec.write(out.writeByte(REPLAY_JOINED), joined);
         } else if (effect instanceof ReplayEnded ended) {
@@ -259,6 +262,7 @@ public final class EntryCodec {
             case SCOPED_REPLAY_STARTED -> ReplayCodec.readStarted(in, true);
             case REPLAY_FED -> ReplayCodec.readFed(in);
             case REPLAY_SKIPPED -> ReplayCodec.readSkipped(in);
+            case REPLAY_UNCONSUMED -> ReplayCodec.readUnconsumed(in);
             case REPLAY_JOINED -> ReplayCodec.readJoined(in);
             case REPLAY_ENDED -> ReplayCodec.readEnded(in);
             case ACKS_RECORDED -> readRecorded(in);

@@ -5,6 +5,7 @@ import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayJoined;
 import io.reprise.broker.engine.log.Effect.ReplaySkipped;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -141,5 +142,15 @@ final class ReplayCodec {
     static ReplaySkipped readSkipped(WireReader in) {
         return new ReplaySkipped(
                 in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarLong(), in.readVarLong());
+    }
+
+    @SinceLevel(2)
+    static void write(WireWriter out, int tag, Effect.ReplayUnconsumed counts) {
+        out.writeByte(tag).writeVarLong(counts.endpointId()).writeVarInt(counts.generation());
+        out.writeVarLong(counts.deadLettered()).writeVarLong(counts.discarded());
+    }
+
+    static Effect.ReplayUnconsumed readUnconsumed(WireReader in) {
+        return new Effect.ReplayUnconsumed(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarLong());
     }
 }

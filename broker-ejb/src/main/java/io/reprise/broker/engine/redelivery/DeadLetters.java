@@ -97,7 +97,7 @@ final class DeadLetters {
                 ? AdmissionCheck.placementUntil(target, partition, slot.priority(), 0, draft.nowMillis())
                 : AdmissionCheck.placement(target, partition, slot.priority(), 0, draft.nowMillis());
         place(slot.movedTo(placement, slot.senderExpirationMillis(), alias), draft);
-        draft.remove(ref, toRemoval(reason));
+        draft.removeDeadLettered(ref, toRemoval(reason));
         return true;
     }
 

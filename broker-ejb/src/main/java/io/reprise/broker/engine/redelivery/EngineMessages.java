@@ -28,6 +28,7 @@ import io.reprise.broker.model.spi.MessagesSpi;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -78,6 +79,11 @@ record EngineMessages(CallScope scope, EndpointKind kind, String name) implement
     @Override
     public List<DeadLetterGroup> deadLetterGroups() {
         return withListing(DeadLetterGroups::of);
+    }
+
+    @Override
+    public Map<Long, Long> deadLetterTwins() {
+        return withListing(DeadLetterTwins::of);
     }
 
     @Override

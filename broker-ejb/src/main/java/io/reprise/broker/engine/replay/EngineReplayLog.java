@@ -176,11 +176,24 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
     @Override
     public long trimBefore(ReplicationGroupMsgId id) {
         LogAccess access = access();
+        return trim(access.core(), cutBefore(access, id));
+    }
+
+    @Override
+    public long countBefore(ReplicationGroupMsgId id) {
+        LogAccess access = access();
+        Function<LoggedIndex, Cut> cut = cutBefore(access, id);
+        return access.core()
+                .callOnCommitter(state -> cut.apply(state.entries().logged()))
+                .messages();
+    }
+
+    private static Function<LoggedIndex, Cut> cutBefore(LogAccess access, ReplicationGroupMsgId id) {
         if (id.origin() != access.originBits()) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER, "message id for trimming the replay log", id, "an id of this VPN");
         }
-        return trim(access.core(), translatingReadFailures(() -> access.reader().cutBefore(id.msgId())));
+        return translatingReadFailures(() -> access.reader().cutBefore(id.msgId()));
     }
 
     static <T> T translatingReadFailures(Supplier<T> read) {

@@ -206,7 +206,9 @@ public class ReplayService extends Feature<Replay> implements Replay {
                 estimatedEndMillis(replayAccess, replay, remaining),
                 committed.heldBackMessages(),
                 committed.setAsideMessages(),
-                committed.replaySkippedMessages());
+                committed.replaySkippedMessages(),
+                committed.unconsumed().deadLettered(),
+                committed.unconsumed().discarded());
     }
 
     /** Estimates the end from the average time per message so far. */

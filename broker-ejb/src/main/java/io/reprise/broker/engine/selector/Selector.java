@@ -52,7 +52,12 @@ public final class Selector {
                 : fields.value(name));
     }
 
-    private boolean matches(Expression.Fields fields) {
+    /** Names the properties that keep a message from matching only by their type; empty if there are none. */
+    public String typeMismatch(Message message, int deliveryCount, @Nullable DeadLetter deadLetter) {
+        return new TypeMismatch(this, new MessageFields(message, deliveryCount, deadLetter)).describe();
+    }
+
+    boolean matches(Expression.Fields fields) {
         try {
             return Boolean.TRUE.equals(expression.evaluate(fields));
         } catch (StackOverflowError e) {

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.state;
 
+import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
 import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
@@ -36,6 +37,7 @@ public final class EndpointState {
     private final Consumer<CheckpointKey> markDirty;
     private EndpointReplay replay = EndpointReplay.NONE;
     private long replaySkippedMessages;
+    private UnconsumedCopies unconsumed = UnconsumedCopies.NONE;
     private long totalAsOf;
     private long reservedMessages;
     private long reservedBytes;
@@ -123,6 +125,10 @@ public final class EndpointState {
     /** Returns how many logged messages the last replay could not read. */
     public long replaySkippedMessages() {
         return replaySkippedMessages;
+    }
+
+    UnconsumedCopies unconsumed() {
+        return unconsumed;
     }
 
     /** Returns the number of copies from a running replay that are on the endpoint. */
@@ -310,6 +316,7 @@ public final class EndpointState {
             bytes.load(in);
             replaySkippedMessages = in.hasMore() ? in.readVarLong() : 0;
             replay = in.hasMore() ? replay.withScope(ReplayScope.read(in)) : replay;
+            unconsumed = UnconsumedCopies.load(in);
             in.requireEnd();
         }
     }
@@ -324,12 +331,16 @@ public final class EndpointState {
         backlogs.roles().serialize(out);
         replay.serialize(out);
         bytes.serialize(out);
-        boolean isScoped = !replay.scope().equals(ReplayScope.REPLACE);
+        boolean hasUnconsumed = !unconsumed.equals(UnconsumedCopies.NONE);
+        boolean isScoped = hasUnconsumed || !replay.scope().equals(ReplayScope.REPLACE);
         if (replaySkippedMessages > 0 || isScoped) {
             out.writeVarLong(replaySkippedMessages);
         }
         if (isScoped) {
             replay.scope().write(out);
+        }
+        if (hasUnconsumed) {
+            unconsumed.appendTo(out);
         }
         return out.toByteArray();
     }
@@ -482,6 +493,7 @@ public final class EndpointState {
         start.emptied().forEach(backlogs::drop);
         bytes.start();
         replaySkippedMessages = 0;
+        unconsumed = UnconsumedCopies.NONE;
         setReplay(replay.started(start));
         markDirty.accept(new TotalKey(id));
     }
@@ -489,6 +501,14 @@ public final class EndpointState {
     void addSkipped(long messages, long commitNo) {
         if (commitNo > totalAsOf) {
             replaySkippedMessages += messages;
+            markChanged();
+            markDirty.accept(new TotalKey(id));
+        }
+    }
+
+    void addUnconsumed(Effect.ReplayUnconsumed counts, long commitNo) {
+        if (commitNo > totalAsOf) {
+            unconsumed = unconsumed.plus(counts);
             markChanged();
             markDirty.accept(new TotalKey(id));
         }

@@ -26,9 +26,11 @@ public record EndpointSummary(
         long replayedMessages,
         long heldBackMessages,
         long setAsideMessages,
-        long replaySkippedMessages) {
+        long replaySkippedMessages,
+        UnconsumedCopies unconsumed) {
     /** The summary of an empty endpoint that was never replayed. */
-    public static final EndpointSummary NONE = new EndpointSummary(0, 0, 0, 0, 0, 0, EndpointReplay.NONE, 0, 0, 0, 0);
+    public static final EndpointSummary NONE =
+            new EndpointSummary(0, 0, 0, 0, 0, 0, EndpointReplay.NONE, 0, 0, 0, 0, UnconsumedCopies.NONE);
 
     /** Summarises an endpoint. Must be called on the committer thread. */
     public static EndpointSummary of(EndpointState endpoint) {
@@ -43,7 +45,8 @@ public record EndpointSummary(
                 endpoint.replayedMessages(),
                 endpoint.heldBackMessages(),
                 endpoint.setAsideMessages(),
-                endpoint.replaySkippedMessages());
+                endpoint.replaySkippedMessages(),
+                endpoint.unconsumed());
     }
 
     /** Returns how much of the quota is taken. While a replay holds new messages back, the quota does not apply to reserved ones. */

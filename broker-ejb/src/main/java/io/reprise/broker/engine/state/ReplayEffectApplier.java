@@ -43,6 +43,11 @@ final class ReplayEffectApplier {
             if (endpoint != null) {
                 endpoint.addSkipped(skipped.messages(), commitNo);
             }
+        } else if (effect instanceof Effect.ReplayUnconsumed counts) {
+            EndpointState endpoint = findReplaying(endpoints, counts.endpointId(), counts.generation());
+            if (endpoint != null) {
+                endpoint.addUnconsumed(counts, commitNo);
+            }
         } else if (effect instanceof ReplayJoined joined) {
             EndpointState endpoint = findReplaying(endpoints, joined.endpointId(), joined.generation());
             if (endpoint != null) {

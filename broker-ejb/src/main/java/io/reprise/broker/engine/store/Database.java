@@ -15,7 +15,9 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.AvailableSettings;
@@ -28,6 +30,10 @@ import org.hibernate.jpa.HibernatePersistenceProvider;
 public final class Database implements VpnCatalog {
     private static final System.Logger LOG = SafeLogger.of(Database.class);
     private static final String PERSISTENCE_UNIT = "reprise";
+
+    /** Only known families, because variables such as wsrep_sst_auth hold passwords. */
+    private static final Pattern REPORTED_VARIABLES = Pattern.compile(
+            "(version|innodb_|max_|binlog_|character_set_).*|.*_(timeout|isolation)|log_bin|sync_binlog|read_only|sql_mode|time_zone|wsrep_(on|sync_wait)");
 
     private final DataSource dataSource;
     private final VpnOpener opener;
@@ -115,6 +121,23 @@ public final class Database implements VpnCatalog {
     @Override
     public PoolSize poolSize() {
         return poolSize.get();
+    }
+
+    @Override
+    public Map<String, String> serverSettings() {
+        try (Connection connection = dataSource.getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SHOW GLOBAL VARIABLES")) {
+            Map<String, String> settings = new TreeMap<>();
+            while (rows.next()) {
+                if (REPORTED_VARIABLES.matcher(rows.getString(1)).matches()) {
+                    settings.put(rows.getString(1), String.valueOf(rows.getString(2)));
+                }
+            }
+            return settings;
+        } catch (SQLException failure) {
+            throw DatabaseFailures.toBrokerException(failure);
+        }
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.store.Vpn;
 import io.reprise.broker.model.vpn.VpnName;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Lists, creates and opens the stored VPNs of a broker. {@link Database} implements it on MariaDB. Thread-safe. */
@@ -16,6 +17,11 @@ public interface VpnCatalog extends AutoCloseable {
     List<String> vpnNames();
 
     PoolSize poolSize();
+
+    /** Returns the database server's variables that affect the broker; none if there is no server. Blocks. */
+    default Map<String, String> serverSettings() {
+        return Map.of();
+    }
 
     /**
      * Returns the number of undo log records that InnoDB has yet to purge [LOG.md L18].

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.model.definition.BrokerDefinitions;
+import io.reprise.broker.model.definition.DataLoss;
 import io.reprise.broker.model.definition.DefinitionProblem;
 import io.reprise.broker.model.definition.Definitions;
 import io.reprise.broker.model.definition.DefinitionsDocument;
@@ -27,6 +28,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,15 +128,16 @@ final class BootDefinitions implements Runnable {
             }
         }
         if (!ready.isEmpty() || !parsed.problems().isEmpty()) {
-            apply(ready, parsed.problems());
+            apply(ready, parsed);
         } else {
             onSuccess(remaining.isEmpty());
         }
     }
 
-    private void apply(List<VpnDefinition> ready, List<DefinitionProblem> problems) {
+    private void apply(List<VpnDefinition> ready, DefinitionsDocument parsed) {
         ImportPlan plan = definitions.importDocument(
-                new DefinitionsDocument(new Definitions(ready), problems), ImportOptions.of(onConflict));
+                new DefinitionsDocument(new Definitions(ready), parsed.problems(), parsed.named()),
+                ImportOptions.of(onConflict));
         if (!plan.problems().isEmpty()) {
             done = true;
             onFailure("no definitions were applied: "
@@ -143,6 +146,8 @@ final class BootDefinitions implements Runnable {
         }
         ready.forEach(vpn -> applied.add(vpn.name()));
         LOG.log(System.Logger.Level.INFO, "definitions of {0} are applied: {1}", file, summary(plan));
+        Stream.concat(plan.losses().stream().map(DataLoss::description), plan.warnings().stream())
+                .forEach(text -> LOG.log(System.Logger.Level.WARNING, "definitions of {0}: {1}", file, text));
     }
 
     private static String summary(ImportPlan plan) {

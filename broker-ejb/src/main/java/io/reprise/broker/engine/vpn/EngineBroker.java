@@ -47,6 +47,7 @@ import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.VpnEndListeners;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.model.spi.management.DatabaseSettings;
 import io.reprise.broker.model.spi.management.Events;
 import io.reprise.broker.model.spi.management.PushCountersRegistry;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
@@ -136,6 +137,8 @@ public final class EngineBroker implements BrokerSpi {
         shared.put(MemoryBudget.class, context.memory());
         shared.put(ThreadFailures.class, context.failures());
         metrics.registerMemory(context.memory(), context.failures());
+        shared.put(DatabaseSettings.class, (DatabaseSettings)
+                () -> requireCatalog().serverSettings());
         shared.put(Events.class, events);
         shared.put(Alarms.class, alarms);
         shared.put(VpnDefinitions.Source.class, (VpnDefinitions.Source)

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.change.VpnExport;
 import io.reprise.broker.engine.change.VpnImport;
 import io.reprise.broker.engine.change.VpnImportPlan;
 import io.reprise.broker.model.definition.BrokerDefinitions;
+import io.reprise.broker.model.definition.DataLoss;
 import io.reprise.broker.model.definition.DefinitionNames;
 import io.reprise.broker.model.definition.DefinitionProblem;
 import io.reprise.broker.model.definition.Definitions;
@@ -61,6 +62,11 @@ record EngineDefinitions(Vpns vpns, InstantSource clock) implements BrokerDefini
                 .sorted()
                 .map(name -> vpns.atOwner(name).export())
                 .toList());
+    }
+
+    @Override
+    public List<DataLoss> lossesOfDeletion(String vpnName) {
+        return vpns.atOwner(vpnName).lossesOfDeletion();
     }
 
     @Override

@@ -49,6 +49,11 @@ record LocalDefinitions(VpnSupervisor supervisor) implements VpnDefinitions {
     }
 
     @Override
+    public List<DataLoss> lossesOfDeletion() {
+        return VpnDeletion.losses(supervisor.epoch());
+    }
+
+    @Override
     public void apply(VpnDefinition wanted, ImportOptions options, VpnImportPlan plan, boolean isNew) {
         VpnCore core = supervisor.epoch().core();
         core.configure(state -> {

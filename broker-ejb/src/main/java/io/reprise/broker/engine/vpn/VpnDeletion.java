@@ -8,19 +8,25 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.endpoint.EndpointEntities;
 import io.reprise.broker.engine.endpoint.VpnConfig;
+import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.history.HistoryWriter;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.EndpointDeleted;
 import io.reprise.broker.engine.repair.DamagedVpn;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.model.definition.DataLoss;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Broker;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Deletes a VPN. Its commit thread plans the deletion, removes the VPN's row in its last commit, and accepts nothing
@@ -52,6 +58,23 @@ final class VpnDeletion {
         VpnCore core = supervisor.epoch().core();
         VpnDeletion deletion = new VpnDeletion(supervisor, core);
         core.configure(state -> deletion.plan(state, expectedVersion)).await().orThrow();
+    }
+
+    /** Counts the data that does not prevent the deletion, and so is lost with it. Blocks on the database. */
+    static List<DataLoss> losses(VpnEpoch epoch) {
+        VpnCore core = epoch.core();
+        Map<DataLoss.Kind, Long> counts = new TreeMap<>();
+        counts.put(DataLoss.Kind.HISTORY_BYTES, epoch.state(HistoryWriter.class).bytesBeyond(VpnSettings.DEFAULTS));
+        counts.put(
+                DataLoss.Kind.SNAPSHOTS,
+                core.callOnCommitter(state -> state.snapshots().messages()));
+        counts.put(DataLoss.Kind.CACHED_MESSAGES, epoch.live().statistics().cachedMsgs());
+        counts.put(DataLoss.Kind.DUPLICATE_IDS, core.callOnCommitter(state ->
+                (long) state.keys().duplicateIdCount()));
+        return counts.entrySet().stream()
+                .filter(each -> each.getValue() > 0)
+                .map(each -> DataLoss.of(core.store().vpn(), "its deletion destroys", each.getValue(), each.getKey()))
+                .toList();
     }
 
     private ConfigurationPlan plan(VpnState state, long expectedVersion) {

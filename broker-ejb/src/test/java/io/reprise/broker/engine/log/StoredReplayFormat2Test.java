@@ -36,6 +36,11 @@ class StoredReplayFormat2Test {
         assertStoredAs("effect-26-format-2.hex", new Effect.AcksRecorded(TIME, new TreeMap<>(Map.of(900L, 7L))));
     }
 
+    @Test
+    void unconsumedCopiesKeepTheirFormat() throws IOException {
+        assertStoredAs("effect-39-format-2.hex", new Effect.ReplayUnconsumed(300, 2, 3, 1));
+    }
+
     private static Effect start(ReplayScope scope) {
         return new Effect.ReplayStarted(300, 2, 3, 901, List.of(), "", 7, 900, 0, List.of("b"), TIME, scope);
     }

@@ -19,12 +19,16 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.topic.TopicName;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Merging, and the losses and warnings of a plan. */
 class ImportConsequencesTest {
@@ -80,6 +84,28 @@ class ImportConsequencesTest {
     }
 
     @Test
+    void aStartUpFileIsMergedInEachEncoding(@TempDir Path folder) throws IOException {
+        merge("'maxMsgHistoryUsage':1");
+        for (String charset : List.of("UTF-8", "UTF-16", "UTF-16BE", "UTF-16LE", "x-UTF-16LE-BOM")) {
+            String json = "{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'default','queues':[{'queueName':'é"
+                    + charset + "'}]}]}";
+            Path file =
+                    Files.write(folder.resolve(charset), json.replace('\'', '"').getBytes(charset));
+
+            new BootDefinitions(
+                            file,
+                            OnConflict.MERGE,
+                            broker.definitions(),
+                            vpn -> BootReadiness.State.READY,
+                            health -> {})
+                    .run();
+
+            assertThat(broker.endpointId("é" + charset)).isPositive();
+        }
+        assertThat(broker.administration.vpn().settings().maxMsgHistoryBytes()).isEqualTo(1_000_000);
+    }
+
+    @Test
     void mergingChangesOnlyTheNamedSettingsAlsoBackToTheirDefaults() {
         merge(
                 "'queues':[{'queueName':'q','maxRedelivery':3,'accessType':'non-exclusive'}],'replayLogs':[{'replayLogName':'l','maxSpoolUsage':1}]");
@@ -108,6 +134,9 @@ class ImportConsequencesTest {
         }
         await().until(() -> broker.vpn.live().statistics().cachedMsgs() == 5);
 
+        assertThat(broker.definitions().lossesOfDeletion("default"))
+                .map(loss -> loss.count() + " " + loss.kind().slug())
+                .contains("5 snapshots", "5 cached-messages", "5 duplicate-ids");
         assertThat(losses(merge("'maxDuplicateIds':4"))).containsExactly("1 duplicate-ids");
         assertThat(losses(merge("'snapshotExpireTime':25,'duplicateIdWindow':35,'cacheExpireTime':0")))
                 .containsExactly("3 snapshots", "5 cached-messages", "2 duplicate-ids");

@@ -24,4 +24,9 @@ public interface BrokerDefinitions {
      *     already changed
      */
     ImportPlan importDocument(DefinitionsDocument document, ImportOptions options);
+
+    /** Counts what deleting a VPN would destroy, apart from its endpoints and replay log, which must be deleted first. */
+    default List<DataLoss> lossesOfDeletion(String vpnName) {
+        throw new UnsupportedOperationException("lossesOfDeletion");
+    }
 }

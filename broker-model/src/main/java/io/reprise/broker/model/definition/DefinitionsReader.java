@@ -7,6 +7,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorText;
 import io.reprise.broker.model.json.StrictJson;
+import io.reprise.broker.model.json.Utf16Files;
 import io.reprise.broker.model.management.ReplayLogName;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.VpnSettings;
@@ -35,17 +36,18 @@ public final class DefinitionsReader {
     private DefinitionsReader() {}
 
     /**
-     * Parses a document from UTF-8 JSON.
+     * Parses a document from JSON in UTF-8 or UTF-16.
      *
      * @param source describes the input in error messages
      * @throws BrokerException {@code PARSE_ERROR} if the input is not a JSON object
      */
-    public static DefinitionsDocument read(byte[] utf8, String source) {
-        return read(utf8, source, bytes -> {});
+    public static DefinitionsDocument read(byte[] json, String source) {
+        return read(json, source, bytes -> {});
     }
 
     /** Like {@link #read(byte[], String)}, but reports the heap that each parsed value takes. */
-    public static DefinitionsDocument read(byte[] utf8, String source, IntConsumer heapBytes) {
+    public static DefinitionsDocument read(byte[] json, String source, IntConsumer heapBytes) {
+        byte[] utf8 = Utf16Files.toUtf8(json, source);
         return read(StrictJson.toMap(StrictJson.parse(utf8, source, heapBytes)));
     }
 

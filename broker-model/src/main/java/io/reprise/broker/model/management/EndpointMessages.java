@@ -4,11 +4,13 @@ import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
 import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
 
 import io.reprise.broker.model.forwarding.Forwarded;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.search.MessageSearch;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -70,6 +72,18 @@ public interface EndpointMessages {
     @Forwarded(QUERY)
     default List<DeadLetterGroup> deadLetterGroups() {
         throw new UnsupportedOperationException("deadLetterGroups");
+    }
+
+    /**
+     * Finds the dead letters that are the same published message from the same endpoint, as after a replay that failed again. It examines
+     * the oldest 100,000 messages.
+     *
+     * @return by the id of each such message, the id of its oldest twin
+     */
+    @Forwarded(QUERY)
+    @SinceLevel(2)
+    default Map<Long, Long> deadLetterTwins() {
+        throw new UnsupportedOperationException("deadLetterTwins");
     }
 
     /** Retries the dead letters of a {@link DeadLetterGroup}, including those beyond the oldest 10,000 messages. */

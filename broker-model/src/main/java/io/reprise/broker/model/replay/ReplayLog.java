@@ -85,4 +85,11 @@ public interface ReplayLog {
      */
     @Forwarded(CHANGE)
     long trimBefore(ReplicationGroupMsgId id);
+
+    /** Counts the messages that {@link #trimBefore} would remove. */
+    @Forwarded(QUERY)
+    @SinceLevel(2)
+    default long countBefore(ReplicationGroupMsgId id) {
+        throw new UnsupportedOperationException("countBefore");
+    }
 }

@@ -1,5 +1,7 @@
 package io.reprise.broker.model.replay;
 
+import io.reprise.broker.model.forwarding.SinceLevel;
+
 /**
  * The current replay status of an endpoint. Times are in Unix milliseconds, and 0 means never. The values survive a
  * restart unless stated otherwise.
@@ -23,6 +25,8 @@ package io.reprise.broker.model.replay;
  * @param heldBackMsgs newly published messages waiting behind the replay
  * @param setAsideMsgs messages of the previous backlog, which are restored if the replay fails
  * @param skippedMsgs logged messages that the last replay could not read, whatever their topic
+ * @param deadLetteredMsgs those of {@code replayedAckedMsgs} that were dead-lettered
+ * @param discardedMsgs those that were deleted, replaced or moved by an administrator
  */
 public record ReplayStatus(
         ReplayState state,
@@ -43,7 +47,53 @@ public record ReplayStatus(
         long estimatedEndMillis,
         long heldBackMsgs,
         long setAsideMsgs,
-        long skippedMsgs) {
+        long skippedMsgs,
+        @SinceLevel(value = 2, optional = true) long deadLetteredMsgs,
+        @SinceLevel(value = 2, optional = true) long discardedMsgs) {
+    /** The status of a replay whose messages left only by acknowledgement. */
+    public ReplayStatus(
+            ReplayState state,
+            long startCount,
+            long successCount,
+            long failureCount,
+            long refusedCount,
+            long replayedTxMsgs,
+            long replayedAckedMsgs,
+            long lastStartTimeMillis,
+            long lastCompleteTimeMillis,
+            long lastFailureTimeMillis,
+            ReplayFailure lastFailure,
+            long lastTxTimeMillis,
+            long cursorMsgId,
+            long rangeEndMsgId,
+            long remainingLogMsgs,
+            long estimatedEndMillis,
+            long heldBackMsgs,
+            long setAsideMsgs,
+            long skippedMsgs) {
+        this(
+                state,
+                startCount,
+                successCount,
+                failureCount,
+                refusedCount,
+                replayedTxMsgs,
+                replayedAckedMsgs,
+                lastStartTimeMillis,
+                lastCompleteTimeMillis,
+                lastFailureTimeMillis,
+                lastFailure,
+                lastTxTimeMillis,
+                cursorMsgId,
+                rangeEndMsgId,
+                remainingLogMsgs,
+                estimatedEndMillis,
+                heldBackMsgs,
+                setAsideMsgs,
+                skippedMsgs,
+                0,
+                0);
+    }
 
     /** The status of a replay that skipped nothing. */
     public ReplayStatus(

@@ -11,6 +11,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.search.MessageSearch;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** {@link EndpointMessages} without default methods. The product implements this interface instead. */
@@ -23,6 +24,9 @@ public interface MessagesSpi extends EndpointMessages {
 
     @Override
     List<DeadLetterGroup> deadLetterGroups();
+
+    @Override
+    Map<Long, Long> deadLetterTwins();
 
     @Override
     RetryResult retryGroup(String groupId);

@@ -1,5 +1,6 @@
 package io.reprise.broker.model.spi;
 
+import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.LoggedMatches;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.search.MessageSearch;
@@ -15,4 +16,7 @@ public interface ReplayLogSpi extends ReplayLog {
 
     @Override
     boolean isWithdrawn(long msgId);
+
+    @Override
+    long countBefore(ReplicationGroupMsgId id);
 }

@@ -159,7 +159,7 @@ final class MqttConnection extends SimpleChannelInboundHandler<MqttMessage> impl
         } else if (framer.isVersion5()) {
             last = Packets.undecodedRefusal(code);
         } else if (code == Reason.UNSUPPORTED_VERSION) {
-            last = new Packets(false, Long.MAX_VALUE, 0, false).closingPacket(false, code, detail);
+            last = new Packets(false, Long.MAX_VALUE, 0, false, false).closingPacket(false, code, detail);
         }
         if (last != null) {
             wire.channel().write(last, wire.channel().voidPromise());

@@ -151,6 +151,9 @@ final class Outbound {
                         !replayed && OutgoingPublish.keepsRetain(message, matching),
                         matching,
                         replayed ? context.nowMillis() : delivery.spooledTimeMillis());
+        if (replayed && publish != null) {
+            publish = publish.markedAsReplayed(delivery, context.client().packets());
+        }
         transmitter.send(publish, ref, pending);
         return true;
     }

@@ -12,7 +12,10 @@ import io.netty.handler.codec.mqtt.MqttProperties.IntegerProperty;
 import io.netty.handler.codec.mqtt.MqttPublishMessage;
 import io.netty.handler.codec.mqtt.MqttPublishVariableHeader;
 import io.netty.handler.codec.mqtt.MqttQoS;
+import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.ra.jms.message.ReceivedProperties;
+import io.reprise.broker.ra.jms.message.VendorProperty;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 record OutgoingPublish(Message message, int qos, boolean retain, MqttProperties properties, int packetBytes) {
     /** The most bytes that a topic alias adds to a packet: its property, and one more byte in each of two length fields. */
     private static final int ALIAS_BYTES = 5;
+
+    /** An upper bound for what {@link #markedAsReplayed} adds. */
+    private static final int REPLAY_MARK_BYTES = 90;
 
     /** Returns the lower of the published QoS and the highest granted one [MQTT-3.8.4-8]. */
     static int qos(Message message, List<Subscription> matching) {
@@ -53,6 +59,18 @@ record OutgoingPublish(Message message, int qos, boolean retain, MqttProperties 
                         && MqttFilter.isTopicName(message.topic().text())
                 ? new OutgoingPublish(message, qos, retain, properties, packetBytes)
                 : null;
+    }
+
+    /** Adds the user properties of a replayed message, if the client has asked for them and the packet has room. */
+    OutgoingPublish markedAsReplayed(Delivery delivery, Packets client) {
+        if (!client.wantsReplayMarks() || packetBytes + REPLAY_MARK_BYTES > client.maxPacketBytes()) {
+            return this;
+        }
+        ReceivedProperties received = new ReceivedProperties(delivery);
+        for (VendorProperty mark : List.of(VendorProperty.REPLAY, VendorProperty.FIRST_PUBLISH_TIME)) {
+            properties.add(new MqttProperties.UserProperty(mark.propertyName(), String.valueOf(received.value(mark))));
+        }
+        return new OutgoingPublish(message, qos, retain, properties, packetBytes + REPLAY_MARK_BYTES);
     }
 
     /** Builds the packet; call this only once. The first topics that a connection receives get the aliases. */

@@ -28,12 +28,13 @@ import io.netty.handler.codec.mqtt.MqttSubAckPayload;
 import io.netty.handler.codec.mqtt.MqttUnsubAckMessage;
 import io.netty.handler.codec.mqtt.MqttUnsubAckPayload;
 import io.reprise.broker.model.build.BuildInfo;
+import io.reprise.broker.ra.jms.message.VendorProperty;
 import io.reprise.broker.ra.wire.WireSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the control packets for one client, within its protocol version and the limits of its CONNECT. */
-record Packets(boolean version5, long maxPacketBytes, int maxAliases, boolean wantsReasons) {
+record Packets(boolean version5, long maxPacketBytes, int maxAliases, boolean wantsReasons, boolean wantsReplayMarks) {
     /** The most topic aliases per connection, in each direction. */
     static final int MAX_ALIASES = 64;
 
@@ -55,7 +56,10 @@ record Packets(boolean version5, long maxPacketBytes, int maxAliases, boolean wa
                 version5,
                 properties.number(MAXIMUM_PACKET_SIZE, Long.MAX_VALUE),
                 (int) Math.min(MAX_ALIASES, properties.number(TOPIC_ALIAS_MAXIMUM, 0)),
-                properties.number(REQUEST_PROBLEM_INFORMATION, 1) == 1);
+                properties.number(REQUEST_PROBLEM_INFORMATION, 1) == 1,
+                properties.userProperties().stream()
+                        .anyMatch(pair -> pair.key.equals(VendorProperty.REPLAY.propertyName())
+                                && pair.value.equalsIgnoreCase("true")));
     }
 
     /** Returns the effective keep-alive time. Only version 5 lets the broker shorten it [MQTT-3.2.2-21]. */

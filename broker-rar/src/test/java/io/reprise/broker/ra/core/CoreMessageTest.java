@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.LargeMessages;
+import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.memory.MemoryUse;
 import jakarta.jms.BytesMessage;
@@ -230,5 +234,23 @@ final class CoreMessageTest extends CoreFixture {
 
         context.createProducer().send(orders, "next");
         assertThat(text(context.createConsumer(orders))).isEqualTo("next");
+    }
+
+    @Test
+    void aReplayedMessageSaysSoAndItsForwardedCopyDoesNot() throws JMSException {
+        ReplayLogs.enable(broker.administration());
+        JMSContext context = context();
+        context.createProducer().send(context.createQueue("orders"), "a");
+        broker.administration()
+                .replays()
+                .start(EndpointKind.QUEUE, "orders", ReplayRequest.from(new ReplayStart.Beginning()));
+        var consumer = context.createConsumer(context.createQueue("orders"));
+
+        Message replayed = consumer.receive(30_000);
+
+        assertThat(replayed.getIntProperty("JMS_Reprise_Replay")).isOne();
+        context.createProducer().send(context.createQueue("orders"), replayed);
+        assertThat(consumer.receive(30_000).propertyExists("JMS_Reprise_Replay"))
+                .isFalse();
     }
 }

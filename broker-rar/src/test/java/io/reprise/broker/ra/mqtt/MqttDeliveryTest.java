@@ -297,6 +297,7 @@ class MqttDeliveryTest extends MqttFixture {
         assertThat(peer.receive()).hasToString("t q1 early");
         Packet copy = peer.receive();
         assertThat(copy).hasToString("t q1 open");
+        assertThat(copy.properties()).isEmpty();
         assertThat(copy.id()).isNotEqualTo(open.id());
         peer.acknowledge(PUBACK, open.id());
         peer.publish("$reprise/replay", 1, "replayFrom=beginning&replayId=one 1");
@@ -323,6 +324,21 @@ class MqttDeliveryTest extends MqttFixture {
         clean("b").publish("t", 1, "live");
 
         assertThat(peer.receive(3)).containsExactly("t q1 red", "t q1 green", "t q1 live");
+    }
+
+    @Test
+    void marksReplayedMessagesForAClientThatAsks() throws IOException {
+        define("'replayLogs':[{'replayLogName':'log','ingressEnabled':true,'egressEnabled':true,'maxSpoolUsage':10}]");
+        MqttPeer peer = connect(5, "a", 0, MqttPeer.PERSISTENT + "26" + text("JMS_Reprise_Replay") + text("true"));
+        peer.publish("t", 1, "early");
+        peer.subscribe("t", 1);
+
+        peer.publish("$reprise/replay", 1, "replayId=1&replayFrom=beginning");
+
+        assertThat(peer.receive().properties())
+                .contains(text("JMS_Reprise_Replay") + text("1"), text("JMS_Reprise_FirstPublishTime"));
+        peer.publish("t", 1, "live");
+        assertThat(peer.receive().properties()).isEmpty();
     }
 
     @Test

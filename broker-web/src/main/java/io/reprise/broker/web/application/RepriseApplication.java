@@ -44,6 +44,7 @@ import io.reprise.broker.web.management.spool.Subscriptions;
 import io.reprise.broker.web.management.vpn.AlarmResource;
 import io.reprise.broker.web.management.vpn.ClearStats;
 import io.reprise.broker.web.management.vpn.ConfigVpns;
+import io.reprise.broker.web.management.vpn.DiagnosticsResource;
 import io.reprise.broker.web.management.vpn.HandoverResource;
 import io.reprise.broker.web.management.vpn.MonitorVpns;
 import io.reprise.broker.web.management.vpn.NodeResource;
@@ -104,6 +105,7 @@ public final class RepriseApplication extends Application {
                 new MqttSessionResource(),
                 new AlarmResource(),
                 new NodeResource(),
+                new DiagnosticsResource(),
                 new HandoverResource(),
                 new UpgradeResource(),
                 new ClientResource(),

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.definition;
 
+import io.reprise.broker.model.definition.DataLoss;
 import io.reprise.broker.model.definition.Definitions;
 import io.reprise.broker.model.definition.DefinitionsDocument;
 import io.reprise.broker.model.definition.DefinitionsReader;
@@ -33,6 +34,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -74,6 +76,18 @@ public final class DefinitionsResource extends EngineResource {
                 new SempCall(request.getMethod(), uri),
                 conditions(headers),
                 () -> broker().definitions().export(List.of(vpn)));
+    }
+
+    @GET
+    @Path("monitor/msgVpns/{vpn}/deletionPlan")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response deletionPlan(@PathParam("vpn") String vpn, @Context UriInfo uri, @Context Request request) {
+        SempCall call = new SempCall(request.getMethod(), uri);
+        call.requireNoParameters();
+        List<DataLoss> losses = broker().definitions().lossesOfDeletion(vpn);
+        return SempResponses.done(
+                call,
+                Map.of("losses", losses.stream().map(DefinitionsText::loss).toList()));
     }
 
     private static Preconditions conditions(HttpHeaders headers) {

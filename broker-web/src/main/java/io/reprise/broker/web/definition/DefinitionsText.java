@@ -54,7 +54,7 @@ final class DefinitionsText {
         return json;
     }
 
-    private static Map<String, Object> loss(DataLoss loss) {
+    static Map<String, Object> loss(DataLoss loss) {
         return Map.of(
                 "msgVpnName",
                 loss.vpn(),

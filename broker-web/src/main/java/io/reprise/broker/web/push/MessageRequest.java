@@ -86,6 +86,10 @@ final class MessageRequest {
         put("Reprise-Replication-Group-Msg-Id", delivery.replicationGroupMsgId().format());
         put("Reprise-Delivery-Count", String.valueOf(delivery.deliveryCount()));
         put("Reprise-Destination", destination(message.topic()));
+        if (delivery.replay() != 0) {
+            put("Reprise-Replay", String.valueOf(delivery.replay()));
+            put("Reprise-First-Publish-Time", String.valueOf(delivery.spooledTimeMillis()));
+        }
         delivery.deadLetter().ifPresent(deadLetter -> {
             put("Reprise-Death-Reason", deadLetter.reason().text());
             put("Reprise-Death-Endpoint", deadLetter.endpointName());

@@ -55,6 +55,7 @@ final class MessageJson {
         json.put("redelivered", delivery.redelivered());
         json.put("spooledTimeMillis", delivery.spooledTimeMillis());
         putUnlessZero(json, "expirationTimeMillis", delivery.expirationMillis());
+        putUnlessZero(json, "replay", delivery.replay());
         delivery.deadLetter().ifPresent(deadLetter -> json.put("deadLetter", of(deadLetter)));
     }
 

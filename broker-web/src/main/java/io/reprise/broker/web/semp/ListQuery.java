@@ -136,11 +136,14 @@ public final class ListQuery {
             Listing.Batch batch = search.readAfter(last, count - page.size());
             batch.rows().stream().filter(row -> where.matches(row.attributes())).forEach(page::add);
             if (batch.atEnd()) {
-                return Map.of();
+                return SempEnvelope.warnings(search.warnings());
             }
             last = batch.lastName();
         } while (page.size() < count && !search.time().isUp());
-        return Map.of("paging", paging(last), "timeLimitReached", page.size() < count);
+        Map<String, Object> meta = new LinkedHashMap<>(SempEnvelope.warnings(search.warnings()));
+        meta.put("paging", paging(last));
+        meta.put("timeLimitReached", page.size() < count);
+        return meta;
     }
 
     private Row loadSelected(Row row) {

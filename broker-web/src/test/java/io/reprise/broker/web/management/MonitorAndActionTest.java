@@ -124,7 +124,7 @@ class MonitorAndActionTest {
                 'lastReplayCompleteTime':38,'lastReplayFailureTime':39,'lastReplayFailureReason':'REPLAY_CANCELLED',
                 'lastReplayedMsgTxTime':40,'replayCursorMsgId':41,'replayRangeEndMsgId':42,'replayRemainingMsgCount':43,
                 'replayEstimatedEndTime':44,'replayHeldBackMsgCount':45,'replaySetAsideMsgCount':46,\
-                'replaySkippedMsgCount':0}"""));
+                'replaySkippedMsgCount':0,'replayDeadLetteredMsgCount':0,'replayDiscardedMsgCount':0}"""));
     }
 
     @Test

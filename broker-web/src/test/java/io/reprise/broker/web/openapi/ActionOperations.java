@@ -133,6 +133,10 @@ final class ActionOperations {
                 Description.of("Snapshots.delete", "Deletes the snapshot of a subject.")
                         .accepts("Nothing", EMPTY)
                         .failsWith(ErrorCode.INVALID_TOPIC),
+                Description.of(
+                                "DiagnosticsResource.read",
+                                "This server's JVM, threads and database settings, without secrets.")
+                        .returns("Diagnostics"),
                 Description.of("ReplayLogActions.trim", "Trims the oldest messages from the replay log.")
                         .accepts("TrimLoggedMsgs", "{'olderThanTime':'-P7D'}")
                         .returns("TrimmedMsgs")
@@ -198,6 +202,19 @@ final class ActionOperations {
                 Fields.of("The trim position. Set exactly one field.")
                         .text("olderThanTime", "Trims messages received before this time." + TIME)
                         .text("beforeMsg", "Trims messages before this replicationGroupMsgId.")
+                        .flag("dryRun", "Only counts the messages.")
+                        .schema());
+        schemas.put(
+                "Diagnostics",
+                Fields.of("One server's part of a support bundle.")
+                        .number("processorCount", "The processors of the JVM.")
+                        .number("maxHeapBytes", "Its heap limit.")
+                        .add(
+                                "systemProperties",
+                                new ObjectSchema(),
+                                "Those of the broker, and the versions of Java and the system.")
+                        .text("threads", "A dump of up to 2,000 threads, with 100 frames each.")
+                        .add("databaseSettings", new ObjectSchema(), "MariaDB's variables. Absent during an outage.")
                         .schema());
         putCount(schemas, "TrimmedMsgs", "trimmedMsgCount");
         putCount(schemas, "ReleasedMsgs", "releasedMsgCount");

@@ -28,6 +28,11 @@ final class DefinitionOperations {
                 Description.of("DefinitionsResource.readVpn", "Exports the configuration of one VPN.")
                         .plain(JSON, Fields.reference("Definitions"), DOCUMENT, "")
                         .versioned(),
+                Description.of(
+                                "DefinitionsResource.deletionPlan",
+                                "Counts what deleting the VPN would destroy, once its endpoints and replay log are gone.")
+                        .returns("DeletionPlan")
+                        .failsWith(ErrorCode.NOT_ALLOWED),
                 asImport(Description.of(
                         "DefinitionsResource.replace",
                         "Validates the whole document, then imports each VPN in one transaction.")),
@@ -93,6 +98,11 @@ final class DefinitionOperations {
             plan.number(action.word() + "Count", "Number of changes with the action " + action.word() + ".");
         }
         schemas.put("ImportPlan", plan.schema());
+        schemas.put(
+                "DeletionPlan",
+                Fields.of("The effect of deleting a VPN.")
+                        .list("losses", "DataLoss", "The stored data that is destroyed.")
+                        .schema());
         schemas.put("PlannedChange", change());
         schemas.put(
                 "DataLoss",

@@ -39,6 +39,10 @@ final class Envelopes {
                 meta().number("count", "The current number of matching objects.")
                         .object("paging", "SempPaging")
                         .flag("timeLimitReached", "Whether a search stopped before it filled the page.")
+                        .add(
+                                "warnings",
+                                new ArraySchema().items(new StringSchema()),
+                                "Names a message that a search missed only by the type of a property.")
                         .schema());
         schemas.put(
                 "SempErrorDetail",

@@ -160,6 +160,7 @@ final class ReceivingOperations {
                 .flag("redelivered", "Whether the message was delivered before.")
                 .number("spooledTimeMillis", "When the broker received it.")
                 .number("expirationTimeMillis", "When it expires.")
+                .number("replay", "Which of the endpoint's replays delivered it, counting from 1. Absent if none did.")
                 .add("deadLetter", new ObjectSchema(), "The details of dead-lettering, on a dead message queue.")
                 .text("destination", "Where it was sent: /TOPIC/… or /QUEUE/….")
                 .oneOf("deliveryMode", "As sent.", "Direct", "Non-Persistent", "Persistent")

@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.jms.message;
 
 import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.message.DeliveryMode;
@@ -51,6 +52,8 @@ public record ReceivedProperties(StoredMessage delivery) {
         return switch (property) {
             case DELIVERY_MODE -> message().deliveryMode().onEndpoint().name();
             case REPLICATION_GROUP_MSG_ID -> delivery.replicationGroupMsgId().format();
+            case REPLAY -> replay() == 0 ? null : replay();
+            case FIRST_PUBLISH_TIME -> replay() == 0 ? null : delivery.spooledTimeMillis();
             case DEATH_REASON ->
                 deadLetterValue(deadLetter -> deadLetter.reason().text());
             case DEATH_QUEUE -> deadLetterValue(DeadLetter::endpointName);
@@ -58,6 +61,10 @@ public record ReceivedProperties(StoredMessage delivery) {
             case DEATH_COUNT -> deadLetterValue(DeadLetter::deliveryCount);
             default -> property.valueIn(message());
         };
+    }
+
+    private int replay() {
+        return delivery instanceof Delivery delivered ? delivered.replay() : 0;
     }
 
     /** Returns a property of a delivery to a subscriber without a queue. Its mode is always DIRECT, however the message was published. */

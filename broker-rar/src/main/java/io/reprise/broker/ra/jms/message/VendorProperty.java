@@ -24,6 +24,12 @@ public enum VendorProperty {
             "JMS_Reprise_PublisherSequence", Long.class, false, message -> stamp(message, PublisherStamp::sequence)),
     /** Present only on received messages. As with JMSXDeliveryCount, a value set by the sender is ignored. */
     REPLICATION_GROUP_MSG_ID("JMS_Reprise_ReplicationGroupMsgId", String.class, true, message -> null),
+    /**
+     * These two are present only on replayed messages. They are omitted from the property names, so that a replayed message equals its
+     * original.
+     */
+    REPLAY("JMS_Reprise_Replay", Integer.class, false, message -> null),
+    FIRST_PUBLISH_TIME("JMS_Reprise_FirstPublishTime", Long.class, false, message -> null),
     /** The four DEATH properties are present only on messages received from a dead message queue. */
     DEATH_REASON("JMS_Reprise_DeathReason", String.class, true, message -> null),
     DEATH_QUEUE("JMS_Reprise_DeathQueue", String.class, true, message -> null),

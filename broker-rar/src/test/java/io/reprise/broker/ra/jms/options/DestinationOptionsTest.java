@@ -211,4 +211,24 @@ public class DestinationOptionsTest extends ClientFixture {
         assertThat(requireNonNull(vpn.queue("orders")).openFlows()).isZero();
         assertThat(replays().acceptedCount()).isZero();
     }
+
+    @Test
+    void aReplayedMessageSaysSoOnlyWhenAskedAndItsForwardedCopyDoesNot() throws JMSException {
+        put("a");
+        session.createConsumer(session.createQueue("orders?replayFrom=beginning&replayId=1"))
+                .close();
+        MessageConsumer consumer =
+                session.createConsumer(session.createQueue("orders?replayFrom=beginning&replayId=2"));
+
+        var replayed = consumer.receive(30_000);
+
+        assertThat(replayed.getIntProperty("JMS_Reprise_Replay")).isEqualTo(2);
+        assertThat(replayed.getLongProperty("JMS_Reprise_FirstPublishTime")).isPositive();
+        for (var names = replayed.getPropertyNames(); names.hasMoreElements(); ) {
+            assertThat(names.nextElement()).isNotIn("JMS_Reprise_Replay", "JMS_Reprise_FirstPublishTime");
+        }
+        session.createProducer(session.createQueue("orders")).send(replayed);
+        assertThat(consumer.receive(30_000).propertyExists("JMS_Reprise_Replay"))
+                .isFalse();
+    }
 }

@@ -26,6 +26,8 @@ import io.reprise.broker.model.replay.ReplayStatus;
  * @param replayHeldBackMsgCount newly published messages that wait until the replay ends
  * @param replaySetAsideMsgCount messages that were on the endpoint before the replay, and return if it fails
  * @param replaySkippedMsgCount damaged messages that the last replay skipped, whatever their topic
+ * @param replayDeadLetteredMsgCount messages of the last replay that were dead-lettered
+ * @param replayDiscardedMsgCount messages of the last replay that were deleted, replaced or moved instead of being consumed
  */
 public record EndpointReplayStatistics(
         String replayState,
@@ -46,7 +48,9 @@ public record EndpointReplayStatistics(
         long replayEstimatedEndTime,
         long replayHeldBackMsgCount,
         long replaySetAsideMsgCount,
-        long replaySkippedMsgCount) {
+        long replaySkippedMsgCount,
+        long replayDeadLetteredMsgCount,
+        long replayDiscardedMsgCount) {
     private static final long MILLIS_PER_SECOND = 1_000;
 
     static EndpointReplayStatistics of(ReplayStatus status) {
@@ -69,6 +73,8 @@ public record EndpointReplayStatistics(
                 status.estimatedEndMillis() / MILLIS_PER_SECOND,
                 status.heldBackMsgs(),
                 status.setAsideMsgs(),
-                status.skippedMsgs());
+                status.skippedMsgs(),
+                status.deadLetteredMsgs(),
+                status.discardedMsgs());
     }
 }

@@ -19,7 +19,12 @@ public record MessageListing(
         EndpointMessages messages,
         EndpointCall call,
         boolean withContent,
-        @Nullable SearchQuery search) implements Listing {
+        @Nullable SearchQuery search,
+        Twins twins) implements Listing {
+    MessageListing(EndpointMessages messages, EndpointCall call, boolean withContent, @Nullable SearchQuery search) {
+        this(messages, call, withContent, search, new Twins(messages));
+    }
+
     @Override
     public Columns columns() {
         return withContent ? MessageContentFields.addTo(searchableColumns(), true) : searchableColumns();
@@ -50,7 +55,8 @@ public record MessageListing(
     public Batch readAfter(String afterName, int limit) {
         long afterMsgId = afterName.isEmpty() ? 0 : parseMsgId(afterName);
         List<MessageView> views = messages.after(afterMsgId, limit);
-        return Batch.of(views.stream().map(view -> MessageRows.row(call, view)).toList(), limit);
+        return Batch.of(
+                views.stream().map(view -> MessageRows.row(call, view, twins)).toList(), limit);
     }
 
     @Override
@@ -65,7 +71,7 @@ public record MessageListing(
             MessageMatches matches = messages.search(request);
             return new SearchQuery.Found(
                     matches.messages().stream()
-                            .map(view -> MessageRows.row(call, view))
+                            .map(view -> MessageRows.row(call, view, twins))
                             .toList(),
                     matches.progress());
         });

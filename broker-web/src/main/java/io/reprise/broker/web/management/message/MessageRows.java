@@ -23,7 +23,7 @@ public final class MessageRows {
     private MessageRows() {}
 
     public static Columns columns(EndpointCollection collection, boolean showsPayloads) {
-        return attributes(collection, showsPayloads).columns();
+        return attributes(collection, showsPayloads).columns().and(Twins.ATTRIBUTE, Long.class);
     }
 
     private static AttributeTable<MessageView> attributes(EndpointCollection collection, boolean showsPayloads) {
@@ -61,9 +61,10 @@ public final class MessageRows {
         return message -> message.deadLetter().map(reader).orElse(ifNotDead);
     }
 
-    static Row row(EndpointCall call, MessageView message) {
+    static Row row(EndpointCall call, MessageView message, Twins twins) {
         Map<String, Object> attributes =
                 attributes(call.collection(), call.maySeePayloads()).read(message, call.vpn(), call.name());
+        attributes.put(Twins.ATTRIBUTE, twins.of(message));
         String name = Long.toString(message.msgId());
         String uri = call.semp()
                 .link("monitor", "msgVpns", call.vpn(), call.collection().segment(), call.name(), "msgs", name);

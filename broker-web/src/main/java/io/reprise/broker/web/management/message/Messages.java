@@ -65,7 +65,7 @@ public final class Messages extends EngineResource {
                 .message(MessageListing.parseMsgId(msgId))
                 .orElseThrow(() -> new BrokerException(
                         ErrorCode.NOT_FOUND, "message " + msgId + " is not on " + call.description()));
-        Row row = MessageRows.row(call, message);
+        Row row = MessageRows.row(call, message, listing.twins());
         return query.respond(listing.withContent() ? listing.loadDetails(row) : row)
                 .build();
     }

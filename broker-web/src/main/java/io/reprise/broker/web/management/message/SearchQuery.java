@@ -12,6 +12,7 @@ import io.reprise.broker.web.semp.Listing;
 import io.reprise.broker.web.semp.Row;
 import io.reprise.broker.web.semp.SearchListing;
 import io.reprise.broker.web.semp.SearchTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -61,11 +62,18 @@ public record SearchQuery(String selector, boolean hasTimeLimit, SearchTime time
         if (!selector.isEmpty()) {
             Payloads.requireAccess(call);
         }
-        return selector.isEmpty() && !hasTimeLimit ? all : new Search(all, selector, time, start, engine);
+        return selector.isEmpty() && !hasTimeLimit
+                ? all
+                : new Search(all, selector, time, start, engine, new ArrayList<>());
     }
 
     private record Search(
-            Listing all, String selector, SearchTime time, LongSupplier start, Function<MessageSearch, Found> engine)
+            Listing all,
+            String selector,
+            SearchTime time,
+            LongSupplier start,
+            Function<MessageSearch, Found> engine,
+            List<String> warnings)
             implements SearchListing {
 
         @Override
@@ -87,6 +95,9 @@ public record SearchQuery(String selector, boolean hasTimeLimit, SearchTime time
         public Batch readAfter(String afterName, int limit) {
             long fromMsgId = afterName.isEmpty() ? start.getAsLong() : MessageListing.parseMsgId(afterName);
             Found found = engine.apply(new MessageSearch(selector, fromMsgId, limit, time.remaining()));
+            if (warnings.isEmpty() && !found.progress().nearMiss().isEmpty()) {
+                warnings.add(found.progress().nearMiss());
+            }
             time.expireIf(found.progress().timedOut());
             return new Batch(
                     found.rows(),

@@ -34,6 +34,7 @@ public final class ReplayLogActions extends EngineResource {
     private static final String TRIM = "trimLoggedMsgs";
     private static final String OLDER_THAN = "olderThanTime";
     private static final String BEFORE = "beforeMsg";
+    private static final String DRY_RUN = "dryRun";
 
     /** Trimming to a future time empties the log, so a time further ahead is refused as a mistake, such as a date read as Unix seconds. */
     private static final Duration MAX_AHEAD = Duration.ofDays(1);
@@ -50,7 +51,8 @@ public final class ReplayLogActions extends EngineResource {
     @Path(LOG + "/" + TRIM)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response trim(@BeanParam ReplayLogCall call, InputStream json) {
-        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(OLDER_THAN, BEFORE));
+        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(OLDER_THAN, BEFORE, DRY_RUN));
+        boolean dryRun = fields.flag(DRY_RUN).orElse(false);
         Optional<Instant> olderThan = fields.time(OLDER_THAN, clock);
         Optional<ReplicationGroupMsgId> before = fields.messageId(BEFORE);
         olderThan
@@ -70,7 +72,14 @@ public final class ReplayLogActions extends EngineResource {
         fields.problems().throwIfAny();
         ReplayLogAdministration vpn = replay.logs(call.managementCaller());
         call.requireLog(vpn);
-        return SempResponses.done(call.semp(), Map.of("trimmedMsgCount", trim(vpn.replayLog(), olderThan, before)));
+        long count = dryRun ? count(vpn.replayLog(), olderThan, before) : trim(vpn.replayLog(), olderThan, before);
+        return SempResponses.done(call.semp(), Map.of("trimmedMsgCount", count));
+    }
+
+    private static long count(ReplayLog log, Optional<Instant> olderThan, Optional<ReplicationGroupMsgId> before) {
+        return olderThan
+                .map(time -> log.count(Instant.EPOCH, time))
+                .orElseGet(() -> log.countBefore(before.orElseThrow()));
     }
 
     private static long trim(ReplayLog log, Optional<Instant> olderThan, Optional<ReplicationGroupMsgId> before) {

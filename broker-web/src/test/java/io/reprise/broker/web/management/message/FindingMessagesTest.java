@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FindingMessagesTest {
@@ -195,5 +196,30 @@ class FindingMessagesTest {
                 .containsExactly("orders/> ");
         assertThat(server.as("monitor").get(VPN + "routes?topic=orders/eu").column("outcome"))
                 .containsExactly("near-miss");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            customer = 42                | Message 6 would match, but customer is a string, not a number.
+            customer BETWEEN 40 AND 50   | customer is a string
+            n IN ('2', '9')              | Message 2 would match, but n is a number, not a string.
+            customer = 42 AND vip = TRUE | customer is a string, not a number, and vip is a string, not a boolean.
+            customer = 43                | ""
+            customer = 42 AND n = 1      | ""
+            NOT (customer = '42')        | ""
+            """)
+    void aSearchMentionsAMatchOfAnotherType(String selector, String warning) {
+        server.engine()
+                .publish(Message.to(TopicName.of("t"))
+                        .property("customer", "42")
+                        .property("vip", "true")
+                        .build());
+
+        for (String collection : List.of(QUEUE, LOG)) {
+            TestResponse page = server.as("browser").get(VPN + collection + "?selector=" + SempCall.encode(selector));
+            assertThat(page.column("msgId")).isEmpty();
+            assertThat(page.meta().containsKey("warnings")).isEqualTo(!warning.isEmpty());
+            assertThat(page.text()).contains(warning);
+        }
     }
 }

@@ -92,7 +92,7 @@ class MessagesTest {
                         + "\"deliveryCount\":2,\"redelivered\":true,\"state\":\"delayed\",\"delayedUntil\":10,"
                         + "\"heldReason\":\"\",\"deathReason\":\"ttl\",\"deathEndpointName\":\"home\","
                         + "\"deathTime\":4,\"deathCount\":3,\"deadLetterGroupId\":\"" + view.deadLetterGroupId()
-                        + "\",\"pendingAction\":\"\"}");
+                        + "\",\"pendingAction\":\"\",\"twinMsgId\":0}");
     }
 
     @Test

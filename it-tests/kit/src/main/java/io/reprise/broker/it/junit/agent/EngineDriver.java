@@ -28,12 +28,10 @@ import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -80,16 +78,7 @@ public final class EngineDriver implements BrokerDriver {
 
     @Override
     public void loadDefinitions(String fileName, byte[] content) {
-        cleanStart.apply(
-                DefinitionsReader.read(asUtf8(content), fileName), ImportOptions.of(OnConflict.REPLACE), fileName);
-    }
-
-    /** PowerShell saves redirected output as UTF-16 with a byte order mark. */
-    private static byte[] asUtf8(byte[] content) {
-        String start = HexFormat.of().formatHex(content, 0, Math.min(2, content.length));
-        return start.equals("fffe") || start.equals("feff")
-                ? new String(content, StandardCharsets.UTF_16).getBytes(StandardCharsets.UTF_8)
-                : content;
+        cleanStart.apply(DefinitionsReader.read(content, fileName), ImportOptions.of(OnConflict.REPLACE), fileName);
     }
 
     @Override

@@ -1,0 +1,43 @@
+package io.reprise.broker.web.management.message;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.MessageView;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Looks up the twins of a queue's dead letters, at most once for a request. Not thread-safe. */
+final class Twins {
+    static final String ATTRIBUTE = "twinMsgId";
+
+    private final EndpointMessages messages;
+    private @Nullable Map<Long, Long> byMsgId;
+
+    Twins(EndpointMessages messages) {
+        this.messages = messages;
+    }
+
+    /** Returns the id of the message's oldest twin, or 0. */
+    long of(MessageView message) {
+        if (message.deadLetter().isEmpty()) {
+            return 0;
+        }
+        if (byMsgId == null) {
+            byMsgId = find();
+        }
+        return byMsgId.getOrDefault(message.msgId(), 0L);
+    }
+
+    /** Another node cannot be asked until an upgrade is finalized, which must not prevent the listing. */
+    private Map<Long, Long> find() {
+        try {
+            return messages.deadLetterTwins();
+        } catch (BrokerException e) {
+            if (e.code() != ErrorCode.NOT_ALLOWED) {
+                throw e;
+            }
+            return Map.of();
+        }
+    }
+}
