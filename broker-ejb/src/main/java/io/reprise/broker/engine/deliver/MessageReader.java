@@ -112,7 +112,7 @@ public final class MessageReader {
 
     private @Nullable StoredContent read(long msgId, long commitNo, @Nullable LoadedEntry entry) {
         MessageSlot slot = entry == null ? null : entry.slot(msgId);
-        if (entry == null || slot == null) {
+        if (entry == null || slot == null || slot.isErased()) {
             return null;
         }
         Alias alias = slot.alias();
@@ -177,9 +177,7 @@ public final class MessageReader {
     /** Returns a message's content, given its entry's body. Also works for prepared messages, which have no id. */
     public byte[] content(byte[] body, MessageSlot slot) {
         BodyLocation location = slot.body();
-        UploadRef upload = location.upload();
-        byte[] content =
-                upload == null ? slice(body, location) : uploads.read(upload, location.offset(), location.length());
+        byte[] content = unverifiedContent(body, location);
         if (content == null || EntryCodec.crc32c(content, 0, content.length) != location.crc32c()) {
             throw new BrokerException(
                     ErrorCode.CORRUPT_BODY,
@@ -187,6 +185,12 @@ public final class MessageReader {
                             + "' does not match its checksum");
         }
         return content;
+    }
+
+    /** Like {@link #content}, but ignores the checksum. Returns fewer bytes, or null, if they are missing. */
+    public byte @Nullable [] unverifiedContent(byte[] body, BodyLocation location) {
+        UploadRef upload = location.upload();
+        return upload == null ? slice(body, location) : uploads.read(upload, location.offset(), location.length());
     }
 
     private static byte @Nullable [] slice(byte[] body, BodyLocation location) {

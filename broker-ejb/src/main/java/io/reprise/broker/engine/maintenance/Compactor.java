@@ -20,9 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the log entries (one row per commit) with many unneeded bytes, and rewrites them smaller [LOG.md L16]. One run at a time. */
+/** Finds the log entries (one row per commit) with many unneeded bytes, and rewrites them smaller [LOG.md L16]. Thread-safe. */
 public final class Compactor implements BackgroundTask {
     private static final System.Logger LOG = SafeLogger.of(Compactor.class);
 
@@ -67,7 +68,7 @@ public final class Compactor implements BackgroundTask {
     }
 
     @Override
-    public void runOnce() {
+    public synchronized void runOnce() {
         storeBatch();
         long beforeCommitNo = compactionLimit();
         for (int pages = 0; pages < MAX_PAGES_PER_RUN; pages++) {
@@ -108,16 +109,33 @@ public final class Compactor implements BackgroundTask {
         postponed = new HashSet<>();
     }
 
-    /** Compacts as many of the entries as fit in a page, and returns the last one's commit number. */
+    /** Implements {@link Scrubber#scrub}. */
+    synchronized void scrub(List<Long> commitNos, LongPredicate erased) {
+        // An unfinished rewrite would otherwise bring the erased bytes back when it is repeated.
+        storeBatch();
+        for (List<Long> left = commitNos; !left.isEmpty(); ) {
+            left = left.subList(left.indexOf(compact(left, erased)) + 1, left.size());
+        }
+    }
+
     private long compact(List<Long> commitNos) {
+        return compact(commitNos, null);
+    }
+
+    /**
+     * Compacts as many of the entries as fit in a page, and returns the last one's commit number.
+     *
+     * @param erased null unless the entries are scrubbed
+     */
+    private long compact(List<Long> commitNos, @Nullable LongPredicate erased) {
         Map<Long, LogEntry> rows = new HashMap<>();
         core.store().readHeads(commitNos, PAGE_HEAD_BYTES).forEach(row -> rows.put(row.commitNo(), row));
         long last = rows.keySet().stream().max(Long::compare).orElse(commitNos.get(commitNos.size() - 1));
         List<Long> page =
                 commitNos.stream().filter(commitNo -> commitNo <= last).toList();
 
-        for (EntryMeasurement measured : measure(page, rows)) {
-            if (measured.usage().isWasteful() && !postpones(measured)) {
+        for (EntryMeasurement measured : measure(page, rows, erased)) {
+            if (measured.isScrubbed() ? measured.hasWaste() : measured.usage().isWasteful() && !postpones(measured)) {
                 rewrite(measured);
             }
         }
@@ -125,7 +143,7 @@ public final class Compactor implements BackgroundTask {
         return last;
     }
 
-    private List<EntryMeasurement> measure(List<Long> page, Map<Long, LogEntry> rows) {
+    private List<EntryMeasurement> measure(List<Long> page, Map<Long, LogEntry> rows, @Nullable LongPredicate erased) {
         Map<Long, EntryHead> heads = new HashMap<>();
         rows.values().stream()
                 .filter(row -> EntryCodec.isIntact(row.head()))
@@ -137,7 +155,9 @@ public final class Compactor implements BackgroundTask {
         for (Examined entry : examined) {
             LogEntry row = rows.get(entry.commitNo());
             if (row != null && entry.head() != null && entry.needed() != null) {
-                EntryMeasurement measured = new EntryMeasurement(row, entry.head(), entry.needed(), core.store());
+                EntryHead needed = erased == null ? entry.needed() : withHoles(entry.needed(), erased);
+                EntryMeasurement measured =
+                        new EntryMeasurement(row, entry.head(), needed, core.store(), erased != null);
                 measurements.add(measured);
                 usages.put(entry.commitNo(), measured.usage());
             }
@@ -148,6 +168,14 @@ public final class Compactor implements BackgroundTask {
             return true;
         });
         return measurements;
+    }
+
+    private static EntryHead withHoles(EntryHead head, LongPredicate erased) {
+        return head.with(
+                head.messages().stream()
+                        .map(slot -> erased.test(slot.msgId()) ? slot.erased() : slot)
+                        .toList(),
+                head.effects());
     }
 
     private List<Examined> examine(List<Long> page, Map<Long, EntryHead> heads, VpnState state) {

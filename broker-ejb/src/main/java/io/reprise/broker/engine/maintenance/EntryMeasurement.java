@@ -21,10 +21,12 @@ final class EntryMeasurement {
     private final Map<UploadRef, Long> storedUploadBytes = new HashMap<>();
     private final Map<UploadRef, Long> neededUploadBytes = new HashMap<>();
     private final EntryUsage usage;
+    private final boolean scrubbed;
     private long neededBodyBytes;
 
     /** @param needed the part of {@code head} that is still needed */
-    EntryMeasurement(LogEntry row, EntryHead head, EntryHead needed, VpnStore store) {
+    EntryMeasurement(LogEntry row, EntryHead head, EntryHead needed, VpnStore store, boolean scrubbed) {
+        this.scrubbed = scrubbed;
         this.commitNo = row.commitNo();
         this.needed = needed;
 
@@ -82,9 +84,18 @@ final class EntryMeasurement {
         return usage;
     }
 
-    /** Whether a rewrite replaces an upload, which it does if more than an eighth is unneeded. */
+    /** Whether a rewrite must leave no unneeded byte. */
+    boolean isScrubbed() {
+        return scrubbed;
+    }
+
+    boolean hasWaste() {
+        return usage.neededBytes() < usage.storedBytes();
+    }
+
+    /** Whether a rewrite replaces an upload: if more than an eighth is unneeded, or any of it when scrubbing. */
     boolean replaces(UploadRef upload) {
-        return neededUploadBytes.getOrDefault(upload, 0L) * 8 < storedBytes(upload) * 7;
+        return neededUploadBytes.getOrDefault(upload, 0L) * 8 < storedBytes(upload) * (scrubbed ? 8 : 7);
     }
 
     List<UploadRef> replacedUploads() {

@@ -15,6 +15,7 @@ import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.store.LogEntry;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
@@ -94,7 +95,7 @@ final class EntryRewrite {
             }
             if (upload == null || inline) {
                 copies.set(i, slots.get(i).withBody(location.movedTo(null, body.size())));
-                body.writeBytes(core.reader().content(oldBody, slots.get(i)));
+                body.writeBytes(content(slots.get(i)));
                 continue;
             }
             if (groupBytes + location.length() > MAX_UPLOAD_BYTES) {
@@ -114,7 +115,7 @@ final class EntryRewrite {
             return;
         }
         ByteArrayOutputStream content = new ByteArrayOutputStream();
-        group.forEach(i -> content.writeBytes(core.reader().content(oldBody, slots.get(i))));
+        group.forEach(i -> content.writeBytes(content(slots.get(i))));
         UploadRef upload = new UploadRef(core.store().epoch(), core.store().upload(content.toByteArray()));
         created.add(upload);
         uploadedBytes += content.size();
@@ -126,6 +127,16 @@ final class EntryRewrite {
             offset += location.length();
         }
         group.clear();
+    }
+
+    /** A corrupt message must not keep its neighbours from being scrubbed, so it is then copied as it is. */
+    private byte[] content(MessageSlot slot) {
+        if (!measured.isScrubbed()) {
+            return core.reader().content(oldBody, slot);
+        }
+        byte[] stored = core.reader().unverifiedContent(oldBody, slot.body());
+        return Arrays.copyOf(
+                Objects.requireNonNullElse(stored, new byte[0]), slot.body().length());
     }
 
     LogEntry row() {

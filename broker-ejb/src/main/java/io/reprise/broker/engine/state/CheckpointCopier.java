@@ -59,6 +59,13 @@ public record CheckpointCopier(String vpn, VpnState state) {
         state.dirty().markFull(state.entries().saveOpenBlock());
     }
 
+    /** Lets recovery start after this entry, once the rows that are dirty now have been written. */
+    public void saveThrough(long commitNo) {
+        if (state.entries().firstUnsavedCommitNo(state.lastCommitNo()) <= commitNo) {
+            saveOpenBlock();
+        }
+    }
+
     CheckpointBatch copy(int maxRows) {
         if (state.entries().shouldSaveOpenBlock()) {
             saveOpenBlock();

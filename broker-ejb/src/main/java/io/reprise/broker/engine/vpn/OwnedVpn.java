@@ -23,6 +23,7 @@ import io.reprise.broker.engine.maintenance.FaultTolerantTask;
 import io.reprise.broker.engine.maintenance.OwnershipWatch;
 import io.reprise.broker.engine.maintenance.PublisherEvictor;
 import io.reprise.broker.engine.maintenance.Reclaimer;
+import io.reprise.broker.engine.maintenance.Scrubber;
 import io.reprise.broker.engine.maintenance.SnapshotSweeper;
 import io.reprise.broker.engine.maintenance.UploadSweeper;
 import io.reprise.broker.engine.match.RoutingTable;
@@ -69,6 +70,7 @@ final class OwnedVpn implements VpnEpoch {
     private final LiveEngine live;
     private final HistoryWriter messageHistory;
     private final SlotLeases slots;
+    private final Scrubber scrubber;
     private final long originBits;
     private final EngineThreads threads;
     private final EngineSettings settings;
@@ -146,7 +148,13 @@ final class OwnedVpn implements VpnEpoch {
                 "ownership watch", new OwnershipWatch(store, this::ownershipLost, core.dispatch()::resume));
         this.messageHistory = new HistoryWriter(core, recoveredCommitNo - recoveredEntries + 1);
         this.features = context.features();
+        this.scrubber = new Scrubber(
+                core, durableTailFrom, new Compactor(core, durableTailFrom), new UploadSweeper(core, wallClock));
         this.featureState = Map.of(
+                Scrubber.class,
+                scrubber,
+                SlotLeases.class,
+                slots,
                 HistoryWriter.class,
                 messageHistory,
                 Publishing.class,
@@ -211,11 +219,11 @@ final class OwnedVpn implements VpnEpoch {
                 settings.checkpointInterval(), "checkpoint", new Checkpointer(core, durableTailFrom, messageHistory));
         scheduleEvery(settings.backgroundTaskInterval(), "message history", messageHistory::trim);
         scheduleEvery(settings.backgroundTaskInterval(), "reclaiming", new Reclaimer(core, durableTailFrom));
-        scheduleEvery(settings.backgroundTaskInterval(), "compaction", new Compactor(core, durableTailFrom));
+        scheduleEvery(settings.backgroundTaskInterval(), "compaction", scrubber.compactor());
         scheduleEvery(settings.backgroundTaskInterval(), "snapshots", new SnapshotSweeper(core, core.clock()));
         scheduleEvery(settings.snapshotFlushInterval(), "direct snapshots", live::flush);
         scheduleEvery(settings.backgroundTaskInterval(), "history", live::evictExpired);
-        scheduleEvery(settings.backgroundTaskInterval(), "upload sweep", new UploadSweeper(core, wallClock));
+        scheduleEvery(settings.backgroundTaskInterval(), "upload sweep", scrubber.uploads());
         if (settings.maxPublisherIds() > 0) {
             scheduleEvery(
                     settings.backgroundTaskInterval(),
