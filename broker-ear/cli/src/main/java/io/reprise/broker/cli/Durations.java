@@ -5,6 +5,9 @@ import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Parses durations such as {@code 90s}, {@code 1h30m}, {@code 2 days} and {@code PT1H}. */
@@ -29,6 +32,41 @@ final class Durations {
             }
         }
         throw invalid(text);
+    }
+
+    /** Parses a setting in seconds, which may be given with or without a unit. */
+    static long seconds(String text) {
+        if (text.matches("\\d{1,18}")) {
+            return Long.parseLong(text);
+        }
+        Duration duration = parse(text);
+        if (duration.toNanosPart() != 0) {
+            throw new TypeConversionException("'" + text + "' is not a whole number of seconds");
+        }
+        return duration.toSeconds();
+    }
+
+    /** Formats the two largest units that are not zero, such as {@code 12d 7h}. */
+    static String format(long seconds) {
+        Duration time = Duration.ofSeconds(seconds);
+        return seconds == 0
+                ? "0s"
+                : Stream.of(
+                                time.toDays() + "d",
+                                time.toHoursPart() + "h",
+                                time.toMinutesPart() + "m",
+                                time.toSecondsPart() + "s")
+                        .filter(part -> !part.startsWith("0"))
+                        .limit(2)
+                        .collect(Collectors.joining(" "));
+    }
+
+    /** Converts an option with {@link #seconds}. */
+    static final class Seconds implements ITypeConverter<Long> {
+        @Override
+        public Long convert(String text) {
+            return seconds(text);
+        }
     }
 
     private static Duration unit(String name, String text) {

@@ -1,15 +1,19 @@
 package io.reprise.broker.cli;
 
 import jakarta.json.JsonObject;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "log", description = "Create, inspect, export and trim the VPN's replay log.")
+@Command(name = "log", description = "Create, change, inspect, export and trim the VPN's replay log.")
 record LogCommands(Session session) {
+
+    private static final String MAX_AGE = "Trim messages at this age, such as 30d. 0 means no limit.";
 
     @Command(description = "Create the replay log. It records messages from now on.")
     void create(
@@ -20,20 +24,57 @@ record LogCommands(Session session) {
                             defaultValue = "1000",
                             converter = Count.class,
                             description = "The size limit in MB. Default: 1000.")
-                    int quotaMegabytes) {
-        JsonObject log = session.semp()
-                .create(
-                        "/replayLogs",
-                        Map.of(
-                                "replayLogName",
-                                name,
-                                "maxSpoolUsage",
-                                quotaMegabytes,
-                                "ingressEnabled",
-                                true,
-                                "egressEnabled",
-                                true));
-        session.print(log, "Created replay log " + name + " with a quota of " + quotaMegabytes + " MB.");
+                    int quotaMegabytes,
+            @Option(names = "--max-age", paramLabel = "AGE", converter = Durations.Seconds.class, description = MAX_AGE)
+                    @Nullable
+                    Long maxAgeSeconds) {
+        Map<String, Object> attributes = new HashMap<>(Map.of(
+                "replayLogName", name, "maxSpoolUsage", quotaMegabytes, "ingressEnabled", true, "egressEnabled", true));
+        if (maxAgeSeconds != null) {
+            attributes.put("maxMsgAge", maxAgeSeconds);
+        }
+        JsonObject log = session.semp().create("/replayLogs", attributes);
+        session.print(log, "Created replay log " + name + " with " + limits(log) + ".");
+    }
+
+    @Command(description = "Change the log's quota or age limit.")
+    void update(
+            @Option(
+                            names = "--quota",
+                            paramLabel = "MB",
+                            converter = Count.class,
+                            description = "The size limit in MB.")
+                    @Nullable
+                    Integer quotaMegabytes,
+            @Option(names = "--max-age", paramLabel = "AGE", converter = Durations.Seconds.class, description = MAX_AGE)
+                    @Nullable
+                    Long maxAgeSeconds) {
+        Map<String, Object> attributes = new HashMap<>();
+        if (quotaMegabytes != null) {
+            attributes.put("maxSpoolUsage", quotaMegabytes);
+        }
+        if (maxAgeSeconds != null) {
+            attributes.put("maxMsgAge", maxAgeSeconds);
+        }
+        if (attributes.isEmpty()) {
+            throw ExitCode.USAGE.failure("Give --quota or --max-age.");
+        }
+        JsonObject before = session.semp().replayLog();
+        String name = Fields.text(before, "replayLogName");
+        attributes.put("replayLogName", name);
+        Losses.review(session, "replayLogs", attributes, false);
+        JsonObject log = session.semp().change(path(before), attributes);
+        session.print(log, "Replay log " + name + " has " + limits(log) + ".");
+    }
+
+    private static String limits(JsonObject log) {
+        return "a quota of " + Fields.number(log, "maxSpoolUsage") + " MB"
+                + (ageLimit(log).isEmpty() ? "" : " and an age limit of " + ageLimit(log));
+    }
+
+    private static String ageLimit(JsonObject log) {
+        long seconds = Fields.number(log, "maxMsgAge");
+        return seconds == 0 ? "" : Durations.format(seconds);
     }
 
     @Command(description = "Show the log's usage, range and topic filters.")
@@ -51,6 +92,7 @@ record LogCommands(Session session) {
                                     "%.1f of %d MB",
                                     Fields.number(row, "spoolUsageBytes") / 1e6,
                                     Fields.number(row, "maxSpoolUsage")))
+                    .column("Age limit", LogCommands::ageLimit)
                     .time("Oldest", "oldestSpooledTime")
                     .time("Newest", "newestSpooledTime")
                     .column("Recording", "ingressEnabled")

@@ -24,13 +24,13 @@ final class Losses {
         return losses.isEmpty() ? "Messages to delete: " + pruned + "." : String.join(" ", losses);
     }
 
-    /** Shows the warnings about a queue's new attributes. If they remove messages, a terminal is asked and a script is warned. */
-    static void review(Session session, Map<String, Object> queue, boolean creates) {
+    /** Shows the warnings about an object's new attributes. If they remove messages, a terminal is asked and a script is warned. */
+    static void review(Session session, String collection, Map<String, Object> object, boolean creates) {
         Map<String, Object> document = Map.of(
                 "definitionsVersion",
                 1,
                 "msgVpns",
-                List.of(Map.of("msgVpnName", session.vpn(), "queues", List.of(queue))));
+                List.of(Map.of("msgVpnName", session.vpn(), collection, List.of(object))));
         JsonObject envelope;
         try {
             envelope = session.http()

@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 @Command(name = "queue", description = "List, inspect, create, change and delete queues.")
 record QueueCommands(Session session) {
@@ -100,7 +101,7 @@ record QueueCommands(Session session) {
                     Map<String, String> settings) {
         Map<String, Object> attributes = new HashMap<>(Map.of("ingressEnabled", true, "egressEnabled", true));
         attributes.putAll(attributes(name, settings == null ? Map.of() : settings));
-        Losses.review(session, attributes, true);
+        Losses.review(session, "queues", attributes, true);
         session.print(session.semp().create("/queues", attributes), "Created queue " + name + ".");
     }
 
@@ -115,7 +116,7 @@ record QueueCommands(Session session) {
                     Map<String, String> settings) {
         Map<String, Object> attributes = attributes(name, settings);
         JsonObject before = session.semp().config(Semp.queue(name));
-        Losses.review(session, attributes, false);
+        Losses.review(session, "queues", attributes, false);
         JsonObject after = session.semp().change(Semp.queue(name), attributes);
         // One setting can replace another, as a quota in MB does an exact one. Aliases would repeat a change.
         String changes = after.keySet().stream()
@@ -150,6 +151,14 @@ record QueueCommands(Session session) {
         // A name or a selector may look like a number or a flag.
         if (declared(attribute).filter(known -> known.read(value) != null).isPresent()) {
             return value;
+        }
+        if (declared(attribute).filter(known -> known.unit().equals("s")).isPresent()
+                && value.matches("\\d.*[A-Za-z]|P.+")) {
+            try {
+                return Durations.seconds(value);
+            } catch (TypeConversionException invalid) {
+                throw ExitCode.USAGE.failure(attribute + ": " + invalid.getMessage());
+            }
         }
         if (value.matches("(?i)true|false")) {
             return Boolean.valueOf(value);

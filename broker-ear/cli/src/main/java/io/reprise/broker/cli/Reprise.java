@@ -90,6 +90,7 @@ public final class Reprise {
                 .addSubcommand(new SnapshotCommand(session))
                 .addSubcommand(new ReplayCommands(session))
                 .addSubcommand(new CommandLine(new LogCommands(session)).addSubcommand(new LogExportCommand(session)))
+                .addSubcommand(new RetentionCommand(session))
                 .addSubcommand(new DeadLetterCommands(session))
                 .addSubcommand(new BeanCommands(session))
                 .addSubcommand(new ClientCommands(session))

@@ -70,6 +70,8 @@ class QueueUpdateTest {
             prefetch           | 7     | 7
             egressEnabled      | False | false
             maxRedeliveryCount | 2     | 2
+            maxMsgAge          | 30d   | 2592000
+            maxTtl             | 90    | 90
             """)
     void sendsAValueInTheTypeOfItsAttribute(String attribute, String value, String json) {
         update("--set " + attribute + "=" + value);

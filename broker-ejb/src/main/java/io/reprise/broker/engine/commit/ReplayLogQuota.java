@@ -5,16 +5,21 @@ import io.reprise.broker.engine.endpoint.LogFilter;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.topic.TopicName;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces the replay log's quota [LOG.md L17]. The commit that adds messages also trims as many of the oldest as
  * necessary, in whole entries (the messages of one commit). Space reserved by prepared XA branches counts as used, so
- * that their commit never has to wait. Used only by the committer thread.
+ * that their commit never has to wait. Used only by the committer thread, except where noted.
  */
 public final class ReplayLogQuota {
     private final VpnState state;
     private final EndpointDirectory directory;
     private final LogFilter filter = new LogFilter();
+    private volatile @Nullable Trim lastTrim;
+
+    /** A trim by the quota, with the log's configuration then and the time of the first message that it removed. */
+    private record Trim(ReplayLogConfig log, long spooledMillis) {}
 
     public ReplayLogQuota(VpnState state, EndpointDirectory directory) {
         this.state = state;
@@ -77,9 +82,24 @@ public final class ReplayLogQuota {
         long usedBytes =
                 state.log().sizeBytes() + state.reservedLogBytes() + draft.loggedBytes() + draft.reservedLogBytes();
         long excessBytes = usedBytes - ReplayLogTrim.thresholdBytes(quotaBytes());
-        if (excessBytes > 0) {
-            draft.trim(state.entries().logged().oldest(excessBytes));
+        ReplayLogConfig log = directory.replayLog();
+        if (log != null
+                && excessBytes > 0
+                && draft.trim(state.entries().logged().oldest(excessBytes)) > 0) {
+            lastTrim = new Trim(log, state.entries().logged().oldestTimeMillis());
         }
+    }
+
+    /** Returns whether the present quota has trimmed a message that the log's age limit would still keep. Any thread may call it. */
+    public boolean undercutsAgeLimit(long nowMillis) {
+        Trim trim = lastTrim;
+        ReplayLogConfig log = directory.replayLog();
+        return trim != null
+                && log != null
+                && !log.settings().maxMsgAge().isZero()
+                && log.createdMillis() == trim.log().createdMillis()
+                && log.settings().maxSpoolBytes() <= trim.log().settings().maxSpoolBytes()
+                && trim.spooledMillis() >= ReplayLogTrim.ageCutoffMillis(log.settings(), nowMillis);
     }
 
     /** Checks the invariant that the log never exceeds its quota. Without a replay log, the quota is 0. */

@@ -5,6 +5,7 @@ import io.reprise.broker.engine.log.Effect.Trimmed;
 import io.reprise.broker.engine.state.LogTotals;
 import io.reprise.broker.engine.state.LoggedIndex.Cut;
 import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.model.management.ReplayLogSettings;
 import java.util.List;
 
 /** Builds the log records (effects) that trim the replay log [LOG.md L17]. Used only by the {@link Committer} thread. */
@@ -12,8 +13,15 @@ public final class ReplayLogTrim {
     private ReplayLogTrim() {}
 
     /** Returns the log size above which the oldest messages are trimmed. */
-    static long thresholdBytes(long quotaBytes) {
+    public static long thresholdBytes(long quotaBytes) {
         return quotaBytes - quotaBytes / 10;
+    }
+
+    /** Returns the time before which logged messages are too old, or 0 if the log has no age limit. */
+    public static long ageCutoffMillis(ReplayLogSettings settings, long nowMillis) {
+        return settings.maxMsgAge().isZero()
+                ? 0
+                : nowMillis - settings.maxMsgAge().toMillis();
     }
 
     /** Returns any effects needed to trim the log, with its reserved space, to the threshold of a quota. */

@@ -20,6 +20,7 @@ import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.EventCode;
 import io.reprise.broker.model.spi.management.Events;
+import io.reprise.broker.model.spi.management.Retention;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.wire.WireRegistry;
 import java.io.IOException;
@@ -30,6 +31,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -122,6 +124,11 @@ public final class EngineMetrics {
                 "reprise_storage_needed_bytes",
                 "The part of the stored bytes that is still needed, as last measured.",
                 StorageUsage::neededBytes);
+    }
+
+    /** The suppliers may block, and run on {@code background}. */
+    public void registerOldestMessages(Source<Supplier<Retention.OldestMessage>> source, Executor background) {
+        new OldestMessageMetric(source, background).register(registry);
     }
 
     public void registerLive(Source<LiveStatistics> source) {

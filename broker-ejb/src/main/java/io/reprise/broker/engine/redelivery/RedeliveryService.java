@@ -34,6 +34,7 @@ public class RedeliveryService extends Feature<RedeliverySpi> implements Redeliv
         return List.of(
                 epoch.schedule("held dead messages", core.dispatch()::releaseHeld),
                 epoch.schedule("expiry", sweeper),
+                epoch.schedule("age limits of queues", new AgeSweeper(core)),
                 epoch.schedule("overflow", evictor),
                 epoch.schedule("delayed messages", core.dispatch()::offerDue),
                 () -> core.dispatch().onOverflow(endpointId -> {}),

@@ -9,6 +9,8 @@ import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.Feature;
 import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.maintenance.AgeScrubber;
+import io.reprise.broker.engine.maintenance.Scrubber;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.store.StoreUnavailableException;
@@ -47,6 +49,8 @@ public class ReplayService extends Feature<Replay> implements Replay {
         link.setListener(feeders::wake);
         return List.of(
                 epoch.schedule("replays", feeders),
+                epoch.schedule("age limit of the replay log", new AgeTrimmer(epoch.core())),
+                epoch.schedule("scrubbing by age", new AgeScrubber(epoch.core(), epoch.state(Scrubber.class))),
                 epoch.schedule("record of acknowledgements", new AckTrimmer(epoch.core())),
                 () -> link.setListener(endpointId -> {}));
     }

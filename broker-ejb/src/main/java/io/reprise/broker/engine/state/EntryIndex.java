@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -83,6 +84,19 @@ public final class EntryIndex {
             }
         }
         return found;
+    }
+
+    /** Returns the first commit from {@code from} on that has messages and is referenced. Safe to call from any thread. */
+    public synchronized OptionalLong firstReferenced(long from) {
+        for (IndexBlock block :
+                byCommit.tailMap(IndexBlock.firstCommitOfBlockWith(from)).values()) {
+            for (int slot = (int) Math.max(0, from - block.firstCommitNo); slot < block.filled; slot++) {
+                if (block.references.get(slot) > 0 && block.messages.get(slot) > 0) {
+                    return OptionalLong.of(block.firstCommitNo + slot);
+                }
+            }
+        }
+        return OptionalLong.empty();
     }
 
     public synchronized long entries() {
@@ -240,6 +254,7 @@ public final class EntryIndex {
         if (!recounting) {
             if (delta < 0) {
                 block.usage.addReleases(slot, -delta);
+                block.usage.scrubbed.clear(slot);
             }
             classify(block, slot);
         }
@@ -342,6 +357,26 @@ public final class EntryIndex {
     /** Returns up to {@code max} entries that are not due for compaction, but may need fewer bytes now. */
     public synchronized List<Long> changedSinceMeasured(long tailFrom, int max) {
         return usage.changedSinceMeasured(tailFrom, max);
+    }
+
+    /** Returns up to {@code max} entries of an inclusive range that may hold any unneeded content, however little [LOG.md L16]. */
+    public synchronized List<Long> unscrubbed(long from, long through, int max) {
+        List<Long> found = new ArrayList<>();
+        for (IndexBlock block : byCommit.subMap(IndexBlock.firstCommitOfBlockWith(from), through + 1)
+                .values()) {
+            for (int slot = 0; slot < block.filled && found.size() < max; slot++) {
+                long commitNo = block.firstCommitNo + slot;
+                if (commitNo >= from && commitNo <= through && usage.isUnscrubbed(block, slot)) {
+                    found.add(commitNo);
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Leaves an entry out of {@link #unscrubbed} until it releases a reference. Call it before the scrub, so that no release is missed. */
+    public synchronized void markScrubbed(long commitNo) {
+        update(commitNo, (block, slot) -> block.usage.scrubbed.set(slot));
     }
 
     /** Returns an upper bound on the blocks that the next searches to reclaim, compact or measure examine. */

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.state;
 import io.reprise.broker.engine.collection.PackedColumn;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
+import java.util.BitSet;
 
 /**
  * The last {@link EntryUsage} of each log entry (one commit's row) in an {@link IndexBlock}. Most values are zero and take no memory.
@@ -18,6 +19,9 @@ final class UsageColumns {
 
     /** References released since the measurement. Not stored: recovery derives it from the backlogs. */
     final PackedColumn releases = PackedColumn.zeros(IndexBlock.ENTRIES);
+
+    /** The entries that have released no reference since they were scrubbed. Not stored. */
+    final BitSet scrubbed = new BitSet(0);
 
     /**
      * @param ids the number of message ids that the entry assigned

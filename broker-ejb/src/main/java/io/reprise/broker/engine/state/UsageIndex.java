@@ -66,6 +66,16 @@ final class UsageIndex {
                         || (messages > 1 && logged.loggedMessages(block, slot) < messages));
     }
 
+    /** An entry whose messages are all in the replay log has lost none, but may hold the work of a decided XA branch. */
+    boolean isUnscrubbed(IndexBlock block, int slot) {
+        if (!block.has(slot, IndexBlock.EXISTS) || block.usage.scrubbed.get(slot)) {
+            return false;
+        }
+        return logged.loggedMessages(block, slot) < Math.max(1, block.messages.get(slot))
+                || block.usage.wasteBytes.get(slot) > 0
+                || block.has(slot, IndexBlock.PER_REFERENCE);
+    }
+
     List<Long> dueForCompaction(long from, long before, int max) {
         return due.select(from, before, max, this::isDue);
     }

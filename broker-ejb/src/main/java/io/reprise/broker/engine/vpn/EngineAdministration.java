@@ -19,6 +19,8 @@ import io.reprise.broker.engine.metrics.EngineTraffic;
 import io.reprise.broker.engine.metrics.ReplayLogMetrics;
 import io.reprise.broker.engine.redelivery.EffectiveSettings;
 import io.reprise.broker.engine.repair.DamagedVpn;
+import io.reprise.broker.engine.retention.LogReaches;
+import io.reprise.broker.engine.retention.OldestMessageFinder;
 import io.reprise.broker.engine.routing.EngineTransactions;
 import io.reprise.broker.engine.routing.RouteTester;
 import io.reprise.broker.engine.state.EndpointState;
@@ -46,6 +48,7 @@ import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.spi.declaration.Deviation;
 import io.reprise.broker.model.spi.management.EffectiveSetting;
+import io.reprise.broker.model.spi.management.Retention;
 import io.reprise.broker.model.spi.management.TrafficSample;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
@@ -175,7 +178,7 @@ final class EngineAdministration implements AdministrationSpi {
             ReplayLogAdministration logs = scope.host().instance(Replay.class).logs(scope.caller());
             return logs.replayLogView()
                     .map(view -> new ReplayLogMetrics(
-                            logs.replayLog().status(), view.settings().maxSpoolBytes()));
+                            logs.replayLog().status(), view.settings().maxSpoolBytes(), LogReaches.of(core())));
         } catch (BrokerException unavailable) {
             return Optional.empty();
         }
@@ -285,5 +288,11 @@ final class EngineAdministration implements AdministrationSpi {
     @Override
     public List<RouteView> testRoute(TopicName topic) {
         return RouteTester.test(core(), topic);
+    }
+
+    @Override
+    public Retention retention() {
+        VpnCore core = core();
+        return new Retention(new OldestMessageFinder(core).find(), LogReaches.of(core));
     }
 }

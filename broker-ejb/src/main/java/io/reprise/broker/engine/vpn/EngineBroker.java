@@ -16,6 +16,7 @@ import io.reprise.broker.engine.metrics.EngineMetrics;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.redelivery.RedeliveryService;
 import io.reprise.broker.engine.replay.ReplayService;
+import io.reprise.broker.engine.retention.OldestMessageFinder;
 import io.reprise.broker.engine.routing.RoutingService;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
@@ -162,6 +163,12 @@ public final class EngineBroker implements BrokerSpi {
         metrics.registerStorage(sink -> vpns.supervisors()
                 .forEach(supervisor -> Optional.ofNullable(supervisor.epochOrNull())
                         .ifPresent(epoch -> sink.accept(supervisor.vpn(), epoch.storage()))));
+        metrics.registerOldestMessages(
+                sink -> vpns.supervisors()
+                        .forEach(supervisor -> Optional.ofNullable(supervisor.epochOrNull())
+                                .ifPresent(epoch ->
+                                        sink.accept(supervisor.vpn(), new OldestMessageFinder(epoch.core())::find))),
+                threads.background());
         metrics.registerDatabaseHistory(historyMonitor::length);
         metrics.registerCluster(() -> forClients().cluster().nodes());
         metrics.registerReplayLogs(sink -> vpns.supervisors()

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.commit.ReplayLogTrim;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.history.HistoryWriter;
@@ -9,11 +10,14 @@ import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.maintenance.SnapshotSweeper;
 import io.reprise.broker.engine.redelivery.BacklogLosses;
+import io.reprise.broker.engine.redelivery.OldMessages;
+import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.state.StoredKeys;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.definition.DataLoss;
 import io.reprise.broker.model.definition.DataLoss.Kind;
 import io.reprise.broker.model.definition.DefinitionNames;
+import io.reprise.broker.model.definition.EndpointDefinition;
 import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.model.definition.ReplayLogDefinition;
 import io.reprise.broker.model.definition.VpnDefinition;
@@ -69,7 +73,7 @@ final class SettingLosses {
                 .forEach(this::countLog);
         wanted.endpoints().stream()
                 .filter(each -> changed.contains(List.of(DefinitionNames.collection(each.kind()), each.name())))
-                .forEach(each -> losses.addAll(BacklogLosses.of(core, each)));
+                .forEach(this::countEndpoint);
         return losses.stream().filter(loss -> loss.count() > 0).toList();
     }
 
@@ -164,6 +168,32 @@ final class SettingLosses {
                         : 0)
                 .sum());
         add("the quota of " + ReplayLogConfig.label(log.name()) + " deletes", count, Kind.LOGGED_MESSAGES);
+        ReplayLogConfig current = core.directory().replayLog();
+        if (current != null
+                && isShorter(log.settings().maxMsgAge(), current.settings().maxMsgAge())) {
+            long tooOld = core.entries()
+                    .logged()
+                    .olderThan(ReplayLogTrim.ageCutoffMillis(log.settings(), nowMillis))
+                    .messages();
+            add("maxMsgAge of " + current.label() + " deletes", Math.max(0, tooOld - count), Kind.LOGGED_MESSAGES);
+        }
+    }
+
+    private void countEndpoint(EndpointDefinition wanted) {
+        losses.addAll(BacklogLosses.of(core, wanted));
+        EndpointConfig current = core.endpoint(wanted.kind(), wanted.name());
+        Duration limit = wanted.settings().maxMsgAge();
+        if (isShorter(limit, current.settings().maxMsgAge())) {
+            // The messages that a replay hides are deleted after it, if they are old enough.
+            EndpointSummary summary = core.dispatchOf(current).storedSummary();
+            long hidden = summary.setAsideMessages() + summary.heldBackMessages();
+            long tooOld = new OldMessages(core, current.id(), nowMillis - limit.toMillis()).count();
+            add(
+                    "maxMsgAge of " + current.label()
+                            + (summary.replay().state().isRunning() ? " deletes up to" : " deletes"),
+                    tooOld + hidden,
+                    Kind.MESSAGES);
+        }
     }
 
     /** Zero means no limit. */

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.redelivery.ConsumerPolicy;
+import io.reprise.broker.engine.retention.LogReaches;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmCode;
@@ -79,6 +80,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
         setAlarms(AlarmCode.DEAD_MESSAGE_QUEUE_FILLING, fillingDeadMessageQueues);
         setAlarms(AlarmCode.VPN_SPOOL_FILLING, vpnSpoolDetails(core));
         setAlarms(AlarmCode.REPLAY_LOG_FILLING, replayLogDetails(core));
+        setAlarms(AlarmCode.REPLAY_LOG_TOO_SMALL, shortReachDetails(core));
     }
 
     private static Set<Long> deadMessageQueues(VpnCore core) {
@@ -131,9 +133,22 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
         long usedBytes =
                 core.summary().replayLog().usageBytes() + core.summary().reservedLogBytes();
         boolean wasRaised = alarms.isActive(AlarmCode.REPLAY_LOG_FILLING, supervisor.vpn(), log.name());
-        boolean isTrimmed = supervisor.counters().trimmed.recent(clock.millis()).events() > 0;
+        boolean isTrimmed = supervisor.counters().trimmed.recent(clock.millis()).events() > 0
+                && (log.settings().maxMsgAge().isZero()
+                        || core.replayLogQuota().undercutsAgeLimit(core.clock().millis()));
         return REPLAY_LOG.isOver(usedBytes, quotaBytes, wasRaised || isTrimmed)
                 ? Map.of(log.name(), AlarmThreshold.describeUsage(usedBytes, quotaBytes))
+                : Map.of();
+    }
+
+    private static Map<String, String> shortReachDetails(VpnCore core) {
+        ReplayLogConfig log = core.directory().replayLog();
+        return log != null
+                        && core.replayLogQuota().undercutsAgeLimit(core.clock().millis())
+                ? Map.of(
+                        log.name(),
+                        "The log reaches back " + LogReaches.of(core).presentSeconds() + " s; maxMsgAge is "
+                                + log.settings().maxMsgAge().toSeconds() + " s")
                 : Map.of();
     }
 

@@ -18,6 +18,7 @@ import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.Events;
 import io.reprise.broker.model.spi.management.PushCounters;
+import io.reprise.broker.model.spi.management.Retention;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.wire.WireRegistry;
 import java.io.ByteArrayOutputStream;
@@ -42,7 +43,12 @@ class MetricsDocumentTest {
         metrics.registerVpnStatistics(sink -> sink.accept("default", EMPTY_STATISTICS));
         metrics.registerReplayLogs(sink -> sink.accept(
                 "default",
-                new ReplayLogMetrics(new ReplayLogStatus(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0), 1_000_000)));
+                new ReplayLogMetrics(
+                        new ReplayLogStatus(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
+                        1_000_000,
+                        new Retention.LogReach(0, 0, Retention.Limit.NONE))));
+        metrics.registerOldestMessages(
+                sink -> sink.accept("default", () -> Retention.OldestMessage.NONE), Runnable::run);
         metrics.registerRejections(sink -> sink.accept("default", Map.of(ErrorCode.BACK_PRESSURE, 2L)));
         metrics.registerEndpoints(sink -> sink.accept(
                 "default",

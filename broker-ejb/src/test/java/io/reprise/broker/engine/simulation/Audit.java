@@ -140,6 +140,7 @@ final class Audit implements Invariant {
                 Violation.check(
                         sent != null, "unexpected message", "%s got %s without a confirmed send", endpoint, slot);
                 AuditedMessage message = new AuditedMessage(sent, slot, 0, placement.expirationMillis());
+                message.arrivedMillis = nowMillis;
                 message.lastValueKey = (published
                                 ? sent.routes.get(placement.endpointId())
                                 : endpoint.config.settings())

@@ -26,6 +26,9 @@ final class AuditedMessage {
 
     int deliveries;
 
+    /** When it was published or moved to the endpoint. */
+    long arrivedMillis;
+
     /** The step in which it left the endpoint. */
     int leftStep = Integer.MAX_VALUE;
 

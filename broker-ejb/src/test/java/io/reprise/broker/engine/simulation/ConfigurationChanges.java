@@ -83,7 +83,8 @@ public record ConfigurationChanges(
             case "redeliveryDelayInitialInterval", "redeliveryDelayMaxInterval", "defaultTtl" -> List.of(250, 1_500);
             case "redeliveryDelayMultiplier" -> List.of(100, 300);
             case "deliveryDelay", "outgoingConnectionCount", "maxPostWaitTime", "retryDelay" -> List.of(1);
-            case "maxTtl", "snapshotExpireTime", "duplicateIdWindow", "msgHistoryExpireTime" -> List.of(2, 10);
+            case "maxTtl", "maxMsgAge", "snapshotExpireTime", "duplicateIdWindow", "msgHistoryExpireTime" ->
+                List.of(2, 10);
             case "cacheExpireTime" -> List.of(0, 5);
             case "deadMsgQueue", "expiryMsgQueue" ->
                 Stream.concat(deadMessageQueues.stream(), Stream.of("")).toList();

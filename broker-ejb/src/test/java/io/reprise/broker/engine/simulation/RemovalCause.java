@@ -6,6 +6,7 @@ public enum RemovalCause {
     REJECTED("Rejection"),
     DELIVERY_LIMIT("Delivery limit"),
     EXPIRED("Expiry"),
+    AGE_LIMIT("Age limit"),
     OVERFLOW("Overflow"),
     NEWER_VALUE("Newer value"),
     WITHDRAWN("Withdrawal"),

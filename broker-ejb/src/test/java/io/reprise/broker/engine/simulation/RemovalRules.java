@@ -35,7 +35,8 @@ record RemovalRules(EntryHead commit, EndpointDirectory directory, long nowMilli
             case ACKNOWLEDGED -> RemovalCause.ACKNOWLEDGED;
             case REJECTED -> isForbidden(endpoint.config, message) ? RemovalCause.FORBIDDEN : RemovalCause.REJECTED;
             case REDELIVERY_LIMIT -> RemovalCause.DELIVERY_LIMIT;
-            case EXPIRED -> RemovalCause.EXPIRED;
+            case EXPIRED ->
+                holds(RemovalCause.AGE_LIMIT, endpoint, message) ? RemovalCause.AGE_LIMIT : RemovalCause.EXPIRED;
             case OVERFLOW -> RemovalCause.OVERFLOW;
             case REPLACED -> message.sent.withdrawn ? RemovalCause.WITHDRAWN : RemovalCause.NEWER_VALUE;
             case PURGED, RETRIED -> RemovalCause.MESSAGE_ACTION;
@@ -56,6 +57,11 @@ record RemovalRules(EntryHead commit, EndpointDirectory directory, long nowMilli
             case DELIVERY_LIMIT -> settings.maxRedelivery() > 0 && message.deliveries >= settings.maxRedelivery();
             case EXPIRED ->
                 settings.respectTtlEnabled() && message.expiresMillis != 0 && message.expiresMillis <= nowMillis;
+            case AGE_LIMIT ->
+                !settings.maxMsgAge().isZero()
+                        && !message.isCopy()
+                        && nowMillis - message.arrivedMillis
+                                > settings.maxMsgAge().toMillis();
             case OVERFLOW -> endpoint.overflowStep == step && (endpoint.replay == null || endpoint.replay.isJoined());
             case NEWER_VALUE ->
                 endpoint.messages.stream().anyMatch(other -> other != message && replaces(other, message, settings));

@@ -132,6 +132,28 @@ final class ReplaySteps {
         }
     }
 
+    /** Gives the log an age limit for one run of the background tasks. */
+    record LimitAge(int seconds) implements Step {
+        static LimitAge draw(RandomChoices choices) {
+            return new LimitAge(choices.pick(1, 3, 10));
+        }
+
+        @Override
+        public void apply(World world) {
+            // A running replay may postpone the trim. The audited traces cover that.
+            if (world.ledger.endpoints().stream().anyMatch(endpoint -> endpoint.replay != null)) {
+                return;
+            }
+            ReplayLogSettings unlimited = logSettings(world.ledger.logging);
+            world.administration().changeReplayLog(World.REPLAY_LOG, unlimited.with(Map.of("maxMsgAge", seconds)), -1);
+            new TimeSteps.Advance(0, true).apply(world);
+            world.administration().changeReplayLog(World.REPLAY_LOG, unlimited, -1);
+            world.ledger.logged().stream()
+                    .filter(sent -> world.ledger.nowMillis() - sent.storedMillis() > seconds * 1_000L)
+                    .forEach(world.ledger::trimThrough);
+        }
+    }
+
     record Trim(int percent) implements Step {
         static Trim draw(RandomChoices choices) {
             return new Trim(choices.pick(20, 50, 99));

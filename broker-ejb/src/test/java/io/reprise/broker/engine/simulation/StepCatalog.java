@@ -52,6 +52,7 @@ final class StepCatalog {
             new Kind("replay", 1, ReplaySteps.CancelReplay::draw),
             new Kind("replay", 1, ReplaySteps.RefusedReplay::draw),
             new Kind("trimming", 1, ReplaySteps.Trim::draw),
+            new Kind("trimming", 1, ReplaySteps.LimitAge::draw),
             new Kind("trimming", 1, ReplaySteps.SetLogging::draw),
             new Kind("access rules", 3, AccessSteps::draw),
             new Kind("live", 3, LiveSteps.Subscribe::draw),

@@ -3,6 +3,7 @@ package io.reprise.broker.model.endpoint;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.endpoint.EndpointAttribute.Declaration;
 import io.reprise.broker.model.endpoint.EndpointAttribute.KindVariant;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
@@ -199,6 +200,17 @@ public final class EndpointAttributes {
             "",
             "",
             "Jakarta Messaging selector applied when messages are published. If empty, all messages are kept."));
+
+    public static final EndpointAttribute<Long> MAX_MSG_AGE = declare(wholeNumber(
+                            "maxMsgAge",
+                            "s",
+                            0,
+                            UNSIGNED_INT_MAX,
+                            0,
+                            "Time on this queue after which a message is deleted, not dead-lettered; 0 means no limit. "
+                                    + "Meant for dead message queues. It also applies to the messages that are already there.")
+                    .onQueuesOnly())
+            .since(FormatLevel.TWO);
 
     /** All endpoint attributes, in the order in which the management API writes them. */
     public static final List<EndpointAttribute<?>> ALL = List.copyOf(DECLARED);

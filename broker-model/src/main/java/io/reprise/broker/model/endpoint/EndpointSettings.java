@@ -219,6 +219,11 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
         return Duration.ofSeconds(get(EndpointAttributes.MAX_TTL));
     }
 
+    /** Returns the time on the queue after which a message is deleted; zero means no limit. */
+    public Duration maxMsgAge() {
+        return Duration.ofSeconds(get(EndpointAttributes.MAX_MSG_AGE));
+    }
+
     /** Returns the time to live of a message that arrives without one; zero means none. */
     public Duration defaultTtl() {
         return Duration.ofMillis(get(EndpointAttributes.DEFAULT_TTL));

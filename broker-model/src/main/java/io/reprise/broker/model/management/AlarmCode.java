@@ -176,7 +176,12 @@ public enum AlarmCode {
     CONSUMER_AT_LIMIT(
             "endpoint",
             "For ten seconds, a consumer has been at a limit of 1,000 or more unacknowledged messages, and others are waiting.",
-            "Let the application acknowledge or commit more often, or raise the endpoint's `maxDeliveredUnackedMsgsPerFlow`.");
+            "Let the application acknowledge or commit more often, or raise the endpoint's `maxDeliveredUnackedMsgsPerFlow`."),
+    @SinceLevel(2)
+    REPLAY_LOG_TOO_SMALL(
+            "replay log",
+            "The replay log's quota has trimmed messages that were younger than its `maxMsgAge`.",
+            "Raise `maxSpoolUsage`, narrow the topic filter or lower `maxMsgAge`. `reprise retention` shows how far back the log will reach at the present rate.");
 
     private final String scope;
     private final String text;

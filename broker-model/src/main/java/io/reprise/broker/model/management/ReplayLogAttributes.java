@@ -1,5 +1,6 @@
 package io.reprise.broker.model.management;
 
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
@@ -28,6 +29,14 @@ public final class ReplayLogAttributes {
             "",
             false,
             "Whether only messages that match the topic filter are logged. An empty filter matches nothing.");
+
+    public static final Attribute<Long> MAX_MSG_AGE = ALL.declare(
+                    "maxMsgAge",
+                    new AttributeType.Whole(0, 4_294_967_295L),
+                    "s",
+                    0L,
+                    "Age at which messages are trimmed from the log; 0 means no limit. Endpoints keep their messages.")
+            .since(FormatLevel.TWO);
 
     private ReplayLogAttributes() {}
 }

@@ -2,6 +2,7 @@ package io.reprise.broker.model.management;
 
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeValues;
+import java.time.Duration;
 import java.util.Map;
 
 /** The complete, validated {@linkplain ReplayLogAttributes settings} of a replay log. Immutable. */
@@ -48,5 +49,10 @@ public record ReplayLogSettings(AttributeValues values) {
     /** Returns whether only messages that match the topic filters are logged. */
     public boolean topicFilterEnabled() {
         return values.get(ReplayLogAttributes.TOPIC_FILTER_ENABLED);
+    }
+
+    /** Returns the age at which messages are trimmed; zero means no limit. */
+    public Duration maxMsgAge() {
+        return Duration.ofSeconds(values.get(ReplayLogAttributes.MAX_MSG_AGE));
     }
 }

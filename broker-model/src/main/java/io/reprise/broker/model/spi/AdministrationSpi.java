@@ -8,6 +8,7 @@ import static io.reprise.broker.model.forwarding.Forwarded.Kind.STATUS;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.forwarding.Forwarded;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.history.MessageHistoryPage;
 import io.reprise.broker.model.history.MessageHistoryQuery;
 import io.reprise.broker.model.live.SnapshotView;
@@ -26,6 +27,7 @@ import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.spi.declaration.Deviation;
 import io.reprise.broker.model.spi.management.EffectiveSetting;
+import io.reprise.broker.model.spi.management.Retention;
 import io.reprise.broker.model.spi.management.TrafficSample;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
@@ -121,4 +123,8 @@ public interface AdministrationSpi {
 
     @Forwarded(QUERY)
     List<RouteView> testRoute(TopicName topic);
+
+    @SinceLevel(2)
+    @Forwarded(QUERY)
+    Retention retention();
 }

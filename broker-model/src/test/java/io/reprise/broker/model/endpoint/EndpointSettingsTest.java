@@ -65,6 +65,7 @@ class EndpointSettingsTest {
         expected.put("groupOrderEnabled", false);
         expected.put("lastValueKey", "");
         expected.put("selector", "");
+        expected.put("maxMsgAge", 0L);
 
         assertThat(QUEUE.toMap()).containsExactlyEntriesOf(expected);
     }

@@ -20,7 +20,8 @@ class ReplayLogSettingsTest {
                         entry("ingressEnabled", false),
                         entry("egressEnabled", false),
                         entry("maxSpoolUsage", 0L),
-                        entry("topicFilterEnabled", false));
+                        entry("topicFilterEnabled", false),
+                        entry("maxMsgAge", 0L));
     }
 
     @Test

@@ -49,6 +49,7 @@ import io.reprise.broker.web.management.vpn.HandoverResource;
 import io.reprise.broker.web.management.vpn.MonitorVpns;
 import io.reprise.broker.web.management.vpn.NodeResource;
 import io.reprise.broker.web.management.vpn.RepairResource;
+import io.reprise.broker.web.management.vpn.RetentionResource;
 import io.reprise.broker.web.management.vpn.TransactionResource;
 import io.reprise.broker.web.management.vpn.UpgradeResource;
 import io.reprise.broker.web.messaging.BatchResource;
@@ -111,6 +112,7 @@ public final class RepriseApplication extends Application {
                 new ClientResource(),
                 new TransactionResource(messageTime),
                 new RepairResource(),
+                new RetentionResource(),
                 new FlowResource(),
                 new SettingResource(),
                 new RejectionResource(),

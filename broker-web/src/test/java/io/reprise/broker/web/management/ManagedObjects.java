@@ -30,6 +30,7 @@ import io.reprise.broker.web.management.vpn.AlarmResource;
 import io.reprise.broker.web.management.vpn.ConfigVpns;
 import io.reprise.broker.web.management.vpn.MonitorVpns;
 import io.reprise.broker.web.management.vpn.NodeResource;
+import io.reprise.broker.web.management.vpn.RetentionResource;
 import io.reprise.broker.web.management.vpn.TransactionResource;
 import io.reprise.broker.web.semp.Columns;
 import java.util.Collection;
@@ -108,6 +109,7 @@ public final class ManagedObjects {
         objects.put("MonitorMsgVpnListener", readOnly(ConnectionResource.LISTENER_COLUMNS));
         objects.put("MonitorMsgVpnClient", readOnly(ClientResource.COLUMNS));
         objects.put("MonitorMsgVpnTransaction", readOnly(TransactionResource.COLUMNS));
+        objects.put("MonitorMsgVpnRetention", readOnly(RetentionResource.COLUMNS));
         objects.put("MonitorMsgVpnRejection", readOnly(RejectionResource.COLUMNS));
         return objects;
     }

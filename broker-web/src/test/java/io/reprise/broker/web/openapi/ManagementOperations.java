@@ -374,6 +374,8 @@ final class ManagementOperations {
                         .returns("RecentTraffic"),
                 Description.of("RecentTrafficResource.ofEndpoint", "The last hour of a {endpoint}'s traffic.")
                         .returns("RecentTraffic"),
+                Description.of("RetentionResource.read", "A VPN's oldest message, and the reach of its replay log.")
+                        .object("MonitorMsgVpnRetention"),
                 Description.of("FlowResource.list", "Lists the flows of a {endpoint} in bind order.")
                         .list("MonitorMsgVpn{Endpoint}TxFlow"),
                 Description.of("FlowResource.read", "A flow bound to a {endpoint}.")

@@ -33,6 +33,9 @@ record RemovalCauses(Operator operator) {
     }
 
     private boolean mayExpire(Entry entry, MessageEvent event) {
+        if (had(entry, event, values -> values.get("maxMsgAge") instanceof Long seconds && seconds > 0)) {
+            return true;
+        }
         return had(entry, event, is("respectTtlEnabled", true))
                 && (entry.message().ttlMillis() > 0
                         || had(entry, event, isNot("maxTtl", 0).or(isNot("defaultTtl", 0))));

@@ -63,6 +63,7 @@ public final class MonitorVpns extends EngineResource {
             "alarms",
             "msgHistories",
             "recentTraffic",
+            "retention",
             "rejections");
 
     @GET

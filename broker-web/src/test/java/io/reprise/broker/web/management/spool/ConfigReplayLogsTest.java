@@ -43,7 +43,7 @@ class ConfigReplayLogsTest {
         assertThat(answer.etag()).isEqualTo("\"" + view().version() + "\"");
         assertThat(answer.data().toString())
                 .isEqualTo("{\"msgVpnName\":\"default\",\"replayLogName\":\"all\",\"ingressEnabled\":false,"
-                        + "\"egressEnabled\":false,\"maxSpoolUsage\":5,\"topicFilterEnabled\":false}");
+                        + "\"egressEnabled\":false,\"maxSpoolUsage\":5,\"topicFilterEnabled\":false,\"maxMsgAge\":0}");
         assertThat(answer.json().getJsonObject("links").getString("topicFilterSubscriptionsUri"))
                 .endsWith("/replayLogs/all/topicFilterSubscriptions");
     }
