@@ -3,6 +3,7 @@ import { QUEUES, TOPIC_ENDPOINTS } from "../api/kinds.js";
 import { AccessRules } from "./admin/access.js";
 import { Cluster } from "./admin/cluster.js";
 import { Definitions } from "./admin/definitions.js";
+import { Retention } from "./admin/retention.js";
 import { Transactions } from "./admin/transactions.js";
 import { Vpns } from "./admin/vpns.js";
 import { Webhooks } from "./admin/webhooks.js";
@@ -54,6 +55,7 @@ export const SECTIONS = {
     { id: "access", title: "Access rules", icon: "lock", view: AccessRules },
     { id: "webhooks", title: "Webhooks", icon: "outbound", view: Webhooks },
     { id: "transactions", title: "Transactions", icon: "exchange", view: Transactions },
+    { id: "retention", title: "Retention", icon: "tray", view: Retention },
     { id: "vpns", title: "VPNs", icon: "grid", view: Vpns },
     { id: "cluster", title: "Cluster", icon: "servers", view: Cluster },
   ],

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.redelivery.OverflowEvictor;
 import io.reprise.broker.model.definition.AttributeChange;
 import io.reprise.broker.model.definition.BrokerDefinitions;
@@ -175,6 +176,26 @@ class ImportConsequencesTest {
                 .containsExactly(
                         "VPN 'default': the delivery limit of queue 'q' dead-letters 1 message.",
                         "VPN 'default': the time to live of queue 'q' deletes 1 message.");
+    }
+
+    @Test
+    void countsWhatANewAgeLimitDeletes() {
+        new ReplayLogFixture(broker).create(1);
+        broker.createQueue("q", "t");
+        for (int i = 0; i < 5; i++) {
+            broker.publish("t", "m").orThrow();
+            broker.clock.advance(Duration.ofSeconds(10));
+        }
+
+        assertThat(merge(
+                                "'replayLogs':[{'replayLogName':'log','maxMsgAge':25}],'queues':[{'queueName':'q','maxMsgAge':35}]")
+                        .losses())
+                .extracting(DataLoss::count)
+                .containsExactly(3L, 2L);
+        broker.backgroundTasks.runAll();
+        assertThat(broker.administration.replayLog().status().messages()).isEqualTo(2);
+        assertThat(broker.spooled("q")).isEqualTo(3);
+        assertThat(mergeQueue("'maxMsgAge':60").losses()).isEmpty();
     }
 
     @Test
