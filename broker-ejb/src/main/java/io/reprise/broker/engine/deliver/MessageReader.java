@@ -112,7 +112,7 @@ public final class MessageReader {
 
     private @Nullable StoredContent read(long msgId, long commitNo, @Nullable LoadedEntry entry) {
         MessageSlot slot = entry == null ? null : entry.slot(msgId);
-        if (entry == null || slot == null || slot.isErased()) {
+        if (entry == null || slot == null) {
             return null;
         }
         Alias alias = slot.alias();

@@ -6,9 +6,7 @@ import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
 import static io.reprise.broker.model.forwarding.Forwarded.Kind.STATUS;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.erasure.Erasures;
 import io.reprise.broker.model.forwarding.Forwarded;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayPreview;
@@ -62,11 +60,4 @@ public interface Replay {
     /** Returns the replay log's configuration, content and trimming. Needs an administrator. */
     @Forwarded(HANDLE)
     ReplayLogAdministration logs(Caller caller);
-
-    /** Returns the jobs that erase messages from the replay log and every other place. Needs an administrator. */
-    @Forwarded(HANDLE)
-    @SinceLevel(2)
-    default Erasures erasures(Caller caller) {
-        throw new UnsupportedOperationException("erasures");
-    }
 }
