@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Removes every unneeded byte from chosen log entries, however few they are [LOG.md L16]. Thread-safe; blocks on the database. */
-public record Scrubber(VpnCore core, AtomicLong durableTailFrom, Compactor compactor, UploadSweeper uploads) {
+public record Scrubber(VpnCore core, AtomicLong durableTailFrom, Compactor compactor) {
     /** Returns whether the entries up to this one may be rewritten. If not, a checkpoint will pass them, even on an idle log. */
     public boolean reach(long commitNo) {
         if (commitNo >= durableTailFrom.get()) {
@@ -24,10 +24,5 @@ public record Scrubber(VpnCore core, AtomicLong durableTailFrom, Compactor compa
             throw new IllegalStateException("Recovery still needs some of the entries " + commitNos);
         }
         compactor.scrub(commitNos);
-    }
-
-    /** Deletes the uploads that rewrites have replaced, without waiting for the next sweep. */
-    public void deleteUnusedUploads() {
-        uploads.runOnce();
     }
 }

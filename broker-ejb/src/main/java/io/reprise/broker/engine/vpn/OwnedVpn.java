@@ -148,13 +148,10 @@ final class OwnedVpn implements VpnEpoch {
                 "ownership watch", new OwnershipWatch(store, this::ownershipLost, core.dispatch()::resume));
         this.messageHistory = new HistoryWriter(core, recoveredCommitNo - recoveredEntries + 1);
         this.features = context.features();
-        this.scrubber = new Scrubber(
-                core, durableTailFrom, new Compactor(core, durableTailFrom), new UploadSweeper(core, wallClock));
+        this.scrubber = new Scrubber(core, durableTailFrom, new Compactor(core, durableTailFrom));
         this.featureState = Map.of(
                 Scrubber.class,
                 scrubber,
-                SlotLeases.class,
-                slots,
                 HistoryWriter.class,
                 messageHistory,
                 Publishing.class,
@@ -223,7 +220,7 @@ final class OwnedVpn implements VpnEpoch {
         scheduleEvery(settings.backgroundTaskInterval(), "snapshots", new SnapshotSweeper(core, core.clock()));
         scheduleEvery(settings.snapshotFlushInterval(), "direct snapshots", live::flush);
         scheduleEvery(settings.backgroundTaskInterval(), "history", live::evictExpired);
-        scheduleEvery(settings.backgroundTaskInterval(), "upload sweep", scrubber.uploads());
+        scheduleEvery(settings.backgroundTaskInterval(), "upload sweep", new UploadSweeper(core, wallClock));
         if (settings.maxPublisherIds() > 0) {
             scheduleEvery(
                     settings.backgroundTaskInterval(),
