@@ -146,6 +146,7 @@ final class Claims {
             return false;
         }
         prepared.put(msgId, claim);
+        claim.session.beanCommit().prepared(msgId);
         return drop(msgId);
     }
 
@@ -201,11 +202,11 @@ final class Claims {
                 .map(Map.Entry::getKey);
     }
 
-    /** Returns the deliveries that have been passed to application code. */
-    List<EngineDelivery> presented() {
+    /** Returns the deliveries that have been passed to application code, or sent to a remote consumer. */
+    List<EngineDelivery> handedOut() {
         List<EngineDelivery> result = new ArrayList<>();
         for (Claim claim : inFlight.values()) {
-            if (claim.delivery != null && claim.delivery.wasPresented()) {
+            if (claim.delivery != null && (claim.delivery.wasPresented() || claim.delivery.wasSent())) {
                 result.add(claim.delivery);
             }
         }
@@ -247,6 +248,10 @@ final class Claims {
     /** Makes all waiting sessions check for messages again. */
     void wakeAll() {
         wakeAllPending = true;
+    }
+
+    Set<Long> ids() {
+        return inFlight.keySet();
     }
 
     boolean isEmpty() {

@@ -179,7 +179,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
      */
     void restart(EndpointState state, StoredKeys keys, InDoubtAcks inDoubtAcks) {
         monitor.changeAndWakeAll(() -> {
-            monitor.voided().add(monitor.messages().claims().presented());
+            monitor.voided().add(monitor.messages().claims().handedOut());
             monitor.messages().claims().voidAll();
             monitor.resetMessages();
             monitor.backlogs(state);

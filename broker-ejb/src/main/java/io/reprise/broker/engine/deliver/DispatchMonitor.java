@@ -28,6 +28,7 @@ final class DispatchMonitor {
     private final DispatchCounters counters = new DispatchCounters();
     private final RemovalRequests removalRequests = new RemovalRequests();
     private final FailureStreak streak = new FailureStreak();
+    private final PauseGate pauseGate = new PauseGate(this);
     private volatile MessageStateTable messages;
     private volatile EndpointConfig config;
     private volatile BacklogGenerations backlogs = BacklogGenerations.FIRST;
@@ -37,6 +38,10 @@ final class DispatchMonitor {
         this.config = config;
         this.messages = new MessageStateTable(partitions, config.label());
         assignPartitions();
+    }
+
+    PauseGate pauseGate() {
+        return pauseGate;
     }
 
     Traffic traffic() {
@@ -176,6 +181,7 @@ final class DispatchMonitor {
      */
     private boolean isReady(EngineSession session) {
         return !session.isEnded()
+                && !pauseGate.isClosed()
                 && context.mayPresent().getAsBoolean()
                 && isActive(session.flow())
                 && !messages.soloAttempts().blocks(session)

@@ -71,6 +71,10 @@ public final class EndpointDispatch {
         return remoteReturns;
     }
 
+    public PauseGate pauseGate() {
+        return monitor.pauseGate();
+    }
+
     public RecentFailures failures() {
         return failures;
     }

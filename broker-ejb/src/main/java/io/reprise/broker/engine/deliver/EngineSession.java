@@ -36,6 +36,7 @@ final class EngineSession implements ConsumerSession {
     private final EndpointDispatch dispatch;
     private final SessionDispatcher dispatcher;
     private final EngineFlow flow;
+    private final BeanCommit beanCommit = new BeanCommit();
 
     private final AtomicReference<@Nullable Runnable> wakeUp = new AtomicReference<>();
     private volatile @Nullable Thread parkedThread;
@@ -84,6 +85,10 @@ final class EngineSession implements ConsumerSession {
         return connection != null && connection == other.connection;
     }
 
+    BeanCommit beanCommit() {
+        return beanCommit;
+    }
+
     EngineFlow flow() {
         return flow;
     }
@@ -130,11 +135,13 @@ final class EngineSession implements ConsumerSession {
 
     @Override
     public boolean requestReadAhead() {
+        beanCommit.markBean();
         return false;
     }
 
     @Override
     public @Nullable EngineDelivery takeNow(BooleanSupplier timedOut) {
+        beanCommit.taking();
         for (long skipped = 0; ; skipped++) {
             // Many messages may be waiting for an earlier one with their key, so limit the search. The next call
             // continues behind those that this call has skipped.

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.state.EndpointState;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +15,25 @@ import java.util.function.BiConsumer;
  */
 final class VoidedDeliveries {
     private final Map<AckRef, Integer> deliveries = new HashMap<>(0);
+    private final List<EngineDelivery> unsettled = new ArrayList<>(0);
 
-    void add(List<EngineDelivery> presented) {
-        presented.forEach(delivery -> deliveries.merge(delivery.ref(), delivery.deliveryCount(), Math::max));
+    void add(List<EngineDelivery> handedOut) {
+        handedOut.stream()
+                .filter(EngineDelivery::wasPresented)
+                .forEach(delivery -> deliveries.merge(delivery.ref(), delivery.deliveryCount(), Math::max));
+        dropSettled();
+        unsettled.addAll(handedOut);
+    }
+
+    /** Returns those that their consumers are still processing. */
+    List<EngineDelivery> unsettled() {
+        dropSettled();
+        return unsettled;
+    }
+
+    private void dropSettled() {
+        unsettled.removeIf(
+                delivery -> !delivery.isPresented() || delivery.session().isClosed());
     }
 
     /** Reports each restored message's id and delivery count, and forgets the messages that are gone. */
@@ -38,5 +55,6 @@ final class VoidedDeliveries {
 
     void clear() {
         deliveries.clear();
+        dropSettled();
     }
 }

@@ -116,7 +116,7 @@ public final class VpnDispatch {
         }
     }
 
-    private InDoubtAcks inDoubtAcks(long endpointId, VpnState vpn) {
+    InDoubtAcks inDoubtAcks(long endpointId, VpnState vpn) {
         return InDoubtAcks.of(endpointId, vpn, leasedAcks.get());
     }
 

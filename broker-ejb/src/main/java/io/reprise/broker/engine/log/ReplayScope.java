@@ -14,35 +14,43 @@ import org.jspecify.annotations.Nullable;
  * @param keepsBacklog whether the backlog returns at the end of the range. Its messages are then not replayed
  * @param routes null if the replay started at format level 1. It then uses the current routes, which must not change
  * @param consumed the commits whose acknowledgements select the messages, in place of subscriptions and routes; or null [LOG.md L38]
+ * @param rollForward null unless those commits follow a restore point
  */
 public record ReplayScope(
         String selector,
         boolean keepsBacklog,
         @SinceLevel(2) @Nullable ReplayRoutes routes,
-        @SinceLevel(2) @Nullable CommitRange consumed) {
+        @SinceLevel(2) @Nullable CommitRange consumed,
+        @SinceLevel(2) @Nullable RollForward rollForward) {
     /** Replaces the backlog with all messages of the range. */
     public static final ReplayScope REPLACE = new ReplayScope("", false);
 
     private static final int KEEPS_BACKLOG = 1;
     private static final int HAS_ROUTES = 1 << 1;
     private static final int BY_CONSUMPTION = 1 << 2;
+    private static final int ROLLS_FORWARD = 1 << 3;
 
     public ReplayScope(String selector, boolean keepsBacklog) {
-        this(selector, keepsBacklog, null, null);
+        this(selector, keepsBacklog, null, null, null);
     }
 
     public ReplayScope with(ReplayRoutes fixed) {
-        return new ReplayScope(selector, keepsBacklog, fixed, consumed);
+        return new ReplayScope(selector, keepsBacklog, fixed, consumed, rollForward);
     }
 
     public ReplayScope consumedIn(CommitRange commits) {
-        return new ReplayScope(selector, keepsBacklog, new ReplayRoutes("", List.of()), commits);
+        return new ReplayScope(selector, keepsBacklog, new ReplayRoutes("", List.of()), commits, rollForward);
+    }
+
+    public ReplayScope rollingForward(@Nullable RollForward recovery) {
+        return new ReplayScope(selector, keepsBacklog, routes, consumed, recovery);
     }
 
     public void write(WireWriter out) {
         int flags = (keepsBacklog ? KEEPS_BACKLOG : 0)
                 | (routes == null ? 0 : HAS_ROUTES)
-                | (consumed == null ? 0 : BY_CONSUMPTION);
+                | (consumed == null ? 0 : BY_CONSUMPTION)
+                | (rollForward == null ? 0 : ROLLS_FORWARD);
         out.writeString(selector).writeByte(flags);
         writeSelection(out);
     }
@@ -55,19 +63,23 @@ public record ReplayScope(
         if (consumed != null) {
             out.writeVarLong(consumed.first()).writeVarLong(consumed.last());
         }
+        if (rollForward != null) {
+            rollForward.write(out);
+        }
     }
 
     /** Reads the output of {@link #write}, or throws a {@link MalformedWireException}. */
     public static ReplayScope read(WireReader in) {
         String selector = in.readString();
         int flags = in.readByte();
-        if ((flags & ~(KEEPS_BACKLOG | HAS_ROUTES | BY_CONSUMPTION)) != 0) {
+        if ((flags & ~(KEEPS_BACKLOG | HAS_ROUTES | BY_CONSUMPTION | ROLLS_FORWARD)) != 0) {
             throw new MalformedWireException("flags " + flags + " of a replay are unknown");
         }
         return new ReplayScope(
                 selector,
                 (flags & KEEPS_BACKLOG) != 0,
                 (flags & HAS_ROUTES) == 0 ? null : ReplayRoutes.read(in),
-                (flags & BY_CONSUMPTION) == 0 ? null : new CommitRange(in.readVarLong(), in.readVarLong()));
+                (flags & BY_CONSUMPTION) == 0 ? null : new CommitRange(in.readVarLong(), in.readVarLong()),
+                (flags & ROLLS_FORWARD) == 0 ? null : RollForward.read(in));
     }
 }

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.log.CommitRange;
+import io.reprise.broker.engine.log.RollForward;
 import io.reprise.broker.engine.state.AckBlockCodec;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.store.AckBlock;
@@ -9,17 +10,20 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
  * Reads which messages an endpoint acknowledged. It goes backwards through the record, one page of blocks at a time. A damaged block ends
  * the record like a deleted one [LOG.md L38]. Thread-safe; blocks on the database.
  */
-record AckReader(VpnCore core, long endpointId) {
+record AckReader(VpnCore core) {
     private static final System.Logger LOG = SafeLogger.of(AckReader.class);
-    private static final int BLOCKS_PER_PAGE = 128;
+    /** Pages grow, because the periodic check of restore points reads only the newest blocks. */
+    private static final int MIN_BLOCKS_PER_PAGE = 4;
+
+    private static final int MAX_BLOCKS_PER_PAGE = 128;
 
     /**
      * The acknowledgements of a period.
@@ -34,29 +38,47 @@ record AckReader(VpnCore core, long endpointId) {
     private record End(List<AckBlock> blocks, long offset, AckBlock.Position position) {}
 
     /** Both bounds are inclusive. */
-    Found between(long fromMillis, long throughMillis) {
+    Found between(long endpointId, long fromMillis, long throughMillis) {
         Roaring64Bitmap msgIds = new Roaring64Bitmap();
         LongSummaryStatistics commits = new LongSummaryStatistics();
-        AckBlock.Position reached = read(first -> first.timeMillis() <= fromMillis, (commitNo, timeMillis, msgId) -> {
-            if (timeMillis >= fromMillis && timeMillis <= throughMillis) {
+        AckBlock.Position reached = read(first -> first.timeMillis() <= fromMillis, (group, msgId) -> {
+            if (group.endpointId() == endpointId
+                    && group.timeMillis() >= fromMillis
+                    && group.timeMillis() <= throughMillis) {
                 msgIds.addLong(msgId);
-                commits.accept(commitNo);
+                commits.accept(group.commitNo());
             }
         });
         return new Found(
                 msgIds, new CommitRange(commits.getMin(), Math.max(0, commits.getMax())), reached.timeMillis());
     }
 
-    /** Returns the published ids, or empty if the record no longer covers these commits. */
-    Optional<Roaring64Bitmap> in(CommitRange commits) {
+    /** Reads as much of a range of commits as is recorded. {@code completeFromMillis} is 0 if that is all of it. */
+    Found in(long endpointId, CommitRange commits, @Nullable RollForward rollForward) {
         Roaring64Bitmap msgIds = new Roaring64Bitmap();
-        Predicate<AckBlock.Position> covers = first -> first.commitNo() <= commits.first();
-        AckBlock.Position reached = read(covers, (commitNo, timeMillis, msgId) -> {
-            if (commits.contains(commitNo)) {
+        AckBlock.Position reached = visit(commits, (group, msgId) -> {
+            if (group.endpointId() == endpointId
+                    && (rollForward == null || group.isLostAfter(rollForward.pointCommitNo()))) {
                 msgIds.addLong(msgId);
             }
         });
-        return covers.test(reached) ? Optional.of(msgIds) : Optional.empty();
+        if (rollForward != null) {
+            rollForward.savedMsgIds().forEach(msgIds::removeLong);
+        }
+        if (reached.commitNo() <= commits.first()) {
+            return new Found(msgIds, commits, 0);
+        }
+        return new Found(
+                msgIds, new CommitRange(reached.commitNo(), commits.last()), Math.max(1, reached.timeMillis()));
+    }
+
+    /** Visits the acknowledgements of all endpoints in these commits, and returns a position from which none was missing. */
+    AckBlock.Position visit(CommitRange commits, AckBlockCodec.AckVisitor visitor) {
+        return read(first -> first.commitNo() <= commits.first(), (group, msgId) -> {
+            if (commits.contains(group.commitNo())) {
+                visitor.visit(group, msgId);
+            }
+        });
     }
 
     /** Reads back to a block that starts early enough, and returns the position from which everything was visited. */
@@ -68,15 +90,17 @@ record AckReader(VpnCore core, long endpointId) {
         Deque<AckBlock> page = new ArrayDeque<>();
         end.blocks().forEach(page::addFirst);
         AckBlock.Position reached = end.position();
+        int pageSize = MIN_BLOCKS_PER_PAGE;
         for (long offset = end.offset(); offset > 0; ) {
             if (page.isEmpty()) {
-                page.addAll(core.store().acks().newestBefore(offset, BLOCKS_PER_PAGE));
+                page.addAll(core.store().acks().newestBefore(offset, pageSize));
+                pageSize = Math.min(2 * pageSize, MAX_BLOCKS_PER_PAGE);
             }
             AckBlock block = page.poll();
             if (block == null) {
                 break;
             }
-            if (block.endOffset() != offset || !AckBlockCodec.read(block, endpointId, visitor)) {
+            if (block.endOffset() != offset || !AckBlockCodec.read(block, visitor)) {
                 LOG.log(
                         System.Logger.Level.ERROR,
                         "The record of acknowledgements of VPN '" + core.store().vpn() + "' is damaged before offset "

@@ -21,10 +21,11 @@ final class AckTrimmer implements BackgroundTask {
     private static final int BLOCKS_PER_DELETE = 100;
 
     private final VpnCore core;
+    private final PointCoverage points;
     private @Nullable AckBlock oldest;
     private long checkedCommitNo;
 
-    /** @param neededCommitNo the first commit that a running replay would read again after a restart */
+    /** @param neededCommitNo the first commit that a restore point needs, or that a running replay would read again after a restart */
     private record Limits(long endOffset, long maxBytes, long trimmedThroughMsgId, long neededCommitNo) {
         boolean drops(AckBlock block) {
             long laterBytes = endOffset - block.endOffset();
@@ -34,7 +35,8 @@ final class AckTrimmer implements BackgroundTask {
         }
     }
 
-    AckTrimmer(VpnCore core) {
+    AckTrimmer(VpnCore core, PointCoverage points) {
+        this.points = points;
         this.core = core;
     }
 
@@ -59,6 +61,7 @@ final class AckTrimmer implements BackgroundTask {
                     .count();
             if (dropped > 0) {
                 core.store().acks().deleteBefore(page.get(dropped).startOffset());
+                points.recordTrimmed(page.get(dropped).first().commitNo());
             }
             oldest = page.get(dropped);
         }
@@ -66,7 +69,7 @@ final class AckTrimmer implements BackgroundTask {
     }
 
     private Limits limits(VpnState state) {
-        long neededCommitNo = Long.MAX_VALUE;
+        long neededCommitNo = points.firstNeededCommitNo();
         if (core.summary().runningReplays() > 0) {
             for (EndpointState endpoint : state.endpoints()) {
                 CommitRange consumed = endpoint.replay().scope().consumed();

@@ -266,12 +266,13 @@ final class ReplayFeeder {
     /** Returns null if the acknowledgements that select the messages are no longer recorded. */
     private @Nullable Selected select(EndpointReplay replay, EndpointConfig endpoint) {
         CommitRange commits = replay.scope().consumed();
-        Roaring64Bitmap consumed = commits == null
+        AckReader.Found found = commits == null
                 ? null
-                : new AckReader(core, endpointId).in(commits).orElse(null);
-        if (commits != null && consumed == null) {
+                : new AckReader(core).in(endpointId, commits, replay.scope().rollForward());
+        if (found != null && found.completeFromMillis() != 0) {
             return null;
         }
+        Roaring64Bitmap consumed = found == null ? null : found.msgIds();
         ReplaySelection selection = new ReplaySelection(
                 core, endpoint, replay.filters().stream().map(TopicFilter::of).toList(), replay.scope(), consumed);
         Roaring64Bitmap roots = selection.needsBacklog()

@@ -129,9 +129,17 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
         if (!isWholeLog || !request.keepBacklog()) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER,
-                    description + " with consumedAfter or consumedBefore",
+                    description + " with consumedAfter, consumedBefore or restorePoint",
                     isWholeLog ? "keepBacklog=false" : "fromTime, afterMsg, toTime or toMsg",
                     "only a selector and a rate; the waiting messages always stay");
+        }
+        if (!period.restorePoint().isEmpty()
+                && (period.after().isPresent() || period.before().isPresent())) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER,
+                    description + " with restorePoint",
+                    "consumedAfter or consumedBefore",
+                    "either a restore point or times");
         }
         Instant latest = period.before().filter(clock.instant()::isAfter).orElseGet(clock::instant);
         if (period.after().filter(latest::isBefore).isPresent()) {

@@ -28,6 +28,7 @@ import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
+import io.reprise.broker.model.replay.RestorePoints;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
 import java.util.List;
@@ -47,11 +48,13 @@ public class ReplayService extends Feature<Replay> implements Replay {
         ReplayFeeders feeders = new ReplayFeeders(epoch.core(), epoch.background());
         ReplayWakeup link = epoch.core().replays();
         link.setListener(feeders::wake);
+        PointCoverage coverage = epoch.state(RestorePointCatalog.class).coverage();
         return List.of(
                 epoch.schedule("replays", feeders),
                 epoch.schedule("age limit of the replay log", new AgeTrimmer(epoch.core())),
                 epoch.schedule("scrubbing by age", new AgeScrubber(epoch.core(), epoch.state(Scrubber.class))),
-                epoch.schedule("record of acknowledgements", new AckTrimmer(epoch.core())),
+                epoch.schedule("record of acknowledgements", new AckTrimmer(epoch.core(), coverage)),
+                epoch.schedule("restore points", coverage),
                 () -> link.setListener(endpointId -> {}));
     }
 
@@ -60,8 +63,14 @@ public class ReplayService extends Feature<Replay> implements Replay {
         return new ReplayLogConfiguration(requireAdministrator(caller, "using the replay log"));
     }
 
+    @Override
+    public RestorePoints restorePoints(Caller caller) {
+        return new EngineRestorePoints(requireAdministrator(caller, "using restore points"));
+    }
+
     /** The objects that one call needs, all from the same opening of the VPN. */
-    private record ReplayAccess(VpnCore core, LogReader log, ReplayLocator locator, boolean byClient) {}
+    private record ReplayAccess(
+            VpnCore core, RestorePointCatalog points, LogReader log, ReplayLocator locator, boolean byClient) {}
 
     private ReplayAccess replayAccess(Caller caller) {
         VpnEpoch epoch = host().scope(caller).epoch();
@@ -69,6 +78,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
         LogReader log = new LogReader(core.store(), core.entries());
         return new ReplayAccess(
                 core,
+                epoch.state(RestorePointCatalog.class),
                 log,
                 new ReplayLocator(
                         log,
@@ -96,7 +106,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
             if (request.consumed().isPresent()) {
                 plan = ConsumedMessages.find(
                                 core,
-                                replayAccess.log(),
+                                replayAccess.points(),
                                 endpoint,
                                 request.consumed().get())
                         .requireNoGap(endpoint)
@@ -159,7 +169,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
         ReplayPreviewer previewer = new ReplayPreviewer(core, replayAccess.log(), replayAccess.locator());
         boolean isFiltered = config != null && config.settings().topicFilterEnabled();
         return request.consumed()
-                .map(period -> ConsumedMessages.find(core, replayAccess.log(), endpoint, period))
+                .map(period -> ConsumedMessages.find(core, replayAccess.points(), endpoint, period))
                 .map(consumed -> previewer.preview(endpoint, consumed.narrow(plan), consumed, isFiltered))
                 .orElseGet(() -> previewer.preview(endpoint, plan, isFiltered));
     }

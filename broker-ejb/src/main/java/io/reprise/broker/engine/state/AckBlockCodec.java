@@ -9,19 +9,22 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.store.AckBlock;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 
 /**
  * Builds and reads the content of an {@link AckBlock}: a format number, groups of acknowledgements, and a CRC-32C. A group has a commit
- * number, a time, an endpoint id, a count and the message ids. Commit numbers, times and ids are differences from the previous one. Not
- * thread-safe.
+ * number, a time, an endpoint id, a count and the message ids. Commit numbers, times and ids are differences from the previous one. A
+ * count of 0 is followed by the endpoint's new {@link Group#recoveryCommitNo}, and then by the real count. Not thread-safe.
  */
 @SinceLevel(2)
 public final class AckBlockCodec {
     private static final int FORMAT = 1;
 
     private final WireWriter out = new WireWriter(256).writeByte(FORMAT);
+    private final Map<Long, Long> recoveries = new HashMap<>();
     private final long startOffset;
     private final AckBlock.Position first;
     private AckBlock.Position written;
@@ -29,9 +32,21 @@ public final class AckBlockCodec {
     private long lastMsgId;
     private long highestMsgId;
 
+    /**
+     * The commit in which an endpoint acknowledged some messages.
+     *
+     * @param recoveryCommitNo where the recovery began that replayed them from a restore point; 0 for other deliveries
+     */
+    public record Group(long endpointId, long commitNo, long timeMillis, long recoveryCommitNo) {
+        /** Whether a backup at that commit lacks this work. A later recovery only repeats work that is recorded already [LOG.md L39]. */
+        public boolean isLostAfter(long pointCommitNo) {
+            return commitNo > pointCommitNo && recoveryCommitNo <= pointCommitNo;
+        }
+    }
+
     /** Receives one acknowledgement, with the id under which the message was published. */
     public interface AckVisitor {
-        void visit(long commitNo, long timeMillis, long msgId);
+        void visit(Group group, long msgId);
     }
 
     AckBlockCodec(long startOffset, AckBlock.Position first) {
@@ -41,18 +56,27 @@ public final class AckBlockCodec {
         this.last = first;
     }
 
-    void add(AckBlock.Position entry, List<Effect> effects, Map<Long, Long> rootMsgIds) {
+    void add(
+            AckBlock.Position entry,
+            List<Effect> effects,
+            Map<Long, Long> rootMsgIds,
+            ToLongFunction<Removed> recovery) {
         last = entry;
         for (Effect effect : effects) {
             if (effect instanceof Removed removed && removed.reason() == Removal.ACKNOWLEDGED) {
-                addGroup(removed, rootMsgIds);
+                addGroup(removed, rootMsgIds, recovery.applyAsLong(removed));
             }
         }
     }
 
-    private void addGroup(Removed removed, Map<Long, Long> rootMsgIds) {
+    private void addGroup(Removed removed, Map<Long, Long> rootMsgIds, long recoveryCommitNo) {
         out.writeVarLong(last.commitNo() - written.commitNo()).writeSigned(last.timeMillis() - written.timeMillis());
-        out.writeVarLong(removed.endpointId()).writeVarInt(removed.msgIds().length);
+        out.writeVarLong(removed.endpointId());
+        if (recoveryCommitNo != recoveries.getOrDefault(removed.endpointId(), 0L) || removed.msgIds().length == 0) {
+            recoveries.put(removed.endpointId(), recoveryCommitNo);
+            out.writeVarInt(0).writeVarLong(recoveryCommitNo);
+        }
+        out.writeVarInt(removed.msgIds().length);
         written = last;
         for (long msgId : removed.msgIds()) {
             long published = rootMsgIds.isEmpty() ? msgId : rootMsgIds.getOrDefault(msgId, msgId);
@@ -81,8 +105,8 @@ public final class AckBlockCodec {
         return new AckBlock(vpn, startOffset, first, last, highestMsgId, content.array());
     }
 
-    /** Visits one endpoint's acknowledgements in commit order. Returns false, and visits none, if the block is damaged. */
-    public static boolean read(AckBlock block, long endpointId, AckVisitor visitor) {
+    /** Visits the acknowledgements in commit order. Returns false, and visits none, if the block is damaged. */
+    public static boolean read(AckBlock block, AckVisitor visitor) {
         byte[] content = block.content();
         if (!EntryCodec.isIntact(content) || content[0] != FORMAT) {
             return false;
@@ -91,15 +115,20 @@ public final class AckBlockCodec {
         long commitNo = block.first().commitNo();
         long timeMillis = block.first().timeMillis();
         long msgId = 0;
+        Map<Long, Long> recoveries = new HashMap<>();
         while (in.hasMore()) {
             commitNo += in.readVarLong();
             timeMillis += in.readSigned();
-            boolean wanted = in.readVarLong() == endpointId;
-            for (int left = in.readCount(); left > 0; left--) {
+            long endpointId = in.readVarLong();
+            int count = in.readCount();
+            if (count == 0) {
+                recoveries.put(endpointId, in.readVarLong());
+                count = in.readCount();
+            }
+            Group group = new Group(endpointId, commitNo, timeMillis, recoveries.getOrDefault(endpointId, 0L));
+            for (int left = count; left > 0; left--) {
                 msgId += in.readSigned();
-                if (wanted) {
-                    visitor.visit(commitNo, timeMillis, msgId);
-                }
+                visitor.visit(group, msgId);
             }
         }
         return true;

@@ -2,10 +2,13 @@ package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.EntryHead;
+import io.reprise.broker.engine.log.RollForward;
 import io.reprise.broker.model.store.AckBlock;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The end of a VPN's record of acknowledgements: the block being filled, and the full ones since the last checkpoint. Every checkpoint
@@ -37,7 +40,12 @@ public final class AckRecord {
         savedCommitNo = last.commitNo();
     }
 
-    void apply(Effect.AcksRecorded recorded, EntryHead head, long commitNo) {
+    /** An entry that the record lacks is later than every checkpoint row, so recovery finds the endpoints as they were at that entry. */
+    void apply(
+            Effect.AcksRecorded recorded,
+            EntryHead head,
+            long commitNo,
+            LongFunction<@Nullable EndpointState> endpoints) {
         if (commitNo <= last.commitNo()) {
             return;
         }
@@ -49,8 +57,20 @@ public final class AckRecord {
             blocks.add(new AckBlockCodec(endOffset, new AckBlock.Position(last.commitNo() + 1, last.timeMillis() + 1)));
         }
         last = new AckBlock.Position(commitNo, head.lastTimeMillis());
-        blocks.getLast().add(last, head.effects(), recorded.rootMsgIds());
+        blocks.getLast()
+                .add(
+                        last,
+                        head.effects(),
+                        recorded.rootMsgIds(),
+                        removed -> recoveryCommitNo(endpoints.apply(removed.endpointId()), removed.generation()));
         endOffset = blocks.getLast().endOffset();
+    }
+
+    private static long recoveryCommitNo(@Nullable EndpointState endpoint, int generation) {
+        RollForward rollForward = endpoint != null && endpoint.replay().generation() == generation
+                ? endpoint.replay().scope().rollForward()
+                : null;
+        return rollForward == null ? 0 : rollForward.beganCommitNo();
     }
 
     /** Returns the blocks in memory, oldest first. The table has all earlier ones, and may have outdated rows of these. */

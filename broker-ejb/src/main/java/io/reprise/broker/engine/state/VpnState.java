@@ -130,7 +130,7 @@ public final class VpnState {
             remove(removed, commitNo);
             keys.removed(removed);
         } else if (effect instanceof Effect.AcksRecorded recorded) {
-            acks.apply(recorded, head, commitNo);
+            acks.apply(recorded, head, commitNo, this::endpoint);
         } else if (effect instanceof Effect.KeyChange change) {
             keys.apply(change);
         } else if (effect instanceof Effect.SessionChanged changed) {

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.store;
 
 import io.reprise.broker.model.store.AckBlock;
+import io.reprise.broker.model.store.RestorePointRow;
 import java.util.List;
 
 /**
@@ -17,4 +18,7 @@ public interface AckTable {
 
     /** Deletes the blocks that start before an offset, of which there should be few [LOG.md L18]. Checks the owner's epoch. */
     void deleteBefore(long offset);
+
+    /** Returns the named positions in the record, which are written as configuration [LOG.md L39]. */
+    List<RestorePointRow> restorePoints();
 }

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.store;
 
 import io.reprise.broker.model.store.AckBlock;
+import io.reprise.broker.model.store.RestorePointRow;
 import java.util.List;
 
 /** The table {@code ack_block}, for one owner of a VPN. */
@@ -33,5 +34,13 @@ record JpaAckTable(SessionRunner sessions, OwnerWrites writes) implements AckTab
                 .setParameter("vpn", writes.vpn())
                 .setParameter("offset", offset)
                 .executeUpdate());
+    }
+
+    @Override
+    public List<RestorePointRow> restorePoints() {
+        return sessions.call(session -> session.createSelectionQuery(
+                        "from RestorePointRow p where p.vpn = :vpn", RestorePointRow.class)
+                .setParameter("vpn", writes.vpn())
+                .getResultList());
     }
 }

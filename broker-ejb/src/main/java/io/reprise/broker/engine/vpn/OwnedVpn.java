@@ -28,6 +28,8 @@ import io.reprise.broker.engine.maintenance.SnapshotSweeper;
 import io.reprise.broker.engine.maintenance.UploadSweeper;
 import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.redelivery.Settlements;
+import io.reprise.broker.engine.replay.DeliveryPauses;
+import io.reprise.broker.engine.replay.RestorePointCatalog;
 import io.reprise.broker.engine.routing.Publishing;
 import io.reprise.broker.engine.routing.SubscriptionChanges;
 import io.reprise.broker.engine.routing.TemporaryEndpoints;
@@ -152,6 +154,10 @@ final class OwnedVpn implements VpnEpoch {
         this.featureState = Map.of(
                 Scrubber.class,
                 scrubber,
+                RestorePointCatalog.class,
+                new RestorePointCatalog(core),
+                DeliveryPauses.class,
+                new DeliveryPauses(core),
                 HistoryWriter.class,
                 messageHistory,
                 Publishing.class,

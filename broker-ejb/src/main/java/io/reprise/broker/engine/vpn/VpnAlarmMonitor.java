@@ -3,6 +3,7 @@ package io.reprise.broker.engine.vpn;
 import io.reprise.broker.engine.history.HistoryWriter;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.owner.OwnerDirectory;
+import io.reprise.broker.engine.replay.RestorePointCatalog;
 import io.reprise.broker.engine.state.VpnSummary;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
@@ -92,6 +93,10 @@ final class VpnAlarmMonitor implements BackgroundTask {
         checkPreparedBranches(ownedVpn == null ? null : ownedVpn.core().summary());
         String lockedSlots = ownedVpn == null ? "" : ownedVpn.slots().describeLocked();
         setAlarm(AlarmCode.SLOT_LOCKED, !lockedSlots.isEmpty(), lockedSlots);
+        String pointAtRisk = ownedVpn == null
+                ? ""
+                : ownedVpn.state(RestorePointCatalog.class).describeRisk();
+        setAlarm(AlarmCode.RESTORE_POINT_AT_RISK, !pointAtRisk.isEmpty(), pointAtRisk);
         if (ownedVpn != null) {
             spools.check(ownedVpn.core());
         }

@@ -18,7 +18,11 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ConsumedPeriod;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.Replays;
+import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.replay.RestorePoints;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -47,13 +51,20 @@ class ConsumedReplayCrashTest {
 
         try (TestBroker successor = TestBroker.onDatabase(url, server.user(), server.password())) {
             Replays replays = successor.administration.replays();
+            RestorePoints points = successor.broker.replay().restorePoints(Caller.management(Broker.DEFAULT_VPN));
+            assertThat(points.get("moved").covered()).isTrue();
             replays.start(EndpointKind.QUEUE, "q", ALL);
+            assertThat(replays.preview(EndpointKind.QUEUE, "q", ReplayRequest.since("moved"))
+                            .matchingMsgs())
+                    .isEqualTo(10);
             DeliverySession session = successor.consume("q");
             for (int n = 0; n < CHECKPOINTED + 10; n++) {
                 assertThat(TestVpn.text(TestVpn.next(session))).isEqualTo("m" + n);
             }
 
             AckTable table = successor.core().store().acks();
+            points.delete("moved");
+            assertThat(table.restorePoints()).isEmpty();
             table.deleteBefore(table.oldest(1).get(0).endOffset());
             assertThat(replays.preview(EndpointKind.QUEUE, "q", ALL).matchingMsgs())
                     .isEqualTo(10);
@@ -73,6 +84,10 @@ class ConsumedReplayCrashTest {
                 new Checkpointer(broker.core(), new AtomicLong(), new HistoryWriter(broker.core(), 1));
         for (int n = 0; n < CHECKPOINTED + 10; n++) {
             if (n % 100 == 0) {
+                broker.broker
+                        .replay()
+                        .restorePoints(Caller.management(Broker.DEFAULT_VPN))
+                        .create(RestorePointRequest.named("moved").replacing());
                 checkpointer.runOnce();
             }
             broker.vpn

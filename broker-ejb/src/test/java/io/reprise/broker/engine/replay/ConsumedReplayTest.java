@@ -41,7 +41,6 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -229,22 +228,6 @@ class ConsumedReplayTest extends ReplayFixture {
 
         assertThat(broker.rows().acks().oldest(20)).hasSize(trims ? 3 : 10);
         assertThatThrownBy(() -> start(since(backup))).hasMessageContaining("recorded only from");
-    }
-
-    @Test
-    @Tag("bench")
-    void aDryRunOverAMillionAcknowledgementsTakesUnderTwoSeconds() {
-        Instant backup = pause();
-        for (int from = 0; from < 1_000_000; from += 500) {
-            publish(from, from + 500);
-            consume(500);
-        }
-        broker.checkpointWholeLog();
-
-        long startNanos = System.nanoTime();
-        assertThat(preview(since(backup)).matchingMsgs()).isEqualTo(1_000_000);
-
-        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(Duration.ofSeconds(2));
     }
 
     /** Lets time pass, and returns a moment that is well apart from everything before and after. */

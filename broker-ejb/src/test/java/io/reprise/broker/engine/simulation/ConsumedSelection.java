@@ -14,8 +14,21 @@ import java.util.stream.Collectors;
 final class ConsumedSelection implements Invariant {
     private static final int EVERY_STEPS = 7;
 
-    /** An acknowledgement that took effect. */
-    record Ack(ConfirmedMessage sent, long timeMillis) {}
+    /**
+     * An acknowledgement that took effect.
+     *
+     * @param recoveryTick when the recovery began that replayed the message; 0 for other deliveries
+     */
+    record Ack(ConfirmedMessage sent, long timeMillis, long recoveryTick, long tick) {
+        boolean isBetween(long fromMillis, long toMillis) {
+            long marginMillis = ConsumedPeriod.MARGIN.toMillis();
+            return timeMillis >= fromMillis - marginMillis && timeMillis <= toMillis + marginMillis;
+        }
+
+        boolean isLostAfter(long pointTick) {
+            return tick > pointTick && recoveryTick < pointTick;
+        }
+    }
 
     @Override
     public void checkIdle(World world) {
@@ -33,10 +46,8 @@ final class ConsumedSelection implements Invariant {
     }
 
     private static void check(World world, EndpointLedger endpoint, long fromMillis, long toMillis) {
-        long marginMillis = ConsumedPeriod.MARGIN.toMillis();
         Set<ConfirmedMessage> consumed = endpoint.acks.stream()
-                .filter(ack ->
-                        ack.timeMillis() >= fromMillis - marginMillis && ack.timeMillis() <= toMillis + marginMillis)
+                .filter(ack -> ack.isBetween(fromMillis, toMillis))
                 .map(Ack::sent)
                 .collect(Collectors.toSet());
         List<ConfirmedMessage> logged =

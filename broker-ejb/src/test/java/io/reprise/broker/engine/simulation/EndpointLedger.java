@@ -48,6 +48,9 @@ final class EndpointLedger {
     @Nullable
     ReplayLedger replay;
 
+    /** Null unless the last replay began at a restore point, and has not completed. */
+    ConsumedSteps.@Nullable Recovery recovery;
+
     EndpointLedger(Ledger ledger, String name, EndpointSettings settings, List<TopicFilter> filters) {
         this.ledger = ledger;
         this.name = name;

@@ -18,6 +18,12 @@ import java.util.stream.Stream;
  * The expected state of the broker: the messages that each endpoint must deliver, and the content of the replay log.
  */
 final class Ledger {
+    /** The {@link #tick} of each restore point, by name. */
+    final Map<String, Long> restorePoints = new TreeMap<>();
+
+    /** Orders acknowledgements, restore points and the starts of recoveries. */
+    long tick;
+
     static final String DEAD = "dead";
     static final String PARK = "park";
 

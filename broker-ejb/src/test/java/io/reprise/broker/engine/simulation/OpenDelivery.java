@@ -43,7 +43,11 @@ final class OpenDelivery {
         end();
         if (!ignored) {
             if (copy.present) {
-                copy.endpoint.acks.add(new ConsumedSelection.Ack(copy.sent, copy.endpoint.ledger.nowMillis()));
+                copy.endpoint.acks.add(new ConsumedSelection.Ack(
+                        copy.sent,
+                        copy.endpoint.ledger.nowMillis(),
+                        copy.replayed && copy.endpoint.recovery != null ? copy.endpoint.recovery.beganTick() : 0,
+                        ++copy.endpoint.ledger.tick));
             }
             copy.endpoint.remove(copy);
         }

@@ -28,6 +28,18 @@ final class ReplayLedger {
     }
 
     static void start(EndpointLedger endpoint, List<ConfirmedMessage> range, int ratePerSecond, boolean keepsBacklog) {
+        startSelected(
+                endpoint,
+                range.stream()
+                        .filter(sent -> endpoint.matches(sent.send()) && !endpoint.ledger.withdrawn.contains(sent))
+                        .toList(),
+                ratePerSecond,
+                keepsBacklog);
+    }
+
+    static void startSelected(
+            EndpointLedger endpoint, List<ConfirmedMessage> selected, int ratePerSecond, boolean keepsBacklog) {
+        endpoint.recovery = null;
         if (endpoint.replay != null) {
             fail(endpoint);
         }
@@ -36,14 +48,12 @@ final class ReplayLedger {
         ReplayLedger replay = new ReplayLedger(keepsBacklog ? List.of() : endpoint.copies, ratePerSecond);
         endpoint.replay = replay;
         endpoint.copies.removeAll(replay.setAside);
-        for (ConfirmedMessage sent : range) {
-            if (endpoint.matches(sent.send()) && !endpoint.ledger.withdrawn.contains(sent)) {
-                endpoint.copies.stream()
-                        .filter(kept -> kept.sent.equals(sent))
-                        .findFirst()
-                        .ifPresentOrElse(
-                                replay.skipped::add, () -> endpoint.copies.add(ExpectedCopy.replayed(endpoint, sent)));
-            }
+        for (ConfirmedMessage sent : selected) {
+            endpoint.copies.stream()
+                    .filter(kept -> kept.sent.equals(sent))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            replay.skipped::add, () -> endpoint.copies.add(ExpectedCopy.replayed(endpoint, sent)));
         }
     }
 
@@ -88,6 +98,7 @@ final class ReplayLedger {
     }
 
     static void complete(EndpointLedger endpoint) {
+        endpoint.recovery = null;
         List.copyOf(endpoint.replay.setAside).forEach(endpoint::discard);
         endpoint.replay = null;
     }

@@ -26,10 +26,16 @@ class AckRecordTest {
         AckBlock block = record.copy("vpn").get(0);
         List<List<Long>> read = new ArrayList<>();
 
-        AckBlockCodec.read(block, 300, (commitNo, timeMillis, msgId) -> read.add(List.of(commitNo, timeMillis, msgId)));
+        AckBlockCodec.read(
+                block,
+                (group, msgId) -> read.add(List.of(group.endpointId(), group.commitNo(), group.timeMillis(), msgId)));
 
         assertThat(HexFormat.of().formatHex(block.content())).isEqualTo("010014ac0202860ef70d020402010220498b0a");
-        assertThat(read).containsExactly(List.of(10L, TIME + 10, 899L), List.of(10L, TIME + 10, 7L));
+        assertThat(read)
+                .containsExactly(
+                        List.of(300L, 10L, TIME + 10, 899L),
+                        List.of(300L, 10L, TIME + 10, 7L),
+                        List.of(2L, 12L, TIME + 12, 8L));
     }
 
     @Test
@@ -52,6 +58,7 @@ class AckRecordTest {
         record.apply(
                 new Effect.AcksRecorded(TIME, Map.of(900L, 7L)),
                 new EntryHead(0, TIME + commitNo, 0, 0, List.of(), List.of(removed)),
-                commitNo);
+                commitNo,
+                id -> null);
     }
 }

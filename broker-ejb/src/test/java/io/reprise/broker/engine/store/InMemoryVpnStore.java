@@ -10,6 +10,7 @@ import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.store.MessageHistoryBlock;
 import io.reprise.broker.model.store.ReplayLogEntity;
 import io.reprise.broker.model.store.ReplayLogFilterEntity;
+import io.reprise.broker.model.store.RestorePointRow;
 import io.reprise.broker.model.store.SubscriptionEntity;
 import io.reprise.broker.model.store.Vpn;
 import io.reprise.broker.model.store.VpnObjectEntity;
@@ -543,6 +544,14 @@ public final class InMemoryVpnStore implements VpnStore {
     @Override
     public AckTable acks() {
         return new AckTable() {
+            @Override
+            public List<RestorePointRow> restorePoints() {
+                return read(() -> rows.configuration.values().stream()
+                        .filter(RestorePointRow.class::isInstance)
+                        .map(RestorePointRow.class::cast)
+                        .toList());
+            }
+
             @Override
             public List<AckBlock> newestBefore(long offset, int limit) {
                 return read(() -> rows.acks.headMap(offset, false).descendingMap().values().stream()

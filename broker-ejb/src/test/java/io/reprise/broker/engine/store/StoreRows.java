@@ -18,6 +18,7 @@ import io.reprise.broker.model.store.PreparedBranch;
 import io.reprise.broker.model.store.PublisherSequence;
 import io.reprise.broker.model.store.ReplayLogEntity;
 import io.reprise.broker.model.store.ReplayLogFilterEntity;
+import io.reprise.broker.model.store.RestorePointRow;
 import io.reprise.broker.model.store.SubscriptionEntity;
 import io.reprise.broker.model.store.Vpn;
 import io.reprise.broker.model.store.VpnObjectEntity;
@@ -85,6 +86,9 @@ final class StoreRows {
         }
         if (row instanceof ReplayLogFilterEntity filter) {
             return new ReplayLogFilterEntity.Key(filter.vpn(), filter.filter());
+        }
+        if (row instanceof RestorePointRow point) {
+            return new RestorePointRow.Key(point.vpn(), point.name());
         }
         if (row instanceof VpnObjectEntity object) {
             return new VpnObjectEntity.Key(object.vpn(), object.kind(), object.parent(), object.name());

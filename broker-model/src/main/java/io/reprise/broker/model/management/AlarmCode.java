@@ -168,6 +168,11 @@ public enum AlarmCode {
             "The database is still at the previous release's format level, so features that need the new one are refused.",
             "When every node runs the new release and you no longer need the way back, run `reprise upgrade finalize`."),
     @SinceLevel(2)
+    RESTORE_POINT_AT_RISK(
+            "VPN",
+            "The replay log will soon trim, or has trimmed, messages that a recovery from the newest restore point needs.",
+            "Take a new backup with a restore point, or let the replay log keep more. Delete the points that you no longer need."),
+    @SinceLevel(2)
     MESSAGE_SKIPPED(
             "endpoint",
             "A consumer has skipped a message that is too large for its protocol. The message stays on its endpoint.",

@@ -12,12 +12,19 @@ import java.util.Optional;
  * @param after the start; empty for the start of the record of acknowledgements
  * @param before the end; empty for the time of the request
  * @param acceptGap whether the replay may start although some of those messages are not in the log, or the record begins later
+ * @param restorePoint the {@link RestorePoint} that is the exact start, in place of both times; empty for none
  */
 @SinceLevel(2)
-public record ConsumedPeriod(Optional<Instant> after, Optional<Instant> before, boolean acceptGap) {
+public record ConsumedPeriod(
+        Optional<Instant> after, Optional<Instant> before, boolean acceptGap, String restorePoint) {
 
     /** Allows for the time between an application's commit and the broker's, and for a small difference between their clocks. */
     public static final Duration MARGIN = Duration.ofSeconds(1);
+
+    /** A period between two times. */
+    public ConsumedPeriod(Optional<Instant> after, Optional<Instant> before, boolean acceptGap) {
+        this(after, before, acceptGap, "");
+    }
 
     /** Returns the period from a time until the request, which accepts no gap. */
     public static ConsumedPeriod since(Instant time) {

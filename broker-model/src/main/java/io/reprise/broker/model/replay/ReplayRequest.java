@@ -1,5 +1,7 @@
 package io.reprise.broker.model.replay;
 
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.Optional;
 
@@ -42,5 +44,13 @@ public record ReplayRequest(
     public static ReplayRequest consumedIn(ConsumedPeriod period) {
         return new ReplayRequest(
                 new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 0, "", true, Optional.of(period));
+    }
+
+    /** Returns a request to replay what the endpoint has acknowledged since a {@link RestorePoint}. The waiting messages stay. */
+    public static ReplayRequest since(String restorePoint) {
+        if (restorePoint.isEmpty()) {
+            throw new BrokerException(ErrorCode.INVALID_PARAMETER, "The name of the restore point is empty");
+        }
+        return consumedIn(new ConsumedPeriod(Optional.empty(), Optional.empty(), false, restorePoint));
     }
 }

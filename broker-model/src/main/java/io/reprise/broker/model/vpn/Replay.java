@@ -7,6 +7,7 @@ import static io.reprise.broker.model.forwarding.Forwarded.Kind.STATUS;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.forwarding.Forwarded;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayPreview;
@@ -14,6 +15,7 @@ import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
+import io.reprise.broker.model.replay.RestorePoints;
 import java.util.Map;
 import java.util.Optional;
 
@@ -60,4 +62,11 @@ public interface Replay {
     /** Returns the replay log's configuration, content and trimming. Needs an administrator. */
     @Forwarded(HANDLE)
     ReplayLogAdministration logs(Caller caller);
+
+    /** Returns the restore points and the pauses of delivery. Needs an administrator. */
+    @Forwarded(HANDLE)
+    @SinceLevel(2)
+    default RestorePoints restorePoints(Caller caller) {
+        throw new UnsupportedOperationException("restorePoints");
+    }
 }

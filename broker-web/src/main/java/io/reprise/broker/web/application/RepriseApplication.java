@@ -35,10 +35,12 @@ import io.reprise.broker.web.management.message.RouteResource;
 import io.reprise.broker.web.management.message.Snapshots;
 import io.reprise.broker.web.management.object.ConfigObjects;
 import io.reprise.broker.web.management.object.DeliveryPointParts;
+import io.reprise.broker.web.management.replay.DeliveryPauseResource;
 import io.reprise.broker.web.management.replay.LoggedMessages;
 import io.reprise.broker.web.management.replay.MonitorReplayLogs;
 import io.reprise.broker.web.management.replay.ReplayActions;
 import io.reprise.broker.web.management.replay.ReplayLogActions;
+import io.reprise.broker.web.management.replay.RestorePointResource;
 import io.reprise.broker.web.management.spool.ConfigSpools;
 import io.reprise.broker.web.management.spool.Subscriptions;
 import io.reprise.broker.web.management.vpn.AlarmResource;
@@ -90,6 +92,8 @@ public final class RepriseApplication extends Application {
                 new RecentTrafficResource(),
                 new EndpointActions(),
                 new ReplayActions(messageTime),
+                new RestorePointResource(messageTime),
+                new DeliveryPauseResource(),
                 objects,
                 new DeliveryPointParts(objects),
                 new DefinitionsResource(),

@@ -286,6 +286,7 @@ final class ActionOperations {
                         "Replays what the endpoint acknowledged from this time on, and keeps the waiting messages."
                                 + TIME)
                 .text("consumedBefore", "Replays what the endpoint acknowledged until this time." + TIME)
+                .text("restorePoint", "Replays what the endpoint has acknowledged since this restore point.")
                 .flag(
                         "acceptGap",
                         "Starts even if consumed messages are not in the log, or the period is not fully recorded.")

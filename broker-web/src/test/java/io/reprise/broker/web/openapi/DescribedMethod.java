@@ -47,6 +47,7 @@ record DescribedMethod(ResourceMethod method, Description description) {
                         DefinitionOperations.all(),
                         SempToolOperations.all(),
                         ActionOperations.all(),
+                        RestorePointOperations.all(),
                         MessagingOperations.all(),
                         ReceivingOperations.all())
                 .flatMap(List::stream)

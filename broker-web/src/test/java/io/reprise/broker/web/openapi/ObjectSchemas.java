@@ -12,6 +12,7 @@ import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.media.StringSchema;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -108,6 +109,9 @@ final class ObjectSchemas {
         }
         if (type == Long.class) {
             return new IntegerSchema().format("int64");
+        }
+        if (type == List.class) {
+            return new ArraySchema().items(new StringSchema());
         }
         if (type == Map.class) {
             return new ObjectSchema().additionalProperties(new Schema<>());

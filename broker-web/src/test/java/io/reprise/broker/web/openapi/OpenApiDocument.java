@@ -33,6 +33,7 @@ final class OpenApiDocument {
         schemas.put("ReplayLogTimeline", ManagementOperations.timeline());
         schemas.put("RecentTraffic", ManagementOperations.recentTraffic());
         schemas.putAll(ActionOperations.schemas());
+        schemas.putAll(RestorePointOperations.schemas());
         schemas.putAll(DefinitionOperations.schemas());
         schemas.putAll(MessagingOperations.schemas());
         schemas.putAll(ReceivingOperations.schemas());

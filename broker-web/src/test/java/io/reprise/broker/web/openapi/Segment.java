@@ -36,6 +36,15 @@ enum Segment {
             "activations", "Activation", "activationName", "string", "The name of the activation.", "shop.OrderBean#1"),
     CLIENTS("clients", "Client", "clientName", "string", "The name of the client. Encode / as %2F.", "alice@10.0.0.7"),
     TRANSACTIONS("transactions", "Transaction", "xid", "string", "The XID of the branch.", "131077:0a1b:01"),
+    RESTORE_POINTS(
+            "restorePoints", "RestorePoint", "restorePointName", "string", "The name of the restore point.", "nightly"),
+    DELIVERY_PAUSES(
+            "deliveryPauses",
+            "DeliveryPause",
+            "deliveryPauseId",
+            "string",
+            "The id returned when the pause began.",
+            "3f2b8c1e-7a54-4d09-9c66-0e1d5b7a2f40"),
     CONNECTIONS("connections", "Connection", "connectionId", "integer", "The number of the connection.", "1"),
     FLOWS("txFlows", "TxFlow", "flowId", "integer", "The number of the flow on its endpoint.", "1"),
     SETTINGS("settings", "Setting", "settingName", "string", "The name of the attribute.", ""),

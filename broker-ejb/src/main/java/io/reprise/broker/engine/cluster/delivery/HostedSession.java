@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.engine.cluster.ServiceId;
+import io.reprise.broker.engine.deliver.BeanCommit;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -63,6 +64,7 @@ final class HostedSession {
         limit = taken + frame.readVarInt();
         setDrain(Codecs.FLAG.read(frame));
         prefetchOnAck = Codecs.FLAG.read(frame);
+        BeanCommit.requestedOverLink(session, prefetchOnAck);
         resume();
     }
 

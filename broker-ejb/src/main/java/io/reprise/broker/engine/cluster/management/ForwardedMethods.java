@@ -10,6 +10,7 @@ import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.management.VpnTraffic;
 import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.replay.ReplayLog;
+import io.reprise.broker.model.replay.RestorePoints;
 import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.vpn.Replay;
@@ -32,6 +33,7 @@ public final class ForwardedMethods {
             Transactions.class,
             SessionRecords.class,
             Replay.class,
+            RestorePoints.class,
             ReplayLogAdministration.class,
             ReplayLog.class);
 

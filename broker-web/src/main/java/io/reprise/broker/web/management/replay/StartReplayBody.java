@@ -28,6 +28,7 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
     private static final String CONSUMED_AFTER = "consumedAfter";
     private static final String CONSUMED_BEFORE = "consumedBefore";
     private static final String ACCEPT_GAP = "acceptGap";
+    private static final String RESTORE_POINT = "restorePoint";
     private static final Set<String> FIELDS = Set.of(
             LOG_NAME,
             FROM_TIME,
@@ -40,7 +41,8 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
             KEEP_BACKLOG,
             CONSUMED_AFTER,
             CONSUMED_BEFORE,
-            ACCEPT_GAP);
+            ACCEPT_GAP,
+            RESTORE_POINT);
 
     /** Relative times count back from {@code clock}. Throws {@code INVALID_PARAMETER} listing all errors. */
     static StartReplayBody read(SempCall call, InputStream json, InstantSource clock) {
@@ -84,12 +86,19 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
 
     private static Optional<ConsumedPeriod> consumed(JsonFields fields, InstantSource clock) {
         boolean acceptGap = fields.flag(ACCEPT_GAP).orElse(false);
-        if (fields.has(CONSUMED_AFTER) || fields.has(CONSUMED_BEFORE)) {
+        if (fields.has(CONSUMED_AFTER) || fields.has(CONSUMED_BEFORE) || fields.has(RESTORE_POINT)) {
             return Optional.of(new ConsumedPeriod(
-                    fields.time(CONSUMED_AFTER, clock), fields.endTime(CONSUMED_BEFORE, clock), acceptGap));
+                    fields.time(CONSUMED_AFTER, clock),
+                    fields.endTime(CONSUMED_BEFORE, clock),
+                    acceptGap,
+                    fields.text(RESTORE_POINT, "the name of a restore point").orElse("")));
         }
         if (acceptGap) {
-            fields.problems().addInvalid(ACCEPT_GAP, "true", "only with " + CONSUMED_AFTER + " or " + CONSUMED_BEFORE);
+            fields.problems()
+                    .addInvalid(
+                            ACCEPT_GAP,
+                            "true",
+                            "only with " + CONSUMED_AFTER + ", " + CONSUMED_BEFORE + " or " + RESTORE_POINT);
         }
         return Optional.empty();
     }

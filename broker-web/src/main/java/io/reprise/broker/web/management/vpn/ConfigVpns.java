@@ -55,6 +55,7 @@ public final class ConfigVpns extends EngineResource {
             "queues",
             "topicEndpoints",
             "replayLogs",
+            "restorePoints",
             "restDeliveryPoints",
             "aclProfiles",
             "clientUsernames",

@@ -48,6 +48,7 @@ public final class MonitorVpns extends EngineResource {
             "queues",
             "topicEndpoints",
             "replayLogs",
+            "restorePoints",
             "snapshots",
             "mqttSessions",
             "clients",

@@ -91,6 +91,30 @@ public final class TestBroker {
         driver.startReplay(queue, from);
     }
 
+    /**
+     * Waits until the consumers have finished their open messages, and names that position. It replaces a point of the same name. The VPN
+     * needs a replay log.
+     */
+    public void createRestorePoint(String name) {
+        createRestorePoint(name, () -> {});
+    }
+
+    /** As {@link #createRestorePoint(String)}, and runs a backup at exactly that position. Delivery is paused meanwhile. */
+    public void createRestorePoint(String name, Runnable backup) {
+        String pause = driver.pauseDelivery(DEFAULT_TIMEOUT);
+        try {
+            backup.run();
+            driver.createRestorePoint(name, pause);
+        } finally {
+            driver.resumeDelivery(pause);
+        }
+    }
+
+    /** Replays what a queue has acknowledged since a restore point. Its waiting messages stay. */
+    public void replayFromRestorePoint(String queue, String name) {
+        driver.replayFromRestorePoint(queue, name);
+    }
+
     /** Returns the text of a topic's retained message. */
     public Optional<String> snapshot(String topic) {
         return Optional.ofNullable(driver.snapshot(topic));

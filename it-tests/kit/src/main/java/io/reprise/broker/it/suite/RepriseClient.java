@@ -197,6 +197,44 @@ public final class RepriseClient {
         return call("PUT", action(queue, "startReplay"), body).get("data");
     }
 
+    /** Names the present position in the log, replacing a restore point of that name. */
+    public void createRestorePoint(String name) {
+        configure("POST", "restorePoints", Map.of("restorePointName", name, "replace", true));
+    }
+
+    /**
+     * Pauses delivery, waits until the open transactions have ended, runs a backup, and names its exact position. Fails if all that takes
+     * more than a minute.
+     *
+     * @param queues the application's queues; empty for all durable endpoints
+     */
+    public void createRestorePoint(String name, List<String> queues, Runnable backup) {
+        String pauses = "SEMP/v2/action/msgVpns/" + vpn + "/deliveryPauses";
+        ModelNode body = new ModelNode();
+        queues.forEach(body.get("queueNames").setEmptyList()::add);
+        String id = call("POST", pauses, body).get("data", "deliveryPauseId").asString();
+        try {
+            Awaitility.await("the end of the open transactions")
+                    .atMost(Duration.ofSeconds(50))
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(POLL_INTERVAL)
+                    .until(() -> call("GET", pauses + "/" + id, new ModelNode())
+                            .get("data", "state")
+                            .asString()
+                            .equals("paused"));
+            backup.run();
+            configure(
+                    "POST", "restorePoints", Map.of("restorePointName", name, "replace", true, "deliveryPauseId", id));
+        } finally {
+            call("DELETE", pauses + "/" + id, new ModelNode());
+        }
+    }
+
+    /** Replays what a queue has acknowledged since a restore point. Its waiting messages stay. */
+    public void replayFromRestorePoint(String queue, String name) {
+        startReplay(queue, Map.of("restorePoint", name));
+    }
+
     /** Cancels the running replay of a queue. */
     public void cancelReplay(String queue) {
         call("PUT", action(queue, "cancelReplay"), new ModelNode().setEmptyObject());

@@ -13,6 +13,7 @@ import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.replay.RestorePoints;
 import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.declaration.DeclarationRefresh;
@@ -126,6 +127,9 @@ final class CleanStart {
             }
         }
         deleteSnapshots(vpnName);
+        RestorePoints points = broker.replay().restorePoints(caller);
+        points.pauses().forEach(pause -> points.resume(pause.id()));
+        points.list().forEach(point -> points.delete(point.name()));
         ReplayLogAdministration logs = broker.replay().logs(caller);
         if (logs.replayLogView().isPresent()) {
             logs.replayLog().trimOlderThan(Instant.ofEpochMilli(Long.MAX_VALUE));

@@ -3,6 +3,7 @@ package io.reprise.broker.it.junit.agent;
 import io.reprise.broker.it.junit.driver.BrokerDriver;
 import io.reprise.broker.it.junit.driver.MessageFilter;
 import io.reprise.broker.it.junit.driver.ObservedMessage;
+import io.reprise.broker.it.junit.driver.Polling;
 import io.reprise.broker.model.definition.DefinitionsReader;
 import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.OnConflict;
@@ -15,8 +16,12 @@ import io.reprise.broker.model.json.MessageLine;
 import io.reprise.broker.model.json.MessageLineReader;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.DeliveryPause;
+import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.replay.RestorePoints;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ClockLead;
 import io.reprise.broker.model.spi.VpnSpi;
@@ -154,6 +159,36 @@ public final class EngineDriver implements BrokerDriver {
     @Override
     public void startReplay(String queue, Instant from) {
         broker.replay().start(KIT, EndpointKind.QUEUE, queue, ReplayRequest.from(new ReplayStart.FromTime(from)));
+    }
+
+    @Override
+    public String pauseDelivery(Duration timeout) {
+        RestorePoints points = broker.replay().restorePoints(KIT);
+        String id = points.pause(EndpointNames.ALL, DeliveryPause.MAX_LIMIT).id();
+        if (!Polling.until(timeout, () -> points.pauseStatus(id).drained())) {
+            points.resume(id);
+            throw new IllegalStateException(
+                    "Consumers still have open messages after " + timeout.toMillis() + " ms.\n" + explainBacklogs());
+        }
+        return id;
+    }
+
+    @Override
+    public void resumeDelivery(String pauseId) {
+        RestorePoints points = broker.replay().restorePoints(KIT);
+        points.pauses().stream().map(DeliveryPause::id).filter(pauseId::equals).forEach(points::resume);
+    }
+
+    @Override
+    public void createRestorePoint(String name, String pauseId) {
+        broker.replay()
+                .restorePoints(KIT)
+                .create(RestorePointRequest.named(name).replacing().during(pauseId));
+    }
+
+    @Override
+    public void replayFromRestorePoint(String queue, String name) {
+        broker.replay().start(KIT, EndpointKind.QUEUE, queue, ReplayRequest.since(name));
     }
 
     @Override

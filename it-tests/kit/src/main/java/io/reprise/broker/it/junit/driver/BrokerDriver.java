@@ -30,6 +30,16 @@ public interface BrokerDriver {
 
     void startReplay(String queue, Instant from);
 
+    /** Pauses all durable endpoints, waits until their transactions have ended, and returns the id of the pause. */
+    String pauseDelivery(Duration timeout);
+
+    /** Does nothing if the pause has ended. */
+    void resumeDelivery(String pauseId);
+
+    void createRestorePoint(String name, String pauseId);
+
+    void replayFromRestorePoint(String queue, String name);
+
     @Nullable
     String snapshot(String topic);
 

@@ -1,0 +1,93 @@
+package io.reprise.broker.engine.replay;
+
+import io.reprise.broker.engine.feature.CallScope;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.replay.DeliveryPause;
+import io.reprise.broker.model.replay.EndpointNames;
+import io.reprise.broker.model.replay.RestorePoint;
+import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.replay.RestorePoints;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+
+/** An administrator's access to restore points and pauses. Each call uses the VPN's current ownership epoch. Thread-safe. */
+record EngineRestorePoints(CallScope scope) implements RestorePoints {
+    @Override
+    public RestorePoint create(RestorePointRequest request) {
+        if (request.pauseId().isEmpty()) {
+            InstantSource clock = scope.core().clock();
+            catalog()
+                    .create(
+                            request,
+                            state -> new PointPosition(
+                                    RestorePoint.Source.POSITION, state.lastCommitNo(), clock.millis(), Map.of()));
+        } else {
+            createDuringPause(request);
+        }
+        return get(request.name());
+    }
+
+    private void createDuringPause(RestorePointRequest request) {
+        EndpointNames paused = deliveryPauses().endpoints(request.pauseId());
+        if (!request.endpoints().equals(EndpointNames.ALL)
+                && !request.endpoints().equals(paused)) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER,
+                    "endpoints of a restore point during a pause",
+                    "not those of the pause",
+                    "the same names, or none");
+        }
+        PointPosition position =
+                EngineReplayLog.translatingReadFailures(() -> deliveryPauses().position(request.pauseId()));
+        catalog().create(request.of(paused), state -> position);
+    }
+
+    @Override
+    public List<RestorePoint> list() {
+        return EngineReplayLog.translatingReadFailures(catalog().coverage()::update);
+    }
+
+    @Override
+    public RestorePoint get(String name) {
+        return list().stream()
+                .filter(point -> point.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> catalog().notFound(name));
+    }
+
+    @Override
+    public void delete(String name) {
+        catalog().delete(name);
+    }
+
+    @Override
+    public DeliveryPause pause(EndpointNames endpoints, Duration limit) {
+        return deliveryPauses().begin(endpoints, limit);
+    }
+
+    @Override
+    public DeliveryPause pauseStatus(String id) {
+        return deliveryPauses().status(id);
+    }
+
+    @Override
+    public List<DeliveryPause> pauses() {
+        return deliveryPauses().all();
+    }
+
+    @Override
+    public void resume(String id) {
+        deliveryPauses().resume(id);
+    }
+
+    private RestorePointCatalog catalog() {
+        return scope.epoch().state(RestorePointCatalog.class);
+    }
+
+    private DeliveryPauses deliveryPauses() {
+        return scope.epoch().state(DeliveryPauses.class);
+    }
+}

@@ -1,0 +1,126 @@
+package io.reprise.broker.engine.replay;
+
+import static io.reprise.broker.engine.fixture.ScalingBroker.report;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.engine.fixture.ScalingBroker;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ConsumedPeriod;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
+import java.lang.management.ManagementFactory;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What the record of acknowledgements costs; see docs/benchmarks.md. */
+@Tag("bench")
+class AckRecordScalingTest {
+    private static final int ACKS = Integer.getInteger("bench.acks", 1_000_000);
+    private static final int ROUNDS = 21;
+
+    @Test
+    void aMillionAcknowledgementsAreSmallStayOffTheHeapAndAreCountedQuickly() throws SQLException {
+        try (ScalingBroker broker = new ScalingBroker(ScalingBroker.Data.UNTIDY)) {
+            ReplayLogs.enable(broker.engine().administration);
+            broker.engine().createQueue("q");
+            broker.publish(ACKS, 100, n -> ScalingBroker.toQueue("q", 0).build());
+            ReplayRequest byTime = ReplayRequest.consumedIn(
+                    ConsumedPeriod.since(broker.core().clock().instant()));
+            broker.engine()
+                    .broker
+                    .replay()
+                    .restorePoints(Caller.management(Broker.DEFAULT_VPN))
+                    .create(RestorePointRequest.named("p"));
+
+            int single = ACKS / 100;
+            broker.drain("q", single, 1);
+            assertThat(report("record, B per single acknowledgement", (double) storedBytes(broker) / single))
+                    .isLessThan(8);
+            report("record, B on the heap after 1 %", heapBytes(broker));
+            broker.drain("q", ACKS - single, 100);
+            assertThat(report("record, B per acknowledgement, 100 per commit", (double) storedBytes(broker) / ACKS))
+                    .isLessThan(8);
+            assertThat(report("record, B on the heap after all", heapBytes(broker)))
+                    .isLessThan(16_384);
+
+            broker.reopen();
+            assertThat(report("dry run by time, s", dryRunSeconds(broker, byTime)))
+                    .isLessThan(2);
+            assertThat(report("dry run from a restore point, s", dryRunSeconds(broker, ReplayRequest.since("p"))))
+                    .isLessThan(2);
+        }
+    }
+
+    /** Waits for a checkpoint. The columns beside the content count too. */
+    private static long storedBytes(ScalingBroker broker) throws SQLException {
+        long recorded = broker.core().callOnCommitter(state -> state.acks().endOffset());
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> broker.query("SELECT SUM(LENGTH(content)) FROM ack_block") == recorded
+                        && broker.core()
+                                        .callOnCommitter(
+                                                state -> state.acks().newest("").size())
+                                == 1);
+        return broker.query("SELECT SUM(LENGTH(content) + LENGTH(vpn) + 6 * 8) FROM ack_block");
+    }
+
+    private static long heapBytes(ScalingBroker broker) {
+        return broker.core()
+                .callOnCommitter(state -> state.acks().newest("").stream()
+                        .mapToLong(block -> block.content().length)
+                        .sum());
+    }
+
+    private static double dryRunSeconds(ScalingBroker broker, ReplayRequest request) {
+        return ScalingBroker.seconds(() -> assertThat(broker.engine()
+                        .administration
+                        .replays()
+                        .preview(EndpointKind.QUEUE, "q", request)
+                        .matchingMsgs())
+                .isEqualTo(ACKS));
+    }
+
+    /** Format level 1 has the replay log without the record. One acknowledgement per commit is the most expensive case. */
+    @Test
+    void recordingTakesTheCommitterUnderTwoMicroseconds() {
+        double[] extra = IntStream.range(0, ROUNDS)
+                .mapToDouble(round -> committerMicros(FormatLevel.TWO) - committerMicros(FormatLevel.ONE))
+                .sorted()
+                .toArray();
+
+        assertThat(report("record, µs of CPU per acknowledgement", extra[ROUNDS / 2]))
+                .isLessThan(2);
+    }
+
+    private static double committerMicros(FormatLevel level) {
+        int count = ACKS / 200;
+        try (TestVpn vpn = TestVpn.start()) {
+            vpn.rows().formatLevel(level);
+            ReplayLogs.enable(vpn);
+            vpn.createQueue("q", "t");
+            IntStream.range(0, count)
+                    .forEach(n -> vpn.vpn
+                            .commit(WorkUnit.publishing(TestVpn.message("t", "")))
+                            .orThrow());
+            DeliverySession session = vpn.consume("q");
+            LongSupplier cpuNanos = () -> vpn.core()
+                    .callOnCommitter(
+                            state -> ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
+            long beforeNanos = cpuNanos.getAsLong();
+            IntStream.range(0, count).forEach(n -> vpn.acknowledge(TestVpn.next(session)));
+            return (cpuNanos.getAsLong() - beforeNanos) / 1e3 / count;
+        }
+    }
+}

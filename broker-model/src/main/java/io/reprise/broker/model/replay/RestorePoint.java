@@ -1,0 +1,26 @@
+package io.reprise.broker.model.replay;
+
+import io.reprise.broker.model.forwarding.SinceLevel;
+import java.time.Instant;
+
+/**
+ * A named position in a VPN's log, which belongs to a backup of an application's database.
+ *
+ * @param commitNo the last commit whose acknowledgements the backup contains
+ * @param endpoints those for which the point was taken
+ * @param covered whether the replay log holds everything that those endpoints have acknowledged since
+ */
+@SinceLevel(2)
+public record RestorePoint(
+        String name, Instant time, long commitNo, Source source, EndpointNames endpoints, boolean covered) {
+    /** What ties a point to its backup. The ordinal is stored. */
+    @SinceLevel(2)
+    public enum Source {
+        /** Nothing: it is the position at the time of the request. */
+        POSITION,
+        /** A {@link DeliveryPause}, during which the backup's snapshot began. */
+        PAUSE,
+        /** One consistent dump of the broker's and the application's schema. */
+        DUMP
+    }
+}

@@ -1,0 +1,60 @@
+package io.reprise.broker.model.replay;
+
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
+
+import io.reprise.broker.model.forwarding.Forwarded;
+import io.reprise.broker.model.forwarding.SinceLevel;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A VPN's restore points, and the pauses of delivery that tie them to backups. {@link ReplayRequest#since} replays from a point. An unknown
+ * name, or a pause that has ended, gives {@code NOT_FOUND}. Thread-safe.
+ */
+public interface RestorePoints {
+    /**
+     * Stores a point durably.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException {@code ALREADY_EXISTS}; {@code REPLAY_DISABLED} without a replay log; {@code
+     *     NOT_ALLOWED} if the VPN has 256 points, or the request's pause has not been seen drained
+     */
+    @Forwarded(CHANGE)
+    @SinceLevel(2)
+    RestorePoint create(RestorePointRequest request);
+
+    /** Returns all points, oldest first. */
+    @Forwarded(QUERY)
+    @SinceLevel(2)
+    List<RestorePoint> list();
+
+    /** Returns one point. */
+    @Forwarded(QUERY)
+    @SinceLevel(2)
+    RestorePoint get(String name);
+
+    /** Deletes a point. A running replay from it continues. */
+    @Forwarded(CHANGE)
+    @SinceLevel(2)
+    void delete(String name);
+
+    /** Stops new deliveries for at most {@code limit}, and returns at once. Sends and binds continue. */
+    @Forwarded(CHANGE)
+    @SinceLevel(2)
+    DeliveryPause pause(EndpointNames endpoints, Duration limit);
+
+    /** Returns a pause's state. Poll it until the pause is drained. */
+    @Forwarded(QUERY)
+    @SinceLevel(2)
+    DeliveryPause pauseStatus(String id);
+
+    /** Returns the pauses that have not ended. */
+    @Forwarded(QUERY)
+    @SinceLevel(2)
+    List<DeliveryPause> pauses();
+
+    /** Ends a pause. An endpoint delivers again when all its pauses have ended. */
+    @Forwarded(CHANGE)
+    @SinceLevel(2)
+    void resume(String id);
+}

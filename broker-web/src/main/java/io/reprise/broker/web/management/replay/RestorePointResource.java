@@ -1,0 +1,149 @@
+package io.reprise.broker.web.management.replay;
+
+import io.reprise.broker.model.replay.RestorePoint;
+import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.replay.RestorePoints;
+import io.reprise.broker.web.broker.EngineResource;
+import io.reprise.broker.web.management.RowListing;
+import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.request.JsonFields;
+import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.AttributeTable;
+import io.reprise.broker.web.semp.Columns;
+import io.reprise.broker.web.semp.ObjectQuery;
+import io.reprise.broker.web.semp.Row;
+import io.reprise.broker.web.semp.SempResponses;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.io.InputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** Creates, lists and deletes a VPN's restore points. */
+@Path("SEMP/v2")
+@Produces(MediaType.APPLICATION_JSON)
+public final class RestorePointResource extends EngineResource {
+    private static final String NAME = "restorePointName";
+    private static final String REPLACE = "replace";
+    private static final Set<String> FIELDS = Set.of(
+            VpnCall.VPN_NAME,
+            NAME,
+            REPLACE,
+            DeliveryPauseResource.ID,
+            EndpointNameFields.QUEUES,
+            EndpointNameFields.TOPIC_ENDPOINTS);
+
+    private static final AttributeTable<Observed> ATTRIBUTES = EndpointNameFields.addTo(
+            new AttributeTable<Observed>(VpnCall.VPN_NAME)
+                    .text(NAME, seen -> seen.point().name())
+                    .time("createdTime", seen -> seen.point().time())
+                    .number("age", Observed::ageSeconds)
+                    .number("commitNo", seen -> seen.point().commitNo())
+                    .text("source", seen -> seen.point().source().name().toLowerCase(Locale.ROOT))
+                    .flag("covered", seen -> seen.point().covered()),
+            seen -> seen.point().endpoints());
+
+    public static final Columns COLUMNS = ATTRIBUTES.columns();
+
+    private final InstantSource clock;
+
+    private record Observed(RestorePoint point, Instant now) {
+        long ageSeconds() {
+            return Math.max(0, Duration.between(point.time(), now).toSeconds());
+        }
+    }
+
+    public RestorePointResource(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    @GET
+    @Path("config/msgVpns/{vpn}/restorePoints")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response list(@BeanParam VpnCall call) {
+        return respondAll(call, "config");
+    }
+
+    @GET
+    @Path("monitor/msgVpns/{vpn}/restorePoints")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response monitorAll(@BeanParam VpnCall call) {
+        return respondAll(call, "monitor");
+    }
+
+    @GET
+    @Path("config/msgVpns/{vpn}/restorePoints/{name}")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response read(@BeanParam VpnCall call, @PathParam("name") String name) {
+        return respondOne(call, "config", name);
+    }
+
+    @GET
+    @Path("monitor/msgVpns/{vpn}/restorePoints/{name}")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response monitor(@BeanParam VpnCall call, @PathParam("name") String name) {
+        return respondOne(call, "monitor", name);
+    }
+
+    @POST
+    @Path("config/msgVpns/{vpn}/restorePoints")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @RolesAllowed(Roles.ADMIN)
+    public Response create(@BeanParam VpnCall call, InputStream json) {
+        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, FIELDS).takeSame(VpnCall.VPN_NAME, call.vpn());
+        fields.require(NAME, "1–100 characters");
+        RestorePointRequest request = new RestorePointRequest(
+                fields.text(NAME, "1–100 characters").orElse(""),
+                fields.flag(REPLACE).orElse(false),
+                EndpointNameFields.read(fields),
+                fields.text(DeliveryPauseResource.ID, "the id of a pause of delivery")
+                        .orElse(""));
+        fields.problems().throwIfAny();
+        return ObjectQuery.read(call.semp(), COLUMNS)
+                .respond(row(call, "config", points(call).create(request)))
+                .build();
+    }
+
+    @DELETE
+    @Path("config/msgVpns/{vpn}/restorePoints/{name}")
+    @RolesAllowed(Roles.ADMIN)
+    public Response delete(@BeanParam VpnCall call, @PathParam("name") String name) {
+        JsonFields.requireEmptyBody(call.semp().uri(), InputStream.nullInputStream());
+        points(call).delete(name);
+        return SempResponses.done(call.semp());
+    }
+
+    private Response respondAll(VpnCall call, String api) {
+        return RowListing.respond(call.semp(), COLUMNS, () -> points(call).list(), point -> row(call, api, point));
+    }
+
+    private Response respondOne(VpnCall call, String api, String name) {
+        return ObjectQuery.read(call.semp(), COLUMNS)
+                .respond(row(call, api, points(call).get(name)))
+                .build();
+    }
+
+    private RestorePoints points(VpnCall call) {
+        return replay.restorePoints(call.managementCaller());
+    }
+
+    private Row row(VpnCall call, String api, RestorePoint point) {
+        return new Row(
+                point.name(),
+                ATTRIBUTES.read(new Observed(point, clock.instant()), call.vpn()),
+                call.links(List.of(), api, "restorePoints", point.name()));
+    }
+}

@@ -1,0 +1,85 @@
+package io.reprise.broker.web.management.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RestorePointsOverHttpTest {
+    private static final String POINTS = "SEMP/v2/config/msgVpns/default/restorePoints";
+    private static final String PAUSES = "SEMP/v2/action/msgVpns/default/deliveryPauses";
+    private static final String START = "SEMP/v2/action/msgVpns/default/queues/q/startReplay";
+
+    @RegisterExtension
+    final HttpServer server = new HttpServer();
+
+    @BeforeEach
+    void prepare() {
+        server.engine().createEndpoint(EndpointKind.QUEUE, "q", "t");
+        call(
+                "PUT",
+                "SEMP/v2/config/msgVpns/default/replayLogs/all",
+                "{'ingressEnabled':true,'egressEnabled':true,'maxSpoolUsage':1}");
+    }
+
+    @Test
+    void aPointFromAPauseIsListedReplayedAndDeleted() {
+        String id = call("POST", PAUSES, "{'queueNames':['q']}").data().getString("deliveryPauseId");
+        assertThat(server.as("monitor").get(PAUSES + "/" + id).data().getString("state"))
+                .isEqualTo("paused");
+        call("POST", POINTS, "{'restorePointName':'é/1','deliveryPauseId':'" + id + "'}");
+        server.as("operator").delete(PAUSES + "/" + id);
+        server.engine().advance(Duration.ofSeconds(42));
+
+        assertThat(server.as("monitor").get(PAUSES).column("state")).isEmpty();
+        assertThat(server.as("monitor")
+                        .get(POINTS + "?where=age==42,covered==true,source==pause")
+                        .column("restorePointName"))
+                .containsExactly("é/1");
+        assertThat(server.as("monitor")
+                        .get(POINTS + "/%C3%A9%2F1")
+                        .data()
+                        .getJsonArray("queueNames")
+                        .getString(0))
+                .isEqualTo("q");
+        assertThat(call("PUT", START, "{'restorePoint':'é/1'}").status()).isEqualTo(200);
+        server.as("admin").delete(POINTS + "/%C3%A9%2F1");
+        assertThat(call("PUT", START, "{'restorePoint':'é/1'}").sempDescription())
+                .contains("does not exist");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                POINTS + "|{}|restorePointName is missing",
+                POINTS + "|{'restorePointName':'..'}|not usable",
+                POINTS + "|{'restorePointName':'a*'}|contains *",
+                POINTS + "|{'restorePointName':'a','queueNames':['typo']}|'typo' does not exist",
+                PAUSES + "|{'queueNames':'q'}|a list of strings",
+                PAUSES + "|{'queueNames':['q','typo']}|'typo' does not exist",
+                PAUSES + "|{'timeout':3601}|1–3600",
+                START + "|{'restorePoint':''}|the name of a restore point",
+                START + "|{'restorePoint':'a','consumedAfter':'-PT1S'}|either a restore point or times",
+                START + "|{'restorePoint':'a','keepBacklog':false}|always stay"
+            })
+    void aRefusalNamesItsCauseAndChangesNothing(String path, String body, String cause) {
+        assertThat(call(path.equals(START) ? "PUT" : "POST", path, body).sempDescription())
+                .contains(cause);
+
+        assertThat(server.as("monitor").get(POINTS).column("age")).isEmpty();
+        assertThat(server.as("monitor").get(PAUSES).column("state")).isEmpty();
+    }
+
+    private TestResponse call(String method, String path, String body) {
+        return server.as("admin").json(method, path, body);
+    }
+}
