@@ -14,4 +14,9 @@ final class CommandFailure extends RuntimeException {
     ExitCode exitCode() {
         return exitCode;
     }
+
+    CommandFailure followedBy(String sentence) {
+        String cause = String.valueOf(getMessage());
+        return exitCode.failure(cause + (cause.endsWith(".") ? " " : ". ") + sentence);
+    }
 }

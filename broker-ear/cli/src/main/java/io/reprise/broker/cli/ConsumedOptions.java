@@ -17,11 +17,17 @@ final class ConsumedOptions {
     @Option(names = "--consumed-before", paramLabel = "TIME", description = "Replay what was acknowledged until then.")
     private @Nullable LogPosition before;
 
+    @Option(
+            names = "--restore-point",
+            paramLabel = "NAME",
+            description = "Replay what was acknowledged since this restore point. Keeps the backlog.")
+    private @Nullable String restorePoint;
+
     @Option(names = "--accept-gap", description = "Start even if some consumed messages cannot be replayed.")
     private boolean acceptGap;
 
     boolean hasPeriod() {
-        return after != null || before != null;
+        return after != null || before != null || restorePoint != null;
     }
 
     void addTo(Map<String, Object> request) {
@@ -31,6 +37,9 @@ final class ConsumedOptions {
         if (before != null) {
             request.put("consumedBefore", before.value());
         }
+        if (restorePoint != null) {
+            request.put("restorePoint", restorePoint);
+        }
         if (acceptGap) {
             request.put("acceptGap", true);
         }
@@ -38,10 +47,12 @@ final class ConsumedOptions {
 
     /** Fails before the user is asked to confirm a start that the broker would refuse. */
     void requireNoGap(JsonObject plan) {
-        boolean applies = hasPeriod() && !acceptGap;
-        if (applies
-                && (Fields.number(plan, "missingMsgCount") > 0 || Fields.number(plan, "unrecordedBeforeTime") > 0)) {
+        if (hasPeriod() && !acceptGap && hasGap(plan)) {
             throw ExitCode.FAILED.failure(Fields.text(plan, "summary") + " Add --accept-gap to start it anyway.");
         }
+    }
+
+    static boolean hasGap(JsonObject plan) {
+        return Fields.number(plan, "missingMsgCount") > 0 || Fields.number(plan, "unrecordedBeforeTime") > 0;
     }
 }

@@ -48,6 +48,7 @@ public final class Reprise {
                     .setExpandAtFiles(false)
                     .setUsageHelpWidth(100)
                     .registerConverter(Duration.class, Durations::parse)
+                    .registerConverter(ShellCommand.class, ShellCommand::new)
                     .registerConverter(LogPosition.class, LogPosition::parse)
                     .setOut(terminal.helpWriter())
                     .setParameterExceptionHandler((invalid, unused) -> {
@@ -89,6 +90,9 @@ public final class Reprise {
                 .addSubcommand(new WatchCommand(session))
                 .addSubcommand(new SnapshotCommand(session))
                 .addSubcommand(new ReplayCommands(session))
+                .addSubcommand(
+                        new CommandLine(new RestorePointCommands(session)).addSubcommand(new BackupCommand(session)))
+                .addSubcommand(new RecoverCommand(session))
                 .addSubcommand(new CommandLine(new LogCommands(session)).addSubcommand(new LogExportCommand(session)))
                 .addSubcommand(new RetentionCommand(session))
                 .addSubcommand(new DeadLetterCommands(session))

@@ -137,6 +137,15 @@ final class Session implements AutoCloseable {
         return ContextFile.locate(variable -> setting(null, variable)).map(path -> ContextFile.read(path, terminal));
     }
 
+    /** Prepares a program that shares this command's environment, standard input and standard error. */
+    ProcessBuilder process(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectInput(ProcessBuilder.Redirect.INHERIT)
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.environment().putAll(environment);
+        return builder;
+    }
+
     Optional<String> namedUser() {
         return setting(user, "REPRISE_USER");
     }

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.replay;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.replay.BackupPosition;
 import io.reprise.broker.model.replay.DeliveryPause;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.RestorePoint;
@@ -27,6 +28,21 @@ record EngineRestorePoints(CallScope scope) implements RestorePoints {
         } else {
             createDuringPause(request);
         }
+        return get(request.name());
+    }
+
+    @Override
+    public RestorePoint createForBackup(RestorePointRequest request, BackupPosition backup) {
+        if (!request.pauseId().isEmpty()) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER,
+                    "position of a restore point",
+                    "both a pause and a backup",
+                    "one of the two");
+        }
+        BackupLocator locator = new BackupLocator(scope.core(), scope.epoch().originBits());
+        PointPosition position = EngineReplayLog.translatingReadFailures(() -> locator.locate(backup));
+        catalog().create(request, state -> position);
         return get(request.name());
     }
 

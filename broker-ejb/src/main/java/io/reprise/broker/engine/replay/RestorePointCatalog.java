@@ -9,7 +9,6 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorText;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.RestorePointRequest;
-import io.reprise.broker.model.settings.NameRule;
 import io.reprise.broker.model.store.RestorePointRow;
 import java.util.Comparator;
 import java.util.List;
@@ -21,8 +20,6 @@ import java.util.function.Function;
 /** A VPN's restore points during one ownership epoch. The committer changes them as configuration [LOG.md L6, L39]. Thread-safe. */
 public final class RestorePointCatalog {
     static final int MAX_POINTS = 256;
-
-    private static final NameRule NAME = new NameRule("restorePointName", 100);
 
     private final VpnCore core;
     private final Map<String, StoredPoint> points = new ConcurrentHashMap<>();
@@ -67,18 +64,11 @@ public final class RestorePointCatalog {
     /** @param locator runs on the committer thread, and may refuse by throwing */
     void create(RestorePointRequest request, Function<VpnState, PointPosition> locator) {
         core.formatLevel().require(FormatLevel.TWO, "A restore point");
-        requireValid(request.name());
+        request.requireValidName();
 
         core.configure(state -> planStoring(pointAt(request, locator.apply(state), state), request.replace()))
                 .await()
                 .orThrow();
-    }
-
-    private static void requireValid(String name) {
-        NAME.check(name);
-        if (name.isBlank() || name.equals(".") || name.equals("..")) {
-            throw NAME.invalidName(name, "not usable in a URL or a replay", "a name that is not blank, . or ..");
-        }
     }
 
     private StoredPoint pointAt(RestorePointRequest request, PointPosition position, VpnState state) {

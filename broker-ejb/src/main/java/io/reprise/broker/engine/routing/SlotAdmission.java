@@ -66,7 +66,7 @@ final class SlotAdmission extends Operation {
     /** Waits for the admission. If it comes too late, nobody can write the slot, and the lease expires. */
     SlotLease awaitLease() {
         await().orThrow();
-        return leases.grant(claim, Objects.requireNonNull(unit));
+        return leases.grant(claim, Objects.requireNonNull(unit), work.acknowledgements());
     }
 
     @Override

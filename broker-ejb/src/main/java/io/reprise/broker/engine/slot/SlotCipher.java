@@ -1,8 +1,11 @@
 package io.reprise.broker.engine.slot;
 
+import io.reprise.broker.engine.store.SlotStore;
 import io.reprise.broker.model.spi.SlotLease;
+import io.reprise.broker.model.spi.SlotTrailer;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.crypto.AEADBadTagException;
@@ -29,8 +32,28 @@ final class SlotCipher {
         this.key = new SecretKeySpec(key, "AES");
     }
 
+    /** Reads or creates the VPN's key. */
+    static SlotCipher of(SlotStore store) {
+        return new SlotCipher(store.key(randomKey()));
+    }
+
+    static byte[] randomKey() {
+        byte[] key = new byte[KEY_BYTES];
+        new SecureRandom().nextBytes(key);
+        return key;
+    }
+
     byte[] seal(SlotLease.Id lease, long sequence, SlotUnit unit) {
-        byte[] plain = unit.encode();
+        return encrypt(lease, sequence, unit.encode());
+    }
+
+    /** Stamps are positive, so the negated one gives the receipt a nonce that no unit has. */
+    byte[] seal(SlotLease.Id lease, long sequence, SlotUnit unit, SlotReceipt receipt) {
+        byte[] sealed = encrypt(new SlotLease.Id(lease.slot(), -lease.stamp()), sequence, receipt.encode());
+        return new SlotTrailer(lease.stamp(), sealed).appendTo(seal(lease, sequence, unit));
+    }
+
+    private byte[] encrypt(SlotLease.Id lease, long sequence, byte[] plain) {
         byte[] sealed = new byte[Long.BYTES + plain.length + TAG_BYTES];
         ByteBuffer.wrap(sealed).putLong(lease.stamp());
         try {
@@ -46,12 +69,26 @@ final class SlotCipher {
     /** Returns null unless this VPN sealed the unit for this lease and sequence. */
     @Nullable
     SlotUnit open(SlotLease.Id lease, long sequence, byte[] sealed) {
-        if (sealed.length < Long.BYTES + TAG_BYTES) {
+        int length = sealed.length
+                - SlotTrailer.of(sealed).map(SlotTrailer::sizeBytes).orElse(0);
+        byte[] plain = lease.stamp() > 0 ? decrypt(lease, sequence, sealed, length) : null;
+        return plain == null ? null : SlotUnit.decode(plain);
+    }
+
+    /** Returns null unless this VPN sealed the receipt for this slot and sequence. */
+    @Nullable
+    SlotReceipt openReceipt(long slot, long sequence, byte[] sealed) {
+        long stamp = sealed.length < Long.BYTES ? 0 : ByteBuffer.wrap(sealed).getLong();
+        byte[] plain = stamp < 0 ? decrypt(new SlotLease.Id(slot, stamp), sequence, sealed, sealed.length) : null;
+        return plain == null ? null : SlotReceipt.decode(plain);
+    }
+
+    private byte @Nullable [] decrypt(SlotLease.Id lease, long sequence, byte[] sealed, int length) {
+        if (length < Long.BYTES + TAG_BYTES) {
             return null;
         }
         try {
-            return SlotUnit.decode(cipher(Cipher.DECRYPT_MODE, lease, sequence)
-                    .doFinal(sealed, Long.BYTES, sealed.length - Long.BYTES));
+            return cipher(Cipher.DECRYPT_MODE, lease, sequence).doFinal(sealed, Long.BYTES, length - Long.BYTES);
         } catch (AEADBadTagException forged) {
             return null;
         } catch (GeneralSecurityException e) {

@@ -9,6 +9,7 @@ import io.reprise.broker.engine.store.FencedException;
 import io.reprise.broker.engine.store.SlotStore;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -131,10 +132,19 @@ public final class SlotLeases implements BackgroundTask {
     }
 
     /** Returns what the application needs to write the slot of an open lease. */
-    public SlotLease grant(SlotClaim claim, SlotUnit unit) {
+    public SlotLease grant(SlotClaim claim, SlotUnit unit, List<EngineDelivery> deliveries) {
         long sequence = claim.slot.resolved().sequence();
-        return pool.procedure()
-                .lease(claim.id, claim.slot.epoch(), sequence, pool.cipher().seal(claim.id, sequence, unit));
+        boolean recordsAcks =
+                core.directory().replayLog() != null && core.formatLevel().allows(FormatLevel.TWO);
+        byte[] content = recordsAcks && !deliveries.isEmpty()
+                ? pool.cipher()
+                        .seal(
+                                claim.id,
+                                sequence,
+                                unit,
+                                SlotReceipt.of(core.summary().lastCommitNo(), deliveries))
+                : pool.cipher().seal(claim.id, sequence, unit);
+        return pool.procedure().lease(claim.id, claim.slot.epoch(), sequence, content);
     }
 
     /** Implements {@code VpnSpi.completeSlot}. */

@@ -58,7 +58,7 @@ final class SlotPool {
     SlotCipher cipher() {
         SlotCipher known = cipher;
         if (known == null) {
-            known = new SlotCipher(store.key(randomKey()));
+            known = SlotCipher.of(store);
             cipher = known;
         }
         return known;
@@ -77,14 +77,8 @@ final class SlotPool {
     /** Creates or repairs the procedure if it is unknown or in doubt, and does not work. */
     void checkProcedure(boolean always) {
         if (procedureInDoubt.compareAndSet(true, false) || always || procedure == null) {
-            procedure = store.procedure(randomKey());
+            procedure = store.procedure(SlotCipher.randomKey());
         }
-    }
-
-    private byte[] randomKey() {
-        byte[] key = new byte[SlotCipher.KEY_BYTES];
-        random.nextBytes(key);
-        return key;
     }
 
     /** Returns an unpredictable number above 0. */

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
 import io.reprise.broker.model.spi.SlotLease;
+import io.reprise.broker.model.spi.SlotTrailer;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -34,5 +35,19 @@ class SlotCipherTest {
         assertThat(cipher.open(LEASE, 2, sealed)).isNull();
         assertThat(cipher.open(new SlotLease.Id(8, 9), 1, sealed)).isNull();
         assertThat(new SlotCipher(otherKey).open(LEASE, 1, sealed)).isNull();
+    }
+
+    @Test
+    void aReceiptOpensWithoutItsUnitAndCannotStandInForOne() {
+        SlotReceipt receipt = new SlotReceipt(300, List.of(new SlotReceipt.Ack(1, 9), new SlotReceipt.Ack(2, 3)));
+        byte[] content = cipher.seal(LEASE, 1, UNIT, receipt);
+        byte[] sealed = SlotTrailer.of(content).orElseThrow().sealedReceipt();
+
+        assertThat(receipt.encode()).asHexString().isEqualTo("AC02020112020B");
+        assertThat(cipher.open(LEASE, 1, content)).usingRecursiveComparison().isEqualTo(UNIT);
+        assertThat(cipher.openReceipt(7, 1, sealed)).isEqualTo(receipt);
+        assertThat(cipher.openReceipt(7, 2, sealed)).isNull();
+        assertThat(cipher.openReceipt(7, 1, cipher.seal(LEASE, 1, UNIT))).isNull();
+        assertThat(cipher.open(new SlotLease.Id(7, -9), 1, sealed)).isNull();
     }
 }

@@ -23,6 +23,11 @@ public interface RestorePoints {
     @SinceLevel(2)
     RestorePoint create(RestorePointRequest request);
 
+    /** Like {@link #create}, at the position of a dump. Throws {@code INVALID_PARAMETER} if that is of another database. */
+    @Forwarded(CHANGE)
+    @SinceLevel(2)
+    RestorePoint createForBackup(RestorePointRequest request, BackupPosition backup);
+
     /** Returns all points, oldest first. */
     @Forwarded(QUERY)
     @SinceLevel(2)

@@ -62,6 +62,9 @@ final class RestorePointOperations {
                         .text(
                                 "deliveryPauseId",
                                 "Takes the position and the endpoints from this pause, which must still hold.")
+                        .text(
+                                "backupPosition",
+                                "Takes the position that `reprise restore-point backup` read from a dump.")
                         .required("restorePointName")));
         schemas.put(
                 "PauseDelivery",

@@ -80,7 +80,7 @@ public final class Cli {
         }
     }
 
-    Result pipe(String input, String command) {
+    public Result pipe(String input, String command) {
         return run(input.getBytes(UTF_8), new ByteArrayOutputStream(), command);
     }
 

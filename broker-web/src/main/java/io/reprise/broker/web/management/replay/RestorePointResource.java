@@ -1,5 +1,6 @@
 package io.reprise.broker.web.management.replay;
 
+import io.reprise.broker.model.replay.BackupPosition;
 import io.reprise.broker.model.replay.RestorePoint;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.replay.RestorePoints;
@@ -30,6 +31,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 /** Creates, lists and deletes a VPN's restore points. */
@@ -37,11 +39,13 @@ import java.util.Set;
 @Produces(MediaType.APPLICATION_JSON)
 public final class RestorePointResource extends EngineResource {
     private static final String NAME = "restorePointName";
+    private static final String BACKUP = "backupPosition";
     private static final String REPLACE = "replace";
     private static final Set<String> FIELDS = Set.of(
             VpnCall.VPN_NAME,
             NAME,
             REPLACE,
+            BACKUP,
             DeliveryPauseResource.ID,
             EndpointNameFields.QUEUES,
             EndpointNameFields.TOPIC_ENDPOINTS);
@@ -111,9 +115,16 @@ public final class RestorePointResource extends EngineResource {
                 EndpointNameFields.read(fields),
                 fields.text(DeliveryPauseResource.ID, "the id of a pause of delivery")
                         .orElse(""));
+        Optional<BackupPosition> backup = fields.read(
+                BACKUP,
+                "a position that 'reprise restore-point backup' read from a dump",
+                value -> BackupPosition.parse(String.valueOf(value)).orElse(null));
         fields.problems().throwIfAny();
+        RestorePoint created = backup.isPresent()
+                ? points(call).createForBackup(request, backup.get())
+                : points(call).create(request);
         return ObjectQuery.read(call.semp(), COLUMNS)
-                .respond(row(call, "config", points(call).create(request)))
+                .respond(row(call, "config", created))
                 .build();
     }
 

@@ -1,6 +1,7 @@
 package io.reprise.broker.it.run;
 
 import io.reprise.broker.it.server.WildFlyServer;
+import io.reprise.broker.it.suite.BrokerDatabase;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SubjectClient;
 import java.io.PrintStream;
@@ -8,8 +9,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the demonstration. Two beans receive a week of earthquakes as they are published, and a third joins late and
- * gets a full replay. Then a misspelt subscription is corrected, and a live subscriber receives last values.
+ * Runs the demonstration. Two beans receive a week of earthquakes as they are published. A table of them is destroyed and
+ * recovered, and a bean that joins late gets a full replay. Then a misspelt subscription is corrected, and a live subscriber receives last values.
  */
 final class Demonstration {
 
@@ -18,16 +19,23 @@ final class Demonstration {
     private final ReplayLogStep log;
     private final MessageHistoryStep history;
     private final PublishingStep publishing;
+    private final RecoveryStep recovery;
     private final LateJoinerStep lateJoining;
     private final SubscriptionCorrectionStep correction;
     private final StockTicker stocks;
 
-    Demonstration(WildFlyServer server, RepriseClient client, SubjectClient subjects, MessageOutput output) {
+    Demonstration(
+            WildFlyServer server,
+            BrokerDatabase database,
+            RepriseClient client,
+            SubjectClient subjects,
+            MessageOutput output) {
         DemonstrationClient calls = new DemonstrationClient(server.httpUri());
         this.out = output.out();
         this.log = new ReplayLogStep(client, out);
         this.history = new MessageHistoryStep(client, out);
         this.publishing = new PublishingStep(calls, output);
+        this.recovery = new RecoveryStep(server.management(), client, new EarthquakeTable(database), out);
         this.lateJoining = new LateJoinerStep(server.management(), client, calls, output);
         this.correction = new SubscriptionCorrectionStep(client, out);
         this.stocks = new StockTicker(subjects, output);
@@ -37,6 +45,7 @@ final class Demonstration {
         Counts counts = new Counts();
         Step.run("create the replay log", log::enable);
         Step.run("switch the message history on", history::enable);
+        Step.run("prepare the recovery", recovery::prepare);
         Step.run("prepare the late joiner", lateJoining::prepare);
         Step.run("prepare the correction", correction::prepare);
         Runnable publish = () -> publishing.run(runId, counts);
@@ -45,6 +54,7 @@ final class Demonstration {
         } else {
             Step.run("publish the earthquakes during a failover", () -> failover.during(publish, counts));
         }
+        Step.run("destroy and recover a table", () -> recovery.run(counts));
         Step.run("replay to the late joiner", () -> lateJoining.run(runId, counts));
         Step.run("correct a subscription", () -> correction.run(counts));
         Step.run("show the stock prices", () -> stocks.run(counts));

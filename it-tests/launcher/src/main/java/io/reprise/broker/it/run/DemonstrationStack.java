@@ -3,14 +3,17 @@ package io.reprise.broker.it.run;
 import io.reprise.broker.it.demo.AllEarthquakes;
 import io.reprise.broker.it.demo.ClusterReceipts;
 import io.reprise.broker.it.demo.DemonstrationArchive;
+import io.reprise.broker.it.demo.EarthquakeRecorder;
 import io.reprise.broker.it.demo.ReceiptCollector;
 import io.reprise.broker.it.demo.StrongEarthquakes;
+import io.reprise.broker.it.server.ApplicationDatasource;
 import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.server.ClusterNode;
 import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.ServerSettings;
 import io.reprise.broker.it.server.WildFlyCluster;
 import io.reprise.broker.it.server.WildFlyServer;
+import io.reprise.broker.it.suite.BrokerDatabase;
 import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SubjectClient;
@@ -72,7 +75,12 @@ final class DemonstrationStack {
             WildFlyServer startedServer, WebArchive application, @Nullable Failover failover, RunOptions options) {
         RepriseClient client = Step.get("deploy the demonstration", () -> deploy(startedServer, application));
         SubjectClient subjects = new SubjectClient(startedServer.httpUri(), ADMIN.name(), ADMIN.password());
-        return new Demonstration(startedServer, client, subjects, new MessageOutput(out, options.verbose()))
+        return new Demonstration(
+                        startedServer,
+                        Objects.requireNonNull(database).access(),
+                        client,
+                        subjects,
+                        new MessageOutput(out, options.verbose()))
                 .runAndVerify(failover);
     }
 
@@ -191,14 +199,18 @@ final class DemonstrationStack {
 
     private static ServerSettings settings(
             RunOptions options, RunDatabase database, String folder, String transactionNodeId) {
+        BrokerDatabase access = database.access();
+        ApplicationDatasource earthquakes = new ApplicationDatasource(
+                EarthquakeRecorder.DATASOURCE,
+                ApplicationDatasource.Kind.LAST_RESOURCE,
+                access.url(),
+                access.user(),
+                access.password());
         return ServerSettings.in(options.data().resolve(folder))
-                .withConfiguration(ServerConfiguration.replacingArtemis())
+                .withConfiguration(ServerConfiguration.replacingArtemis().with(earthquakes))
                 .withData(options.data().resolve(folder + "-data"), transactionNodeId)
                 .withJavaOptions(options.serverOptions())
-                .withDatabase(
-                        database.access().url(),
-                        database.access().user(),
-                        database.access().password())
+                .withDatabase(access.url(), access.user(), access.password())
                 .withUser(ADMIN);
     }
 

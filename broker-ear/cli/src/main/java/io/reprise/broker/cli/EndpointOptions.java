@@ -1,0 +1,27 @@
+package io.reprise.broker.cli;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** The options that name an application's endpoints. */
+final class EndpointOptions {
+
+    @Option(names = "--queue", paramLabel = "QUEUE", description = "A queue that the application consumes. Repeatable.")
+    List<String> queues = new ArrayList<>();
+
+    @Option(
+            names = "--topic-endpoint",
+            paramLabel = "NAME",
+            description = "A durable topic endpoint that it consumes. Repeatable.")
+    List<String> topicEndpoints = new ArrayList<>();
+
+    List<Endpoint> list() {
+        return Stream.concat(
+                        queues.stream().map(name -> new Endpoint(Endpoint.Kind.QUEUE, name)),
+                        topicEndpoints.stream().map(name -> new Endpoint(Endpoint.Kind.TOPIC_ENDPOINT, name)))
+                .distinct()
+                .toList();
+    }
+}

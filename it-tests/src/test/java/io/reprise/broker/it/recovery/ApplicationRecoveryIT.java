@@ -1,0 +1,168 @@
+package io.reprise.broker.it.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.it.cli.Cli;
+import io.reprise.broker.it.suite.SharedBroker;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.as.arquillian.api.ServerSetup;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.EmptyAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands of docs/recovery.md, on beans that are at work. {@link RecoveryCampaignIT} is the long form. */
+@ArquillianTest
+@ServerSetup(SharedBroker.class)
+@RunAsClient
+@Tag("system")
+class ApplicationRecoveryIT {
+
+    private static final Pattern BLOCK = Pattern.compile("```sh\\n(.*?)```", Pattern.DOTALL);
+    private static final String XA = XaBooking.NAME;
+
+    @TempDir
+    private static Path folder;
+
+    @SuppressWarnings("NullAway.Init")
+    private static Bookings bookings;
+
+    @Deployment(testable = false)
+    static WebArchive nothing() {
+        return ShrinkWrap.create(WebArchive.class, "recovery.war")
+                .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml");
+    }
+
+    @BeforeAll
+    static void deploy() throws Exception {
+        bookings = new Bookings(SharedBroker.httpUri(), SharedBroker.database(), folder);
+        SharedBroker.management().deploy(Bookings.application());
+        bookings.send(20);
+        bookings.assertTablesEqual();
+    }
+
+    @AfterAll
+    static void undeploy() {
+        SharedBroker.management().undeploy(Bookings.ARCHIVE);
+        bookings.close();
+    }
+
+    @Test
+    void backupsUnderLoadRollForwardExactlyAndInAnyOrder() {
+        BackupRounds rounds = new BackupRounds(bookings);
+
+        rounds.run("first", () -> {});
+        rounds.run("second", () -> {});
+        rounds.recover("first");
+        rounds.recover("second");
+
+        assertThat(rounds.redone.sum()).isPositive();
+    }
+
+    @Test
+    void theManualsProceduresRecoverTheTables() throws Exception {
+        List<String> blocks = BLOCK.matcher(Files.readString(Path.of("..", "docs", "recovery.md")))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+        assertThat(blocks).hasSize(5);
+
+        for (String block : blocks) {
+            bookings.send(15);
+            runInShell(block.replaceAll("\\b(shop|orders)\\b", block.contains("tuesday") ? SharedBooking.NAME : XA)
+                    .replace("--broker-schema reprise", "--broker-schema " + bookings.brokerSchema()));
+            bookings.assertTablesEqual();
+        }
+    }
+
+    private static void runInShell(String script) throws Exception {
+        ProcessBuilder builder = new ProcessBuilder("sh", "-ec", script)
+                .directory(folder.toFile())
+                .redirectErrorStream(true);
+        builder.environment().putAll(bookings.environment);
+        Process shell = builder.start();
+        String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(shell.waitFor()).as(script + output).isZero();
+    }
+
+    @Test
+    void aBackupThatFailsOrHangsLeavesNoPointAndDeliveryResumes() {
+        Cli cli = bookings.cli;
+        String dump = "restore-point backup broken --dump-program " + folder.resolve("mariadb-dump") + " --output "
+                + folder.resolve("broken") + " --schema " + XA;
+
+        assertThat(cli.run("restore-point create broken --timeout 1h --exec", "exit 3")
+                        .failed(1))
+                .contains("exit code 3", "No restore point");
+        assertThat(cli.run("restore-point create broken --timeout 1s --exec", "sleep 600")
+                        .failed(1))
+                .contains("--timeout");
+        assertThat(cli.run("restore-point create", "bro*ken", "--exec", "exit 3")
+                        .failed(2))
+                .contains("bro*ken");
+        assertThat(cli.run(dump + " --broker-schema absent").failed(1)).contains("Nothing was stored");
+        assertThat(cli.run(dump + " --broker-schema " + ReferenceBooking.NAME).failed(1))
+                .contains("--broker-schema");
+
+        assertThat(folder.resolve("broken")).isEmptyDirectory();
+        assertThat(cli.run("restore-point list").ok()).doesNotContain("broken");
+        bookings.send(5);
+        bookings.assertTablesEqual();
+    }
+
+    @Test
+    void aFailedRestoreLeavesDeliveryStoppedUntilTheRecoveryIsRepeated() {
+        Cli cli = bookings.cli;
+        String point = "again-" + XA;
+        bookings.backUp(XA, "again");
+        bookings.send(5);
+        bookings.assertTablesEqual();
+
+        assertThat(cli.run("recover " + point + " --restored").failed(1)).contains("is not stopped");
+        assertThat(cli.run("recover " + point + " --exec false").failed(2)).contains("--yes");
+        assertThat(cli.run("recover " + point + " --yes --exec false").failed(1))
+                .contains("stays stopped");
+        assertThat(cli.run("queue show --json " + XA).ok()).contains("\"egressEnabled\":false");
+
+        assertThat(bookings.recover(XA, "again")).isPositive();
+        bookings.assertTablesEqual();
+    }
+
+    @Test
+    void aPointIsReplayedOnlyToNamedQueuesAndAGapIsRefusedBeforeDeliveryStops() {
+        Cli cli = bookings.cli;
+        cli.run("queue create plain").ok();
+        cli.run("restore-point create whole").ok();
+        cli.run("publish --queue plain logged").ok();
+        bookings.client.changeReplayLog("recovery", Map.of("ingressEnabled", false));
+        cli.run("publish --queue plain unlogged").ok();
+        bookings.client.changeReplayLog("recovery", Map.of("ingressEnabled", true));
+        cli.run("consume plain --count 2").ok();
+
+        assertThat(cli.run("restore-point create whole").failed(1)).contains("--replace");
+        assertThat(cli.run("recover whole --dry-run").failed(2)).contains("--queue");
+        assertThat(cli.run("recover whole --queue plain --dry-run").ok())
+                .containsPattern("plain +1 +0 +1")
+                .contains("outputs again");
+        assertThat(cli.run("recover whole --queue plain --pause --yes").failed(1))
+                .contains("--accept-gap");
+        cli.run("replay start plain --restore-point whole --accept-gap").ok();
+        assertThat(cli.run("consume plain --count 1").ok()).isEqualTo("logged\n");
+
+        cli.run("recover whole --queue plain --accept-gap --exec true --no-wait --rate 100 --yes")
+                .ok();
+        assertThat(cli.run("consume plain --count 1").ok()).isEqualTo("logged\n");
+    }
+}
