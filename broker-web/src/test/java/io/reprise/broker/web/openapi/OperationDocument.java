@@ -67,7 +67,7 @@ final class OperationDocument {
     }
 
     private String id() {
-        if (method.isSemp()) {
+        if (method.isSemp() && description.id().isEmpty()) {
             return OperationId.of(method.verb(), variant.path());
         }
         String methodName = method.method().getName();
