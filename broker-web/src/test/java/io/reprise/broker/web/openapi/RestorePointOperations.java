@@ -57,7 +57,8 @@ final class RestorePointOperations {
         schemas.put(
                 "CreateRestorePoint",
                 withEndpoints(Fields.of("A restore point to create.")
-                        .text("msgVpnName", "The VPN of the path, if given.").text("restorePointName", "Its name, of 1–100 characters.")
+                        .text("msgVpnName", "The VPN of the path, if given.")
+                        .text("restorePointName", "Its name, of 1–100 characters.")
                         .flag("replace", "Moves an existing point of this name.")
                         .text(
                                 "deliveryPauseId",
