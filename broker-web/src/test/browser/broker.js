@@ -3,12 +3,15 @@ export const ROOT = process.env.REPRISE_URL;
 export const password = (user) => process.env[`REPRISE_PASSWORD_${user}`];
 
 /** Calls the API as the administrator, independently of the browser. */
-export async function call(method, path, body, type = "application/json", more = {}) {
+export async function request(method, path, body, type = "application/json", more = {}) {
   const headers = { Authorization: `Basic ${btoa(`admin:${password("admin")}`)}`, "Content-Type": type, ...more };
   const response = await fetch(`${ROOT}/${path}`, { method, headers, body });
   if (!response.ok) throw new Error(`${method} ${path}: ${await response.text()}`);
-  return (await response.json()).data;
+  return response;
 }
+
+/** Returns the `data` of the answer. */
+export const call = async (...args) => (await (await request(...args)).json()).data;
 
 export const monitor = (path) => call("GET", `SEMP/v2/monitor/msgVpns/default/${path}`);
 

@@ -14,6 +14,7 @@ import { ID_COLUMN, openMessage } from "../messages/detail.js";
 import { MessageSearch, searchQuery } from "../messages/search.js";
 import { Collection } from "../objects/collection.js";
 import { createButton, deleteButton, editButton } from "../objects/editor.js";
+import { RestorePoints } from "./points.js";
 import { ReplayProgress, RunningReplays } from "./progress.js";
 import { StartReplay } from "./start.js";
 
@@ -40,6 +41,7 @@ export function Replay({ name }) {
     const tabs = {
       timeline: { title: "Timeline", view: () => [h(StartReplay, { log }), h(RunningReplays, null)] },
       messages: { title: "Logged messages", view: () => h(LoggedMessages, { path: pathOf(log) }) },
+      points: { title: "Restore points", view: () => h(RestorePoints, null) },
       filters: { title: "Filters", view: () => filters(log) },
     };
     return [usage(log), h(Tabs, { base: ["replay"], current: name, tabs })];

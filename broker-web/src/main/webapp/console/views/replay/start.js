@@ -11,6 +11,7 @@ import { localInput, number, plural, time } from "../../ui/format.js";
 import { Card, code, facts, notice, stats } from "../../ui/layout.js";
 import { confirmChange } from "../../ui/overlays.js";
 import { isReplaying } from "../endpoints/status.js";
+import { acceptGapField, hasGap } from "./gap.js";
 import { Timeline } from "./timeline.js";
 
 const PRESET_SECONDS = { "Last 15 minutes": 900, "Last hour": 3600, "Last 24 hours": 86_400, "Whole log": undefined };
@@ -25,6 +26,7 @@ const seconds = (text = "") => (/^\d{1,11}$/.test(text) ? Number(text) : undefin
 export function StartReplay({ log, target }) {
   const { query } = route.value;
   const [from, to, since] = [seconds(query.from), seconds(query.to), seconds(query.since)];
+  const byConsumption = query.by === "consumed" && !query.after;
   const [preset, setPreset] = useState(from || to || query.after ? "" : "Whole log");
   // The time fields are recreated after a pick. Writing to them while the user types would reset their segments.
   const [picks, setPicks] = useState(0);
@@ -50,13 +52,14 @@ export function StartReplay({ log, target }) {
   /** @param {Row} values */
   function onSubmit({ collection, name, rate, selector, backlog }) {
     // The broker rejects a start before the log was created. Here that simply means from the beginning.
-    const start = query.after ? { afterMsg: query.after } : from && from > log.createdTime ? { fromTime: from } : {};
+    const fromTime = from && from > log.createdTime ? from : undefined;
+    const published = { ...(query.after ? { afterMsg: query.after } : { fromTime }), toTime: to };
+    const consumed = { consumedAfter: from, consumedBefore: to ?? (from ? undefined : serverNow() + 1) };
     const request = {
-      ...start,
-      toTime: to,
+      ...(byConsumption ? consumed : published),
       ratePerSecond: Number(rate),
       selector: selector.trim() || undefined,
-      keepBacklog: backlog === "keep",
+      keepBacklog: byConsumption || backlog === "keep",
     };
     return preview(target ?? { collection, name }, request);
   }
@@ -88,7 +91,15 @@ export function StartReplay({ log, target }) {
         }),
         h(Field, { label: "Messages per second", name: "rate", type: "number", min: 1, placeholder: "No limit" }),
         !target && h(EndpointPicker, null),
-        h(Scope, null),
+        !query.after &&
+          h(Field, {
+            label: "Select by the time of",
+            options: { published: "Publication", consumed: "Consumption" },
+            help: "Consumption repeats what this endpoint acknowledged.",
+            value: byConsumption ? "consumed" : "published",
+            onChange: (/** @type {Event} */ event) => setQuery({ by: valueOf(event) }),
+          }),
+        h(Scope, { alwaysKeeps: byConsumption }),
       ),
     ),
   );
@@ -111,8 +122,11 @@ function TimeField({ label, help, initial, onEdit }) {
   });
 }
 
-/** As in the API, a selector keeps the backlog unless the user chooses otherwise. */
-function Scope() {
+/**
+ * As in the API, a selector keeps the backlog unless the user chooses otherwise.
+ * @param {{alwaysKeeps: boolean}} props
+ */
+function Scope({ alwaysKeeps }) {
   const [hasSelector, setHasSelector] = useState(false);
   const [chosen, setChosen] = useState("");
   return [
@@ -127,7 +141,8 @@ function Scope() {
       label: "Waiting messages",
       name: "backlog",
       options: { replace: "Replace them", keep: "Keep them" },
-      value: chosen || (hasSelector ? "keep" : "replace"),
+      disabled: alwaysKeeps,
+      value: alwaysKeeps ? "keep" : chosen || (hasSelector ? "keep" : "replace"),
       onChange: (/** @type {Event} */ event) => setChosen(valueOf(event)),
     }),
   ];
@@ -172,19 +187,26 @@ async function preview({ collection, name }, request) {
   const progress = link([collection, name, "replay"], route.value.query);
   const [counts, endpoint] = await Promise.all([act(path, "startReplay", { ...request, dryRun: true }), read(path)]);
   const lost = counts.discardedMsgCount;
+  const { consumedAfter, consumedBefore } = request;
+  const byConsumption = Boolean(consumedAfter || consumedBefore);
   const body = [
     stats({
-      "In the range": number(counts.loggedMsgCount),
+      ...(byConsumption
+        ? { "Missing from the log": number(counts.missingMsgCount) }
+        : { "In the range": number(counts.loggedMsgCount) }),
       "To be replayed": number(counts.matchingMsgCount),
       ...(request.keepBacklog ? { Kept: number(counts.keptMsgCount) } : { "Never delivered": number(lost) }),
     }),
-    notice(lost > 0 ? "bad" : "neutral", counts.summary),
+    notice(lost > 0 || hasGap(counts) ? "bad" : "neutral", counts.summary),
     facts({
       "First message": time(counts.fromTime),
-      End: request.toTime ? time(request.toTime) : "The newest message",
+      End: !byConsumption && (request.toTime ? time(request.toTime) : "The newest message"),
+      "Consumed after": consumedAfter && time(consumedAfter),
+      "Consumed before": consumedBefore && time(consumedBefore),
       Selector: request.selector && code(request.selector),
     }),
     counts.matchingMsgCount === 0 &&
+      !byConsumption &&
       notice(
         "warning",
         `No message in this range matches the endpoint's subscriptions${request.selector ? " and the selector" : ""}` +
@@ -192,10 +214,11 @@ async function preview({ collection, name }, request) {
       ),
     isReplaying(endpoint) && notice("warning", "This cancels the replay that is running."),
     counts.topicFilterRemark && notice("info", counts.topicFilterRemark),
+    hasGap(counts) && acceptGapField(),
     lost > 0 && h(Field, { type: "checkbox", required: true, label: `Discard ${plural(lost, "message")}` }),
   ];
   async function run() {
-    await act(path, "startReplay", request);
+    await act(path, "startReplay", { ...request, acceptGap: hasGap(counts) });
     location.assign(progress);
     return `Started a replay to ${name}.`;
   }

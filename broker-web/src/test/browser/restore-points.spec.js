@@ -1,0 +1,67 @@
+import { expect } from "@playwright/test";
+import { call, createQueue, monitor, publish, request } from "./broker.js";
+import { test } from "./console.js";
+
+const CONSUMERS = "rest/v1/default/QUEUE/bookkeeping/consumers";
+
+/** Receives one message. The returned function acknowledges it. */
+async function receive(expected) {
+  const consumer = `${CONSUMERS}/${(await (await request("POST", CONSUMERS, "{}")).json()).consumerId}`;
+  const { messages } = await (await request("POST", `${consumer}/messages`, "{}")).json();
+  expect(JSON.stringify(messages)).toContain(expected);
+  return async () => {
+    await request("POST", `${consumer}/settlements`, JSON.stringify({ accept: [messages[0].token] }));
+    await request("DELETE", consumer);
+  };
+}
+
+const consume = (expected) => receive(expected).then((acknowledge) => acknowledge());
+
+test("a guided recovery waits for open work, and redoes what was consumed since a restore point", async ({
+  ui,
+  page,
+}) => {
+  await createQueue("bookkeeping", "bookkeeping");
+  for (const text of ["in the backup", "lost work"]) await publish("bookkeeping", text, "text/plain");
+  await consume("in the backup");
+  await ui.signIn("admin", "replay/points");
+  await ui.button("Create restore point").click();
+  await ui.field("Name").fill("nightly");
+  await ui.confirm("Create");
+  await expect(ui.row("nightly")).toContainText("Covered");
+  await ui.inspect("restore-points");
+  const acknowledge = await receive("lost work");
+
+  await ui.link("Recover").click();
+  await ui.field("Queues").fill("bookkeeping");
+  await ui.button("Show what is redone").click();
+  const pause = page.waitForResponse(/deliveryPauses\/./);
+  await ui.button("Stop delivery").click();
+  expect((await (await pause).json()).data.state).toBe("draining");
+  await acknowledge();
+  await ui.sees("Step 3 of 4");
+  await page.reload();
+  await expect(ui.row("bookkeeping").locator("td")).toHaveText(["bookkeeping", "1", "0", "0"]);
+  await ui.inspect("recovery", { phone: true });
+  await ui.field("The database has been restored").check();
+  await ui.button("Replay and resume").click();
+  await expect.poll(async () => (await monitor("queues/bookkeeping")).egressEnabled).toBe(true);
+  await consume("lost work");
+  await ui.link("Done").click();
+  await ui.button("Delete", ui.row("nightly")).click();
+  await ui.confirm("Delete");
+  await ui.sees("No restore points");
+
+  await ui.open("queues/bookkeeping/replay");
+  await ui.field("Select by the time of").selectOption("Consumption");
+  await ui.button("Last 24 hours").click();
+  await ui.button("Preview replay").click();
+  await expect(ui.stat("To be replayed")).toHaveText("2");
+  await expect(ui.dialog).toContainText("recorded only from");
+  await ui.field("Replay without the missing messages").check();
+  await ui.confirm("Start replay");
+  await ui.sees("2 replayed");
+
+  await page.close();
+  await call("DELETE", "SEMP/v2/config/msgVpns/default/queues/bookkeeping");
+});
