@@ -24,7 +24,7 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
  * per point. Without points it does nothing. Thread-safe; only {@link #risk} and {@link #firstNeededCommitNo} never wait for the database.
  */
 final class PointCoverage implements BackgroundTask {
-    /** The share of the log's quota that the newest point may need without an alarm. Trimming begins at 90 %. */
+    /** The share of the log's quota, and of its age limit, that the newest point may need without an alarm. */
     private static final int WARNING_PERCENT = 70;
 
     private final VpnCore core;
@@ -152,6 +152,12 @@ final class PointCoverage implements BackgroundTask {
         }
         LoggedIndex index = core.entries().logged();
         long oldestMsgId = Math.min(needsOf(newest).oldestMsgId, newest.lastMsgId() + 1);
+        long warningAgeMillis = log.settings().maxMsgAge().toMillis() * WARNING_PERCENT / 100;
+        if (warningAgeMillis > 0
+                && index.olderThan(core.clock().millis() - warningAgeMillis).throughMsgId() >= oldestMsgId) {
+            return "the oldest message since " + newest.label() + " has reached " + WARNING_PERCENT
+                    + " % of the replay log's maxMsgAge";
+        }
         long neededBytes = index.sizeBytes() - index.entirelyBelow(oldestMsgId).sizeBytes();
         long percent = 100 * neededBytes / Math.max(1, log.settings().maxSpoolBytes());
         return percent < WARNING_PERCENT

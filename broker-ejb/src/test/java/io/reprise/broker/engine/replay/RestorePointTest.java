@@ -143,6 +143,20 @@ class RestorePointTest extends RestorePointFixture {
     }
 
     @Test
+    void theAlarmAlsoComesBeforeTheAgeLimit() {
+        ReplayLogSettings log =
+                broker.administration().replayLogView().orElseThrow().settings();
+        broker.administration().changeReplayLog(ReplayLogs.NAME, log.with(ReplayLogAttributes.MAX_MSG_AGE, 50L), -1);
+        create("p");
+        process("m");
+
+        clock.advance(Duration.ofSeconds(40));
+
+        awaitAlarm(true);
+        assertThat(points().get("p").covered()).isTrue();
+    }
+
+    @Test
     void anUnloggedMessageUncoversOnlyThePointsOfItsEndpoint() {
         create("all");
         points().create(RestorePointRequest.named("r").of(EndpointNames.ofQueues("r")));
