@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.fake;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.BindRequest;
@@ -16,20 +17,31 @@ import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.VpnName;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** The real engine for one test, with a record of the adapter's calls. Declare it as a {@code @RegisterExtension} field. */
 public final class ObservedBroker implements AfterEachCallback {
-    private final InMemoryBroker engine = InMemoryBroker.start();
-    private final BrokerSpi spi = new RecordingBroker().proxy();
+    private final InMemoryBroker engine;
+    private final BrokerSpi spi;
     private final Map<String, ObservedVpn> vpns = new ConcurrentHashMap<>();
     private final List<Duration> closeDrainTimes = new CopyOnWriteArrayList<>();
+
+    public ObservedBroker() {
+        this(settings -> settings);
+    }
+
+    public ObservedBroker(UnaryOperator<TestSettings> change) {
+        engine = InMemoryBroker.start(InstantSource.system(), change);
+        spi = new RecordingBroker().proxy();
+    }
 
     /** Returns the broker to give to the code under test. */
     public BrokerSpi spi() {

@@ -27,6 +27,7 @@ import io.reprise.broker.ra.xa.VpnXaResource;
 import jakarta.jms.Message;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.TransactionManager;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,8 +39,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class SharedDataSourceTest {
     private static final String VPN = "shop";
 
+    /** A linked node expects a new owner for the publish time-out, and only then reports a VPN as not served. */
     @RegisterExtension
-    private final ObservedBroker broker = new ObservedBroker();
+    private final ObservedBroker broker =
+            new ObservedBroker(settings -> settings.withPublishTimeout(Duration.ofSeconds(4)));
 
     private final ObservedVpn vpn = broker.createVpn(VPN);
     private final SlotDatabase database = new SlotDatabase(broker.store(VPN).slotTable());
