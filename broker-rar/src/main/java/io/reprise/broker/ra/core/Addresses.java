@@ -161,11 +161,15 @@ final class Addresses {
         }
     }
 
+    EndpointStatistics statistics(EndpointView subscription) {
+        return endpoints().endpointStatistics(subscription.kind(), subscription.name());
+    }
+
     /** Returns null if the client may not see them. One that may only send to a queue asks about it too. */
     @Nullable
-    EndpointStatistics statistics(EndpointKind kind, String name) {
+    EndpointStatistics queueStatistics(String name) {
         try {
-            return endpoints().endpointStatistics(kind, name);
+            return endpoints().endpointStatistics(EndpointKind.QUEUE, name);
         } catch (BrokerException e) {
             if (e.code() != ErrorCode.ACCESS_DENIED) {
                 throw e;

@@ -2,7 +2,6 @@ package io.reprise.broker.ra.core;
 
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.endpoint.AccessType;
-import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -110,16 +109,14 @@ final class SessionQueues {
                 asQueue ? null : addresses.subscription(name).orElse(null);
         lastSubscription = subscription == null ? "" : name;
         if (subscription != null) {
-            EndpointStatistics statistics = addresses.statistics(subscription.kind(), subscription.name());
-            // Another user's topic and selector are not disclosed. The engine refuses whatever the client tries next.
-            return description(
-                    statistics == null ? configuration(name, name) : configuration(name, subscription), statistics);
+            // Another user's subscription is refused. With its topic concealed, the client would try to delete it.
+            return description(configuration(name, subscription), addresses.statistics(subscription));
         }
         if (queue.isEmpty() || (!asQueue && name.startsWith(connection.clientName() + "."))) {
             // If the client did mean the queue, it asks again with the prefix.
             return new SessionQueueQueryResponseMessage_V3();
         }
-        return description(configuration(name, queue.get()), addresses.statistics(EndpointKind.QUEUE, queue.get()));
+        return description(configuration(name, queue.get()), addresses.queueStatistics(queue.get()));
     }
 
     void create(CreateQueueMessage_V2 request) {

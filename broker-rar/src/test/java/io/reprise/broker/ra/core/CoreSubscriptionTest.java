@@ -18,6 +18,7 @@ import jakarta.jms.Topic;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
+import org.apache.activemq.artemis.api.core.SimpleString;
 import org.apache.activemq.artemis.api.core.client.ClientSession;
 import org.apache.activemq.artemis.jms.client.ActiveMQTopic;
 import org.junit.jupiter.api.Test;
@@ -100,6 +101,15 @@ final class CoreSubscriptionTest extends CoreFixture {
         assertThatThrownBy(() -> bob.unsubscribe("all")).hasMessageContaining("access-denied");
 
         assertThat(text(context().createSharedDurableConsumer(news, "all"))).isEqualTo("kept");
+    }
+
+    /** A client deletes a subscription that is described with another topic, and may have gained that right since it asked. */
+    @Test
+    void aSubscriptionIsNeverDescribedWithAnotherTopic() {
+        context().createSharedDurableConsumer(news, "all").close();
+
+        assertThatThrownBy(() -> coreSession(contextOf("bob")).queueQuery(SimpleString.of("all")))
+                .hasMessageContaining("access-denied");
     }
 
     @Test
