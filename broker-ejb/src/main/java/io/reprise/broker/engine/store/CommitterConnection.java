@@ -61,9 +61,14 @@ final class CommitterConnection {
             discard();
             throw failure;
         }
-        StatelessSession currentSession = factory.openStatelessSession(opened);
-        session = currentSession;
-        return currentSession;
+        try {
+            StatelessSession currentSession = factory.openStatelessSession(opened);
+            session = currentSession;
+            return currentSession;
+        } catch (IllegalStateException factoryClosed) {
+            discard();
+            throw new SQLException("The broker has closed its database", "08003", factoryClosed);
+        }
     }
 
     Connection connection() throws SQLException {

@@ -69,11 +69,12 @@ record SessionRunner(SessionFactory factory) {
         }
     }
 
-    private static RuntimeException translate(RuntimeException failure) {
+    /** A read may still run when a stopping broker closes the factory. */
+    private RuntimeException translate(RuntimeException failure) {
         boolean alreadyTranslated = failure instanceof BrokerException
                 || failure instanceof FencedException
                 || failure instanceof StoreUnavailableException;
-        return alreadyTranslated || SqlFailure.sqlCause(failure) == null
+        return alreadyTranslated || (SqlFailure.sqlCause(failure) == null && factory.isOpen())
                 ? failure
                 : new StoreUnavailableException(SqlFailure.text(failure), failure);
     }

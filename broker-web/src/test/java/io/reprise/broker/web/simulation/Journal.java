@@ -88,16 +88,11 @@ final class Journal extends Handler implements AutoCloseable {
                 || thrown instanceof ClassCastException
                 || thrown instanceof IndexOutOfBoundsException
                 || thrown instanceof IllegalArgumentException
-                || (thrown instanceof IllegalStateException && !isAfterStop(thrown))) {
+                || thrown instanceof IllegalStateException) {
             violation("The broker logged a programming error: " + text, thrown);
         } else {
             note("broker", thrown == null ? text : text + ": " + thrown);
         }
-    }
-
-    /** A node that is stopped while it opens a VPN logs that its database is closed. */
-    private static boolean isAfterStop(Throwable thrown) {
-        return "EntityManagerFactory is closed".equals(thrown.getMessage());
     }
 
     @Override
