@@ -91,6 +91,12 @@ final class JmsClient extends Client {
                 restIfIdle();
             }
             note("closes");
+        } catch (IllegalStateException e) {
+            // This is how Artemis's client reports a reconnection that outlasts its callFailoverTimeout.
+            if (String.valueOf(e.getMessage()).startsWith("AMQ219061")) {
+                throw new JMSException(e.getMessage());
+            }
+            throw e;
         } finally {
             close(connection);
             if (mode.acknowledgesInReceive() && library != JmsLibrary.QPID) {
