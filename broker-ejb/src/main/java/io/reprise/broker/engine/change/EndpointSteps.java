@@ -155,11 +155,14 @@ public record EndpointSteps(ConfigurationDraft draft) {
             EndpointConfig before, EndpointSettings after, @Nullable EndpointState state) {
         boolean becomesLastValueQueue =
                 after.isLastValueQueue() && !before.settings().isLastValueQueue();
-        if (becomesLastValueQueue && state != null && state.messages() > 1) {
+        if (becomesLastValueQueue && state != null && state.messages() + state.reservedMessages() > 1) {
             throw BrokerException.refused(
                     ErrorCode.NOT_ALLOWED,
                     before.label() + " to become a last-value queue",
-                    state.messages() + " messages on it",
+                    state.messages() + " messages on it"
+                            + (state.reservedMessages() == 0
+                                    ? ""
+                                    : ", and " + state.reservedMessages() + " in prepared transactions"),
                     "at most 1: purge it first");
         }
     }

@@ -19,6 +19,8 @@ import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.Replay;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -140,7 +142,21 @@ record DurableSubscriptions(EndpointAdministration endpoints, CallScope scope) {
     private void changeSelector(EndpointView view, String selector) {
         EndpointSettings newSettings = view.settings().with(EndpointAttributes.SELECTOR, selector);
         endpoints.changeEndpoint(EndpointKind.TOPIC_ENDPOINT, view.name(), newSettings, view.version());
+        cancelReplay(view);
         endpoints.purge(EndpointKind.TOPIC_ENDPOINT, view.name());
+    }
+
+    /** A replay would go on with the old selector, and hides messages from the purge. */
+    private void cancelReplay(EndpointView view) {
+        try {
+            scope.host()
+                    .instance(Replay.class)
+                    .cancel(Caller.management(scope.caller().vpnName()), EndpointKind.TOPIC_ENDPOINT, view.name());
+        } catch (BrokerException e) {
+            if (e.code() != ErrorCode.REPLAY_NOT_RUNNING) {
+                throw e;
+            }
+        }
     }
 
     private void create(DurableSubscription request) {

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A change of {@code reprise.mode} must not delete the messages that a replay hides on a durable subscription. */
+/** A change of {@code reprise.mode} must not delete the messages that a replay hides on a durable subscription. A new selector must. */
 class ModeChangeDuringReplayTest extends ReplayFixture {
     private static final String TOPIC = "jms.topic.prices";
 
@@ -41,6 +41,19 @@ class ModeChangeDuringReplayTest extends ReplayFixture {
         broker.publish(TOPIC, "held back").orThrow();
 
         assertChangeIsRefused();
+    }
+
+    @Test
+    void aNewSelectorDropsTheHiddenMessagesLikeTheWaitingOnes() throws InterruptedException {
+        broker.publish(TOPIC, "set aside").orThrow();
+        replayUntilEmpty();
+        broker.publish(TOPIC, "held back").orThrow();
+
+        subscribe(TOPIC, "region = 'north'");
+
+        assertThatThrownBy(() -> broker.administration.replays().cancel(TOPIC_ENDPOINT, "s"))
+                .hasMessageContaining("no replay");
+        assertThat(spooled()).isZero();
     }
 
     /** The clock stands still, so the rate allows no further copy. */
@@ -71,9 +84,14 @@ class ModeChangeDuringReplayTest extends ReplayFixture {
     }
 
     private void subscribe(String topic) {
+        subscribe(topic, "");
+    }
+
+    private void subscribe(String topic, String selector) {
         broker.routing()
                 .subscribe(
                         Caller.management(Broker.DEFAULT_VPN),
-                        new DurableSubscription("s", TopicFilter.of(topic), "", DurableSubscription.Sharing.ANY, true));
+                        new DurableSubscription(
+                                "s", TopicFilter.of(topic), selector, DurableSubscription.Sharing.ANY, true));
     }
 }

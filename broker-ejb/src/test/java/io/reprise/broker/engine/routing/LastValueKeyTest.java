@@ -60,6 +60,17 @@ class LastValueKeyTest extends KeyFixture {
     }
 
     @Test
+    void aQueueWithPreparedSendsCannotBecomeALastValueQueue() {
+        send(value("a0"));
+        broker.vpn.prepare(BRANCH, unit(value("b0"))).orThrow();
+
+        assertThatThrownBy(this::keepOnlyOneMessage).hasMessageContaining("prepared transactions");
+        broker.vpn.commitPrepared(BRANCH).orThrow();
+
+        assertThat(drain()).containsExactly("a0", "b0");
+    }
+
+    @Test
     void aFullQueueAcceptsAReplacementButNoNewKey() {
         broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 1L);
         send(value("a").bytes(new byte[600_000]));
