@@ -7,7 +7,7 @@ import io.reprise.broker.web.settings.WebSettings;
 import io.undertow.server.DefaultResponseListener;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
-import io.undertow.server.handlers.CanonicalPathHandler;
+import io.undertow.server.handlers.error.SimpleErrorPageHandler;
 import io.undertow.servlet.api.Deployment;
 import io.undertow.servlet.spec.HttpServletRequestImpl;
 import io.undertow.servlet.spec.ServletContextImpl;
@@ -110,19 +110,22 @@ public final class UnavailableFilter implements ServletContextListener, ServletR
             stopListener = host.beforeStopOf(ownDeployment, () -> requests.drain(DRAIN));
         }
 
-        /** At a shutdown, open connections outlast the host and its filters. Adds a handler before the host that answers their requests. */
+        /**
+         * At a shutdown, open connections outlast the host and its filters. Adds a handler before the host that answers their requests.
+         * It decides when a request ends, because the host may stop while the request is on its way to it.
+         */
         void outliveHost() throws ReflectiveOperationException {
             Set<?> hosts = host.runningHosts();
-            CanonicalPathHandler front = host.frontHandler();
+            DefaultResponseListener withoutHost = exchange -> !host.isIn(hosts) && handleDefaultResponse(exchange);
+            SimpleErrorPageHandler front = host.frontHandler();
             HttpHandler next = front.getNext();
             front.setNext(new HttpHandler() {
                 @Override
                 public void handleRequest(HttpServerExchange exchange) throws Exception {
-                    if (!host.isIn(hosts) && isApi(exchange.getRequestPath())) {
-                        refuse(exchange);
-                        return;
+                    if (isApi(exchange.getRequestPath())) {
+                        exchange.addDefaultResponseListener(withoutHost);
                     }
-                    if (front.getNext() == this && isObsolete()) {
+                    if (host.isIn(hosts) && front.getNext() == this && isObsolete()) {
                         front.setNext(next);
                     }
                     next.handleRequest(exchange);

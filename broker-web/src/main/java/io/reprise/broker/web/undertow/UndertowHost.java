@@ -2,7 +2,7 @@ package io.reprise.broker.web.undertow;
 
 import io.reprise.broker.web.broker.ServerServices;
 import io.undertow.server.HttpHandler;
-import io.undertow.server.handlers.CanonicalPathHandler;
+import io.undertow.server.handlers.error.SimpleErrorPageHandler;
 import io.undertow.servlet.api.Deployment;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -91,9 +91,9 @@ final class UndertowHost {
         return hosts.contains(host);
     }
 
-    /** Returns the server's handler that runs before a host is chosen. */
-    CanonicalPathHandler frontHandler() throws ReflectiveOperationException {
-        return (CanonicalPathHandler) field(field(get(host, "getServer"), "root"), "next");
+    /** Returns the server's last handler before a host is chosen. It gives an empty 404 its page. */
+    SimpleErrorPageHandler frontHandler() throws ReflectiveOperationException {
+        return (SimpleErrorPageHandler) field(field(field(get(host, "getServer"), "root"), "next"), "next");
     }
 
     private static Object get(Object owner, String getter) throws ReflectiveOperationException {
