@@ -7,22 +7,27 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports each connection that a non-XA datasource of WildFly hands out. It takes the place of the datasource's connection listener, and
- * passes every call on to a configured one [WILDFLY.md 52]. A datasource has at most one hook, which leaves with its last subscriber.
- * Thread-safe.
+ * Reports each connection that a non-XA datasource of WildFly, or any of Agroal, hands out [WILDFLY.md 52]. It takes the place of WildFly's
+ * connection listener, and passes every call on to a configured one. In Agroal it is one more interceptor. A datasource has at most one
+ * hook, which leaves with its last subscriber. Thread-safe.
  */
 final class ConnectionHook implements InvocationHandler {
     private static final String NON_XA_FACTORY = "org.jboss.jca.adapters.jdbc.local.LocalManagedConnectionFactory";
+    private static final String AGROAL_POOL = "io.agroal.pool.ConnectionPool";
+    private static final Set<String> HANDING_OUT = Set.of("activated", "onConnectionAcquire");
 
-    private final Object factory;
-    private final Field listenerField;
+    private final Object lock;
+    private final Removal removal;
     private final @Nullable Object configured;
     private final Set<Subscriber> subscribers = new CopyOnWriteArraySet<>();
 
@@ -31,15 +36,27 @@ final class ConnectionHook implements InvocationHandler {
         void handedOut(Connection connection) throws SQLException;
     }
 
-    private ConnectionHook(Object factory, Field listenerField, @Nullable Object configured) {
-        this.factory = factory;
-        this.listenerField = listenerField;
+    private interface Removal {
+        void run() throws ReflectiveOperationException;
+    }
+
+    private ConnectionHook(Object lock, Removal removal, @Nullable Object configured) {
+        this.lock = lock;
+        this.removal = removal;
         this.configured = configured;
     }
 
     /** Returns null for any other kind of datasource. Subscribing twice has no effect. */
     static @Nullable ConnectionHook subscribe(DataSource dataSource, Subscriber subscriber)
             throws ReflectiveOperationException {
+        Object pool = unwrap(dataSource, "connectionPool");
+        if (pool.getClass().getName().equals(AGROAL_POOL)) {
+            synchronized (pool) {
+                ConnectionHook hook = findOrIntercept(pool);
+                hook.subscribers.add(subscriber);
+                return hook;
+            }
+        }
         Object factory = partOf(dataSource, "mcf");
         for (Class<?> type = factory.getClass(); type != null; type = type.getSuperclass()) {
             if (type.getName().equals(NON_XA_FACTORY)) {
@@ -72,20 +89,48 @@ final class ConnectionHook implements InvocationHandler {
         Method getter = type.getDeclaredMethod("getConnectionListenerPlugin");
         getter.setAccessible(true);
         Object current = getter.invoke(factory);
-        if (current instanceof Proxy && Proxy.getInvocationHandler(current) instanceof ConnectionHook installed) {
-            return installed;
+        if (isHook(current)) {
+            return (ConnectionHook) Proxy.getInvocationHandler(current);
         }
         Field field = type.getDeclaredField("connectionListenerPlugin");
         field.setAccessible(true);
-        ConnectionHook hook = new ConnectionHook(factory, field, current);
+        ConnectionHook hook = new ConnectionHook(factory, () -> field.set(factory, current), current);
         field.set(factory, Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {field.getType()}, hook));
         return hook;
     }
 
+    private static ConnectionHook findOrIntercept(Object pool) throws ReflectiveOperationException {
+        Optional<?> installed =
+                interceptors(pool).filter(ConnectionHook::isHook).findAny();
+        if (installed.isPresent()) {
+            return (ConnectionHook) Proxy.getInvocationHandler(installed.get());
+        }
+        Method setter = pool.getClass().getMethod("setPoolInterceptors", Collection.class);
+        Removal removal = () -> setter.invoke(
+                pool, interceptors(pool).filter(other -> !isHook(other)).toList());
+        ConnectionHook hook = new ConnectionHook(pool, removal, null);
+        ClassLoader loader = pool.getClass().getClassLoader();
+        Class<?>[] types = {loader.loadClass("io.agroal.api.AgroalPoolInterceptor")};
+        setter.invoke(
+                pool,
+                Stream.concat(interceptors(pool), Stream.of(Proxy.newProxyInstance(loader, types, hook)))
+                        .toList());
+        return hook;
+    }
+
+    /** Agroal's getter fails while there are none. */
+    private static Stream<?> interceptors(Object pool) throws IllegalAccessException {
+        return unwrap(pool, "interceptors") instanceof Collection<?> all ? all.stream() : Stream.empty();
+    }
+
+    private static boolean isHook(@Nullable Object listener) {
+        return listener instanceof Proxy && Proxy.getInvocationHandler(listener) instanceof ConnectionHook;
+    }
+
     void unsubscribe(Subscriber subscriber) throws ReflectiveOperationException {
-        synchronized (factory) {
+        synchronized (lock) {
             if (subscribers.remove(subscriber) && subscribers.isEmpty()) {
-                listenerField.set(factory, configured);
+                removal.run();
             }
         }
     }
@@ -95,12 +140,15 @@ final class ConnectionHook implements InvocationHandler {
         if (method.getDeclaringClass() == Object.class) {
             return method.invoke(this, arguments);
         }
+        if (method.getName().equals("getPriority")) {
+            return 0;
+        }
         try {
             return configured == null ? null : method.invoke(configured, arguments);
         } catch (InvocationTargetException e) {
             throw Objects.requireNonNull(e.getCause());
         } finally {
-            if (method.getName().equals("activated")) {
+            if (HANDING_OUT.contains(method.getName())) {
                 for (Subscriber subscriber : subscribers) {
                     subscriber.handedOut((Connection) arguments[0]);
                 }

@@ -129,14 +129,23 @@ final class TransactionGuard implements ConnectionHook.Subscriber {
      * @throws UnusableException if the start of the transaction was not seen
      */
     String guarded(String statement, boolean xa) throws UnusableException {
-        String check = xa || takeSavepoint() == Savepoint.RELEASED ? REQUIRE_TRANSACTION : REQUIRE_SAVEPOINT;
+        // Agroal presents a non-XA connection as an XA resource, so the savepoint counts wherever there is one.
+        String check = (xa && !hasSavepoint()) || takeSavepoint() == Savepoint.RELEASED
+                ? REQUIRE_TRANSACTION
+                : REQUIRE_SAVEPOINT;
         return "BEGIN NOT ATOMIC " + check + " " + statement + "; END";
+    }
+
+    private boolean hasSavepoint() {
+        ConnectionHook current = hook;
+        return current != null && registry().getResource(current) != null;
     }
 
     private Savepoint takeSavepoint() throws UnusableException {
         ConnectionHook current = hook;
         if (current == null) {
-            throw new UnusableException("a non-XA datasource must belong to WildFly's datasources subsystem", null);
+            throw new UnusableException(
+                    "a non-XA datasource must belong to WildFly's datasources or datasources-agroal subsystem", null);
         }
         if (!(registry().getResource(current) instanceof Savepoint savepoint)) {
             throw new UnusableException("the transaction began before the broker had found the datasource", null);

@@ -6,11 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs an action in each {@code UserTransaction.begin()}, after WildFly has enlisted the thread's open connections [WILDFLY.md 52]. */
 record UserTransactionHook(Object registry, Class<?> listenerType, Object listener) {
-    /** Returns null for a datasource with {@code jta=false}. */
+    /** Returns null for a datasource with {@code jta=false}, and for Agroal, which enlists no connection that is already open. */
     static @Nullable UserTransactionHook install(DataSource dataSource, Runnable action)
             throws ReflectiveOperationException {
         Object connectionManager = ConnectionHook.partOf(dataSource, "cm");
-        Object integration = get(connectionManager, "getTransactionIntegration");
+        Object integration =
+                connectionManager == dataSource ? null : get(connectionManager, "getTransactionIntegration");
         if (integration == null) {
             return null;
         }

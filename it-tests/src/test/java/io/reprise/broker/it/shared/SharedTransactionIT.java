@@ -64,6 +64,14 @@ class SharedTransactionIT {
               </persistence-unit>
             </persistence>""".formatted(Shop.LOCAL);
 
+    private static final List<String> AGROAL = List.of(
+            "/extension=org.wildfly.extension.datasources-agroal:add",
+            "/subsystem=datasources-agroal:add",
+            "/subsystem=datasources-agroal/driver=mariadb:add(module=org.mariadb.jdbc, class=org.mariadb.jdbc.Driver)",
+            "/subsystem=datasources-agroal/datasource=Agroal:add(jndi-name=" + Shop.AGROAL
+                    + ", connection-pool={max-size=5},"
+                    + " connection-factory={driver=mariadb, url=\"${shop.url}\", username=shop, password=secret})");
+
     private static EmbeddedMariaDb database;
     private static FaultyProxy writes;
     private static FaultyProxy commits;
@@ -96,38 +104,42 @@ class SharedTransactionIT {
                 "GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, INDEX, ALTER, DROP ON reprise.* TO broker IDENTIFIED BY 'secret'");
         String failoverUrl =
                 "jdbc:mariadb:sequential://127.0.0.1:" + database.port() + "/shop?" + ServerSettings.JDBC_OPTIONS;
-        server = WildFlyServer.create(ServerSettings.in(FOLDER)
-                .withConfiguration(ServerConfiguration.reprise()
-                        .with(new ApplicationDatasource(
-                                "Failover", Kind.LAST_RESOURCE, failoverUrl, "failover", "secret"))
-                        .with(new ApplicationDatasource("XaFailover", Kind.XA, failoverUrl, "shop", "secret"))
-                        .with(new ApplicationDatasource(
-                                "Local",
-                                Kind.LAST_RESOURCE,
-                                "jdbc:mariadb://127.0.0.1:" + commits.port() + "/shop",
-                                "shop",
-                                "secret"))
-                        .with(new ApplicationDatasource(
-                                "Xa",
-                                Kind.XA,
-                                "jdbc:mariadb://127.0.0.1:" + xaCommits.port() + "/shop?useServerPrepStmts=true",
-                                "shop",
-                                "secret"))
-                        .with(new ApplicationDatasource(
-                                "Ungranted",
-                                Kind.XA,
-                                "jdbc:mariadb://127.0.0.1:" + scans.port() + "/shop",
-                                "ungranted",
-                                "secret")))
-                .withJavaOptions(JavaProcess.serverOptions())
-                .withDatabase(
-                        "jdbc:mariadb://127.0.0.1:" + entries.port() + "/" + EmbeddedMariaDb.DATABASE + "?"
-                                + ServerSettings.JDBC_OPTIONS,
-                        "broker",
-                        "secret")
-                .withProperty("reprise.sharedDataSource", Shop.LOCAL)
-                .withRecoveryEvery(1)
-                .withUser(ADMIN));
+        server = WildFlyServer.create(
+                ServerSettings.in(FOLDER)
+                        .withConfiguration(ServerConfiguration.reprise()
+                                .with(new ApplicationDatasource(
+                                        "Failover", Kind.LAST_RESOURCE, failoverUrl, "failover", "secret"))
+                                .with(new ApplicationDatasource("XaFailover", Kind.XA, failoverUrl, "shop", "secret"))
+                                .with(new ApplicationDatasource(
+                                        "Local",
+                                        Kind.LAST_RESOURCE,
+                                        "jdbc:mariadb://127.0.0.1:" + commits.port() + "/shop",
+                                        "shop",
+                                        "secret"))
+                                .with(new ApplicationDatasource(
+                                        "Xa",
+                                        Kind.XA,
+                                        "jdbc:mariadb://127.0.0.1:" + xaCommits.port()
+                                                + "/shop?useServerPrepStmts=true",
+                                        "shop",
+                                        "secret"))
+                                .with(new ApplicationDatasource(
+                                        "Ungranted",
+                                        Kind.XA,
+                                        "jdbc:mariadb://127.0.0.1:" + scans.port() + "/shop",
+                                        "ungranted",
+                                        "secret")))
+                        .withJavaOptions(JavaProcess.serverOptions())
+                        .withDatabase(
+                                "jdbc:mariadb://127.0.0.1:" + entries.port() + "/" + EmbeddedMariaDb.DATABASE + "?"
+                                        + ServerSettings.JDBC_OPTIONS,
+                                "broker",
+                                "secret")
+                        .withProperty("reprise.sharedDataSource", Shop.LOCAL)
+                        .withRecoveryEvery(1)
+                        .withProperty("shop.url", database.jdbcUrl("shop"))
+                        .withUser(ADMIN),
+                AGROAL);
         server.start();
         server.management().deploy(BrokerEar.file());
         client().awaitReady(TIMEOUT);
@@ -163,7 +175,7 @@ class SharedTransactionIT {
         server.management()
                 .deploy(ShrinkWrap.create(WebArchive.class, "shop.war")
                         .addClasses(Shop.class, JpaBean.class, XaBean.class, UngrantedBean.class, Sender.class)
-                        .addClasses(FailoverBean.class, XaFailoverBean.class)
+                        .addClasses(FailoverBean.class, XaFailoverBean.class, AgroalBean.class)
                         .addAsResource(new StringAsset(PERSISTENCE), "META-INF/persistence.xml")
                         .addAsManifestResource(new StringAsset("""
                         <jboss xmlns="urn:jboss:1.0">
@@ -174,6 +186,7 @@ class SharedTransactionIT {
         process("shop-jpa", "ready");
         process("shop-xa", "ready");
         process("shop-failover", "ready");
+        process("shop-agroal", "ready");
         process("shop-xa-failover", "ready");
     }
 
@@ -295,6 +308,8 @@ class SharedTransactionIT {
         "shop-failover,DEADLOCK",
         "shop-failover,CHANGED_ROW",
         "shop-failover,LOST_CONNECTION",
+        "shop-agroal,DEADLOCK",
+        "shop-agroal,CHANGED_ROW",
         "shop-xa,DEADLOCK",
         "shop-xa,CHANGED_ROW"
     })

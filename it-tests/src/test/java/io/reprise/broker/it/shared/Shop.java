@@ -22,6 +22,7 @@ public final class Shop {
     static final String XA = "java:jboss/datasources/Xa";
     static final String UNGRANTED = "java:jboss/datasources/Ungranted";
     static final String FAILOVER = "java:jboss/datasources/Failover";
+    static final String AGROAL = "java:jboss/datasources/Agroal";
     static final String XA_FAILOVER = "java:jboss/datasources/XaFailover";
 
     /** An order that writes its row, repeats a failed {@link #CONTENDED_UPDATE}, and writes the row {@link #SECOND_ROW}. */

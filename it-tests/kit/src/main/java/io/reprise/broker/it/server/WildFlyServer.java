@@ -48,7 +48,7 @@ public final class WildFlyServer implements AutoCloseable {
     }
 
     /** As {@link #create(ServerSettings)}, with further CLI commands applied to the configuration. */
-    static WildFlyServer create(ServerSettings settings, List<String> commands) {
+    public static WildFlyServer create(ServerSettings settings, List<String> commands) {
         try {
             FileTree.delete(settings.baseDirectory());
             BaseDirectoryCache.copyTo(
