@@ -44,13 +44,15 @@ test("imported queues are paged, searched and sorted in their own VPN", async ({
   const replayLogs = [{ replayLogName: "log", ingressEnabled: true, maxSpoolUsage: 1 }];
   await ui.signIn("admin", "definitions");
   const text = `\uFEFF${JSON.stringify({ definitionsVersion: 1, msgVpns: [{ msgVpnName: "shop", queues, replayLogs }] })}`;
-  const choose = (encoding) =>
-    ui
-      .field("File")
-      .setInputFiles({ name: `${encoding}.json`, mimeType: "application/json", buffer: Buffer.from(text, encoding) });
-  await choose("utf16le");
-  await ui.sees("utf16le.json is not UTF-8.");
-  await choose("utf8");
+  const choose = (encoding, content) =>
+    ui.field("File").setInputFiles({
+      name: `${encoding}.json`,
+      mimeType: "application/json",
+      buffer: Buffer.from(content, encoding),
+    });
+  await choose("latin1", "é");
+  await ui.sees("latin1.json is neither UTF-8 nor UTF-16.");
+  await choose("utf16le", text);
   await expect(ui.field("Document")).not.toBeEmpty();
   await ui.button("Show plan").click();
   await expect(ui.dialog).toContainText("q39");
@@ -76,6 +78,9 @@ test("imported queues are paged, searched and sorted in their own VPN", async ({
   await ui.link("Replay", page).click();
   await ui.button("Trim").click();
   await ui.field("Remove messages older than").fill(new Date(Date.now() + 86_400_000).toISOString().slice(0, 16));
+  await ui.button("Trim", ui.dialog).click();
+  await ui.sees("This trims 1 message.");
+  await ui.field("Remove this data").check();
   await ui.confirm("Trim");
   await ui.sees("The replay log is empty");
 });

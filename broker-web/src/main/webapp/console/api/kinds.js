@@ -61,7 +61,7 @@ export const LOG_FILTERS = {
   noun: "filter",
   title: "Filters",
   about:
-    "While the topic filter is enabled, only matching messages are logged. A filter such as !logs/> excludes topics.",
+    "While the topic filter is enabled, only matching messages are logged. A filter such as !logs/> excludes topics that another filter includes.",
   deletion: "Messages that are already logged stay in the log.",
 };
 

@@ -18,7 +18,7 @@ export const read = async (path, query, api = "monitor") =>
 export const list = async (path, query, api = "monitor") => {
   const { data, meta } = await requestJson("GET", `SEMP/v2/${api}/${path}`, { query: { count: 100, ...query } });
   const next = meta.paging && new URL(meta.paging.nextPageUri).searchParams.get("cursor");
-  return { rows: data, count: meta.count, nextCursor: next, timedOut: meta.timeLimitReached };
+  return { rows: data, count: meta.count, nextCursor: next, timedOut: meta.timeLimitReached, warnings: meta.warnings };
 };
 
 /** @type {(path: string, action: string, body?: Row) => Promise<Row>} */

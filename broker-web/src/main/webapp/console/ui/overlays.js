@@ -56,7 +56,7 @@ export function Dialog({ title, wide, onClose = closeDialog, children }) {
   );
 }
 
-/** @typedef {{submit: string, danger?: boolean, run: (values: Row) => Promise<string | {warning: string}>}} Change `run` returns the text to report */
+/** @typedef {{submit: string, danger?: boolean, run: (values: Row) => Promise<string | {warning: string} | void>}} Change `run` returns the text to report, or nothing to keep the dialog open */
 
 /** @param {Change & {children?: Children}} props */
 export function DialogForm({ submit, danger, run, children }) {
@@ -65,6 +65,7 @@ export function DialogForm({ submit, danger, run, children }) {
     const own = dialog.value;
     try {
       const result = await run(values).finally(refresh);
+      if (!result) return;
       toast.set(
         typeof result === "string" ? { tone: "good", text: result } : { tone: "warning", text: result.warning },
       );

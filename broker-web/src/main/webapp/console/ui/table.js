@@ -120,5 +120,5 @@ export function Paged({ page, empty, view }) {
       button("Next", () => next && setCursors([...cursors, next]), { "aria-disabled": !next }),
     ),
   );
-  return [content, (next || cursors.length > 0) && pager];
+  return [data?.warnings?.map((text) => notice("warning", text)), content, (next || cursors.length > 0) && pager];
 }

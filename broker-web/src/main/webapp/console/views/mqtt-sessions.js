@@ -1,13 +1,15 @@
 import { h } from "preact";
+import { QUEUES } from "../api/kinds.js";
 import { act, containing, inVpn } from "../api/semp.js";
 import { can } from "../api/session.js";
 import { link, route } from "../state/route.js";
 import { button, linkButton, Search } from "../ui/controls.js";
 import { time } from "../ui/format.js";
 import { badge, Card } from "../ui/layout.js";
-import { confirmChange, Dialog, openDialog } from "../ui/overlays.js";
+import { confirmChange, Dialog, openDialog, perform } from "../ui/overlays.js";
 import { placeholder } from "../ui/states.js";
 import { buttonColumn, numberColumn, PagedTable, textColumn, usePagedList } from "../ui/table.js";
+import { lossesOfDeletion, lossNotices } from "./objects/losses.js";
 
 const CLIENT_ID = "mqttSessionClientId";
 
@@ -24,9 +26,9 @@ export function MqttSessions() {
         { title: "State", cell: (row) => (row.connected ? badge("good", "Connected") : badge("neutral", "Offline")) },
         numberColumn("Subscriptions", "subscriptionCount"),
         numberColumn("Expires", "expiryTime", time),
-        buttonColumn(({ [CLIENT_ID]: id }) => [
+        buttonColumn(({ [CLIENT_ID]: id, queueName }) => [
           button("Subscriptions", () => openDialog(h(Subscriptions, { id }))),
-          can("operate") && button("Delete", () => remove(id), { class: "danger" }),
+          can("operate") && button("Delete", () => perform(() => remove(id, queueName)), { class: "danger" }),
         ]),
       ],
       empty: placeholder("plug", "No MQTT sessions"),
@@ -51,11 +53,15 @@ function Subscriptions({ id }) {
   );
 }
 
-/** @param {string} id */
-function remove(id) {
+/**
+ * @param {string} id
+ * @param {string} queueName empty if the session has no queue
+ */
+async function remove(id, queueName) {
+  const losses = queueName ? await lossesOfDeletion(QUEUES, inVpn("queues", queueName)) : [];
   confirmChange({
     title: `Delete the session ${id}?`,
-    body: "The client is disconnected. Its subscriptions and waiting messages are deleted.",
+    body: ["The client is disconnected. Its subscriptions and waiting messages are deleted.", lossNotices(losses)],
     submit: "Delete session",
     danger: true,
     run: () => act(inVpn("mqttSessions", id), "delete").then(() => `Deleted the session ${id}.`),

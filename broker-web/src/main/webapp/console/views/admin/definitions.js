@@ -68,12 +68,15 @@ export function Definitions() {
  * `File.text()` would silently replace the characters of another encoding.
  * @param {File} file
  */
-async function readUtf8(file) {
-  const content = await file.arrayBuffer();
+async function readText(file) {
+  const content = new Uint8Array(await file.arrayBuffer());
+  // JSON starts with an ASCII character, so UTF-16 shows even without a byte order mark.
+  const [first, second] = content;
+  const encoding = first === 0xfe || first === 0 ? "utf-16be" : first === 0xff || second === 0 ? "utf-16le" : "utf-8";
   try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(content);
+    return new TextDecoder(encoding, { fatal: true }).decode(content);
   } catch {
-    throw new Error(`${file.name} is not UTF-8. Save it as UTF-8 and choose it again.`);
+    throw new Error(`${file.name} is neither UTF-8 nor UTF-16. Save it as UTF-8 and choose it again.`);
   }
 }
 
@@ -82,7 +85,7 @@ function Import() {
   /** @param {Event} event */
   function openFile(event) {
     const file = /** @type {HTMLInputElement} */ (event.currentTarget).files?.[0];
-    if (file) perform(() => readUtf8(file).then(setText));
+    if (file) perform(() => readText(file).then(setText));
   }
   const loadCurrent = () => perform(async () => setText(await (await request("GET", ALL)).text()));
   /** @param {Row} values */

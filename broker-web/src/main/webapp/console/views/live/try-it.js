@@ -7,6 +7,7 @@ import { button, Field, Form, valueOf } from "../../ui/controls.js";
 import { timeOfDay } from "../../ui/format.js";
 import { Card, Page, sideBySide } from "../../ui/layout.js";
 import { placeholder } from "../../ui/states.js";
+import { CONTENT_TYPES } from "../messages/send.js";
 import { Feed } from "./feed.js";
 
 const DESTINATIONS = { TOPIC: "Topic", QUEUE: "Queue", SUBJECT: "Topic, retained" };
@@ -53,7 +54,7 @@ function Publish() {
         h(Field, {
           label: "Content type",
           name: "contentType",
-          options: { "application/json": "JSON", "text/plain;charset=UTF-8": "Text" },
+          options: CONTENT_TYPES,
         }),
       ),
       h(Field, { label: "Destination", name: "destination", required: true, placeholder: EXAMPLES[type] }),

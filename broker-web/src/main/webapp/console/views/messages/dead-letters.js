@@ -7,7 +7,7 @@ import { usePolling } from "../../state/polling.js";
 import { route, setQuery } from "../../state/route.js";
 import { button, Field, valueOf } from "../../ui/controls.js";
 import { NONE, plural } from "../../ui/format.js";
-import { badge, Card, hint, Page } from "../../ui/layout.js";
+import { badge, Card, hint, notice, Page } from "../../ui/layout.js";
 import { confirmChange, perform } from "../../ui/overlays.js";
 import { placeholder } from "../../ui/states.js";
 import { buttonColumn, numberColumn, PagedTable, timeColumn, usePagedList } from "../../ui/table.js";
@@ -73,13 +73,25 @@ export function DeadLetters({ queue, origin }) {
       actions: [cause && button("Show all causes", () => setQuery({ cause: undefined })), can("operate") && actions],
     },
     can("browse") && h(MessageSearch, null),
+    page.data?.rows.some((row) => row.twinMsgId) &&
+      notice(
+        "warning",
+        "Twins are one message that failed more than once, as after a replay. Retrying both delivers it twice.",
+      ),
     h(PagedTable, {
       page,
       rowKey: "msgId",
       columns: [
         can("operate") && selectionColumn(ids, selected, setTicked),
         ID_COLUMN,
-        { title: "Origin and topic", cell: (row) => [row.deathEndpointName || NONE, hint(row.topic)] },
+        {
+          title: "Origin and topic",
+          cell: (row) => [
+            row.deathEndpointName || NONE,
+            hint(row.topic),
+            row.twinMsgId > 0 && badge("warning", `Twin of ${row.twinMsgId}`),
+          ],
+        },
         {
           title: "Reason",
           cell: (row) => (row.deathReason ? badge("bad", deathReason(row)) : badge("neutral", "Published here")),

@@ -62,13 +62,14 @@ function MessageDialog({ id, path, actions }) {
 /** @param {Row} message */
 export function messageFacts(message) {
   const properties = Object.entries(message.properties ?? {}).map(([name, value]) =>
-    h("div", null, code(`${name} = ${value}`)),
+    h("div", null, code(typeof value === "string" ? `${name} = '${value}'` : `${name} = ${value}`)),
   );
   return facts({
     Topic: message.topic,
     Received: time(message.spooledTime),
     "Dead-lettered": message.deathReason && `${time(message.deathTime)} from ${message.deathEndpointName}`,
     Reason: message.deathReason && `${deathReason(message)}, after ${plural(message.deathCount, "attempt")}`,
+    "Twin of": message.twinMsgId > 0 && `Message ${message.twinMsgId}`,
     "Held because": message.heldReason,
     "Delayed until": message.delayedUntil > 0 && time(message.delayedUntil),
     Expires: message.expiryTime > 0 && time(message.expiryTime),

@@ -11,6 +11,7 @@ import { messageActions } from "./actions.js";
 import { ID_COLUMN, openMessage } from "./detail.js";
 import { EXCEPTION_COLUMN, hasFailure } from "./failure.js";
 import { MessageSearch, searchQuery } from "./search.js";
+import { openSendDialog } from "./send.js";
 
 /** @type {Record<string, Tone>} */
 const TONES = { "in-flight": "info", delayed: "warning", "in-doubt": "warning", held: "bad" };
@@ -34,9 +35,10 @@ export function Messages({ path, name, endpoint }) {
     endpoint.delayedMsgCount > 0 && button("Deliver delayed messages now", () => perform(release)),
     endpoint.spooledMsgCount > 0 && button("Purge", purge, { class: "danger" }),
   ];
+  const send = endpoint.queueName && can("message") && button("Send a message", () => openSendDialog(endpoint));
   return h(
     Card,
-    { title: "Messages", actions },
+    { title: "Messages", actions: [send, actions] },
     can("browse") && h(MessageSearch, null),
     h(PagedTable, {
       page,

@@ -7,8 +7,9 @@ import { usePolling } from "../../state/polling.js";
 import { button, Field, valueOf } from "../../ui/controls.js";
 import { NONE, number, words } from "../../ui/format.js";
 import { Card, facts, hint } from "../../ui/layout.js";
-import { confirmChange, Dialog, DialogForm, openDialog } from "../../ui/overlays.js";
+import { confirmChange, Dialog, DialogForm, openDialog, perform } from "../../ui/overlays.js";
 import { whenLoaded } from "../../ui/states.js";
+import { lossConsent, lossesOfDeletion, lossNotices, planChange } from "./losses.js";
 
 /** @typedef {{kind: Kind, path: string}} Target `path` is the collection's */
 
@@ -38,14 +39,17 @@ export function deleteButton(target, object, onDeleted) {
     onDeleted?.();
     return `Deleted ${noun} ${object[key]}.`;
   }
-  const question = {
-    title: `Delete ${noun} ${object[key]}?`,
-    body: deletion,
-    submit: `Delete ${noun}`,
-    danger: true,
-    run,
-  };
-  return can("configure") && button("Delete", () => confirmChange(question), { class: "danger" });
+  async function ask() {
+    const losses = await lossesOfDeletion(target.kind, objectPath(target, object));
+    confirmChange({
+      title: `Delete ${noun} ${object[key]}?`,
+      body: [deletion, lossNotices(losses)],
+      submit: `Delete ${noun}`,
+      danger: true,
+      run,
+    });
+  }
+  return can("configure") && button("Delete", () => perform(ask), { class: "danger" });
 }
 
 /**
@@ -54,16 +58,21 @@ export function deleteButton(target, object, onDeleted) {
  */
 function Editor({ kind, path, object }) {
   const [changes, setChanges] = useState(object ? {} : { ...kind.initial });
+  const [reviewed, setReviewed] = useState({ changes, losses: /** @type {string[]} */ ([]) });
+  const losses = reviewed.changes === changes ? reviewed.losses : [];
   const form = whenLoaded(useAttributes(kind), ({ key, settings }) => {
     /** @param {Row} values */
     async function run({ name }) {
       const edited = settings.filter((setting) => setting.name in changes);
       const body = Object.fromEntries(edited.map((setting) => [setting.name, typed(setting, changes[setting.name])]));
+      const plan = await planChange(kind, { [kind.key]: object?.[kind.key] ?? name, ...body }, !object);
+      if (plan.losses.length > 0 && losses.length === 0) return setReviewed({ changes, losses: plan.losses });
       const { meta } = object
         ? await configure("PATCH", objectPath({ kind, path }, object), body)
         : await configure("POST", path, { [kind.key]: name, ...body });
       const done = object ? `Saved ${kind.noun} ${object[kind.key]}.` : `Created ${kind.noun} ${name}.`;
-      return meta.warnings ? { warning: [done, ...meta.warnings].join(" ") } : done;
+      const warnings = new Set([...(meta.warnings ?? []), ...plan.warnings]);
+      return warnings.size > 0 ? { warning: [done, ...warnings].join(" ") } : done;
     }
     /** @param {Row} setting */
     const field = (setting) =>
@@ -74,7 +83,7 @@ function Editor({ kind, path, object }) {
     const others = settings.filter((setting) => !common.includes(setting));
     return h(
       DialogForm,
-      { submit: object ? "Save" : "Create", run },
+      { submit: object ? "Save" : "Create", danger: losses.length > 0, run },
       !object &&
         h(Field, {
           label: kind.keyLabel ?? "Name",
@@ -86,6 +95,7 @@ function Editor({ kind, path, object }) {
       h("div", { class: "fields" }, common.map(field)),
       others.length > 0 &&
         h("details", null, h("summary", null, "More settings"), h("div", { class: "fields" }, others.map(field))),
+      lossConsent(losses),
     );
   });
   return h(

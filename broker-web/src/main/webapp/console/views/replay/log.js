@@ -1,4 +1,5 @@
 import { h } from "preact";
+import { useState } from "preact/hooks";
 import { LOG_FILTERS, REPLAY_LOGS } from "../../api/kinds.js";
 import { act, inVpn, list } from "../../api/semp.js";
 import { can } from "../../api/session.js";
@@ -7,7 +8,7 @@ import { link } from "../../state/route.js";
 import { button, Field, linkButton } from "../../ui/controls.js";
 import { bytes, plural, time } from "../../ui/format.js";
 import { badge, bar, Card, hint, notice, Page, Tabs } from "../../ui/layout.js";
-import { confirmChange } from "../../ui/overlays.js";
+import { Dialog, DialogForm, openDialog } from "../../ui/overlays.js";
 import { placeholder, whenLoaded } from "../../ui/states.js";
 import { numberColumn, PagedTable, textColumn, timeColumn, usePagedList } from "../../ui/table.js";
 import { ID_COLUMN, openMessage } from "../messages/detail.js";
@@ -15,6 +16,7 @@ import { MessageSearch, searchQuery } from "../messages/search.js";
 import { Collection } from "../objects/collection.js";
 import { createButton, deleteButton, editButton } from "../objects/editor.js";
 import { RestorePoints } from "./points.js";
+import { lossConsent } from "../objects/losses.js";
 import { ReplayProgress, RunningReplays } from "./progress.js";
 import { StartReplay } from "./start.js";
 
@@ -25,12 +27,34 @@ const logs = () => ({ kind: REPLAY_LOGS, path: inVpn(REPLAY_LOGS.collection) });
 /** @param {Row} log */
 const pathOf = (log) => inVpn(REPLAY_LOGS.collection, log.replayLogName);
 
+/**
+ * Loads the log, if there is one, and adds the reason why it is not recording.
+ * @param {string} path
+ */
+async function loadLog(path) {
+  const [log] = (await list(path)).rows;
+  return { log: log && { ...log, notRecording: await whyNotRecording(log) } };
+}
+
+/** @param {Row} log */
+async function whyNotRecording(log) {
+  if (!log.ingressEnabled) return "the log's ingress is disabled";
+  if (!log.topicFilterEnabled) return "";
+  const { rows } = await list(`${pathOf(log)}/${LOG_FILTERS.collection}`, {
+    where: `${LOG_FILTERS.key}!=!*`,
+    count: 1,
+  });
+  return rows.length > 0 ? "" : "the topic filter is enabled and no filter includes a topic";
+}
+
 /** @param {{view: (log: Row) => Children}} props */
 function WithLog({ view }) {
   const { path } = logs();
-  const loaded = usePolling(() => list(path), path);
-  return whenLoaded(loaded, ({ rows: [log] }) =>
-    log ? view(log) : placeholder("replay", "This VPN has no replay log", REPLAY_LOGS.about, createButton(logs())),
+  const loaded = usePolling(() => loadLog(path), path);
+  return whenLoaded(loaded, ({ log }) =>
+    log
+      ? [log.notRecording && notice("warning", `New messages are not logged, because ${log.notRecording}.`), view(log)]
+      : placeholder("replay", "This VPN has no replay log", REPLAY_LOGS.about, createButton(logs())),
   );
 }
 
@@ -66,9 +90,11 @@ export function EndpointReplay({ kind, endpoint }) {
 function usage(log) {
   const quota = log.maxSpoolUsage * BYTES_PER_MB;
   const actions = [
-    log.ingressEnabled ? badge("good", "Recording") : badge("warning", "Not recording"),
+    log.notRecording
+      ? badge("warning", "Not recording")
+      : badge("good", log.topicFilterEnabled ? "Recording filtered topics" : "Recording"),
     !log.egressEnabled && badge("warning", "Replays disabled"),
-    can("operate") && button("Trim", () => trim(log)),
+    can("operate") && button("Trim", () => openDialog(h(Trim, { path: pathOf(log) }))),
     editButton(logs(), log),
     deleteButton(logs(), log),
   ];
@@ -86,26 +112,37 @@ function usage(log) {
   );
 }
 
-/** @param {Row} log */
-function trim(log) {
-  const path = pathOf(log);
-  confirmChange({
-    title: "Trim the replay log",
-    body: h(Field, {
-      label: "Remove messages older than",
-      name: "before",
-      type: "datetime-local",
-      step: 1,
-      required: true,
-      help: "They can no longer be replayed. Messages on endpoints are not affected.",
-    }),
-    submit: "Trim",
-    danger: true,
-    async run({ before }) {
-      const { trimmedMsgCount } = await act(path, "trimLoggedMsgs", { olderThanTime: new Date(before).toISOString() });
-      return `Trimmed ${plural(trimmedMsgCount, "message")}.`;
-    },
-  });
+/** @param {{path: string}} props */
+function Trim({ path }) {
+  const [losses, setLosses] = useState(/** @type {string[]} */ ([]));
+  /** @param {Row} values */
+  async function run({ before }) {
+    const dryRun = losses.length === 0;
+    const { trimmedMsgCount } = await act(path, "trimLoggedMsgs", {
+      olderThanTime: new Date(before).toISOString(),
+      dryRun,
+    });
+    const messages = plural(trimmedMsgCount, "message");
+    return dryRun && trimmedMsgCount > 0 ? setLosses([`This trims ${messages}.`]) : `Trimmed ${messages}.`;
+  }
+  return h(
+    Dialog,
+    { title: "Trim the replay log" },
+    h(
+      DialogForm,
+      { submit: "Trim", danger: true, run },
+      h(Field, {
+        label: "Remove messages older than",
+        name: "before",
+        type: "datetime-local",
+        step: 1,
+        required: true,
+        help: "They can no longer be replayed. Messages on endpoints are not affected.",
+        onInput: () => setLosses([]),
+      }),
+      lossConsent(losses),
+    ),
+  );
 }
 
 /** @param {Row} log */

@@ -3,7 +3,8 @@ import { QUEUES, TOPIC_ENDPOINTS } from "../../api/kinds.js";
 import { act, inVpn, list, read } from "../../api/semp.js";
 import { can } from "../../api/session.js";
 import { usePolling } from "../../state/polling.js";
-import { button } from "../../ui/controls.js";
+import { link } from "../../state/route.js";
+import { button, linkButton } from "../../ui/controls.js";
 import { number, time, words } from "../../ui/format.js";
 import { badge, bar, Card, hint } from "../../ui/layout.js";
 import { confirmChange } from "../../ui/overlays.js";
@@ -14,7 +15,9 @@ export function ReplayProgress({ kind, endpoint }) {
   const {
     [kind.key]: name,
     replayedTxMsgCount: added,
-    replayedAckedMsgCount: consumed,
+    replayedAckedMsgCount: settled,
+    replayDeadLetteredMsgCount: dead,
+    replayDiscardedMsgCount: discarded,
     replayRemainingMsgCount: remaining,
   } = endpoint;
   const running = isReplaying(endpoint);
@@ -29,7 +32,12 @@ export function ReplayProgress({ kind, endpoint }) {
     });
   const counts = [
     `${number(added)} replayed`,
-    `${number(consumed)} consumed`,
+    // The copies that a failure removed have left the endpoint too, so the consumed ones cannot be counted.
+    endpoint.replayState === "failed"
+      ? "the unconsumed ones were removed"
+      : `${number(settled - dead - discarded)} consumed`,
+    dead > 0 && `${number(dead)} dead-lettered`,
+    discarded > 0 && `${number(discarded)} discarded`,
     endpoint.replaySkippedMsgCount > 0 && `${number(endpoint.replaySkippedMsgCount)} damaged and skipped`,
     running && remaining > 0 && `${number(remaining)} left to scan`,
     running &&
@@ -42,11 +50,12 @@ export function ReplayProgress({ kind, endpoint }) {
       title: `Replay to ${name}`,
       actions: [
         stateBadge(endpoint),
+        dead > 0 && linkButton("Show dead letters", link([kind.collection, name, "dead"])),
         running && can("operate") && button("Cancel replay", cancel, { class: "danger" }),
       ],
     },
     endpoint.replayState !== "failed" &&
-      bar("progressbar", "Replay progress", running ? consumed / (added + remaining) : 1),
+      bar("progressbar", "Replay progress", running ? settled / (added + remaining) : 1),
     h(
       "div",
       { class: "heading" },
@@ -57,9 +66,17 @@ export function ReplayProgress({ kind, endpoint }) {
 }
 
 /** @param {Row} endpoint */
-function stateBadge({ replayState, lastReplayFailureReason: reason, bindCount }) {
+function stateBadge({
+  replayState,
+  lastReplayFailureReason: reason,
+  bindCount,
+  egressEnabled,
+  replayDeadLetteredMsgCount: dead,
+}) {
+  if (replayState === "complete" && dead > 0) return badge("warning", "Complete, with dead letters");
   if (replayState === "complete") return badge("good", "Complete");
   if (replayState === "failed") return badge(reason === "REPLAY_CANCELLED" ? "neutral" : "bad", words(reason));
+  if (!egressEnabled) return badge("warning", "Delivery is disabled");
   return bindCount > 0 ? badge("info", "Running") : badge("warning", "Waiting for a consumer");
 }
 

@@ -61,6 +61,9 @@ record DeadLetterCommands(Session session) {
                         .column("SOURCE", "deathEndpointName")
                         .column("REASON", "deathReason")
                         .column("DELIVERIES", "deathCount")
+                        .column(
+                                "TWIN OF",
+                                row -> Fields.number(row, "twinMsgId") == 0 ? "" : Fields.text(row, "twinMsgId"))
                         .column("EXCEPTION", "cause"));
     }
 

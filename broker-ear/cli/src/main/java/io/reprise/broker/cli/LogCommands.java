@@ -98,6 +98,12 @@ record LogCommands(Session session) {
                     .column("Recording", "ingressEnabled")
                     .column("Filtered", "topicFilterEnabled")
                     .describe(log, session.terminal());
+            if (log.getBoolean("topicFilterEnabled", false)
+                    && filters.stream()
+                            .allMatch(row ->
+                                    Fields.text(row, "topicFilterSubscription").startsWith("!"))) {
+                session.terminal().note("Warning: nothing is logged, because no filter includes a topic.");
+            }
             new Table().column("FILTER", "topicFilterSubscription").append(filters, session.terminal());
         });
     }
@@ -111,11 +117,24 @@ record LogCommands(Session session) {
                             description = "Give " + LogPosition.FORMS + ".")
                     LogPosition before) {
         JsonObject log = session.semp().replayLog();
-        session.confirm("Trimmed messages can no longer be replayed. The log holds "
-                + Fields.messages(log, "spooledMsgCount") + ".");
-        JsonObject result =
-                session.semp().action(path(log) + "/trimLoggedMsgs", before.as("olderThanTime", "beforeMsg"));
+        Map<String, Object> request = before.as("olderThanTime", "beforeMsg");
+        session.confirm("This trims " + countToTrim(log, request) + " of the log's "
+                + Fields.messages(log, "spooledMsgCount") + ". Trimmed messages can no longer be replayed.");
+        JsonObject result = session.semp().action(path(log) + "/trimLoggedMsgs", request);
         session.print(result, "Trimmed " + Fields.messages(result, "trimmedMsgCount") + ".");
+    }
+
+    private String countToTrim(JsonObject log, Map<String, Object> request) {
+        Map<String, Object> dryRun = new HashMap<>(request);
+        dryRun.put("dryRun", true);
+        try {
+            return Fields.text(session.semp().action(path(log) + "/trimLoggedMsgs", dryRun), "trimmedMsgCount");
+        } catch (CommandFailure refused) {
+            if (refused.exitCode() != ExitCode.FAILED) {
+                throw refused;
+            }
+            return "some or all"; // An older broker cannot count. The trim itself reports any other refusal.
+        }
     }
 
     static String path(JsonObject log) {

@@ -1,14 +1,28 @@
 package io.reprise.broker.cli;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A position in the replay log: an {@code age}, or a time or message id, which the broker validates. */
-record LogPosition(Object value, @Nullable Duration age) {
-    static final String FORMS = "an age (1h), a time with an offset, Unix seconds or a message id (rmid1:...)";
+/**
+ * A position in the replay log: an {@code age}, or a time or message id, which the broker validates.
+ *
+ * @param isLocal whether the user gave a time without an offset
+ */
+record LogPosition(Object value, @Nullable Duration age, boolean isLocal) {
+    static final String FORMS = "an age (1h), a time (10:00 is today, local), Unix seconds or a message id (rmid1:...)";
+
+    LogPosition(Object value, @Nullable Duration age) {
+        this(value, age, false);
+    }
 
     static LogPosition parse(String text) {
+        Optional<String> local = LocalTimes.withOffset(text, Clock.systemDefaultZone());
+        if (local.isPresent()) {
+            return new LogPosition(local.get(), null, true);
+        }
         if (text.matches("\\d{10}")) {
             return new LogPosition(Long.parseLong(text), null);
         }

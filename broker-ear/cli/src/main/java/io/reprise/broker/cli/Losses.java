@@ -1,6 +1,7 @@
 package io.reprise.broker.cli;
 
 import jakarta.json.JsonObject;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -26,11 +27,19 @@ final class Losses {
 
     /** Shows the warnings about an object's new attributes. If they remove messages, a terminal is asked and a script is warned. */
     static void review(Session session, String collection, Map<String, Object> object, boolean creates) {
-        Map<String, Object> document = Map.of(
-                "definitionsVersion",
-                1,
-                "msgVpns",
-                List.of(Map.of("msgVpnName", session.vpn(), collection, List.of(object))));
+        List<String> losses = plan(session, Map.of(collection, List.of(object)), creates);
+        if (!losses.isEmpty() && session.terminal().isInteractive()) {
+            session.confirm(String.join(" ", losses));
+        } else {
+            losses.forEach(loss -> session.terminal().note("Warning: " + loss));
+        }
+    }
+
+    /** Shows the warnings about a change of the VPN's definition, and returns its losses; empty if the broker cannot plan it. */
+    static List<String> plan(Session session, Map<String, Object> members, boolean creates) {
+        Map<String, Object> vpn = new HashMap<>(members);
+        vpn.put("msgVpnName", session.vpn());
+        Map<String, Object> document = Map.of("definitionsVersion", 1, "msgVpns", List.of(vpn));
         JsonObject envelope;
         try {
             envelope = session.http()
@@ -45,17 +54,12 @@ final class Losses {
             if (refused.exitCode() == ExitCode.UNAVAILABLE) {
                 throw refused;
             }
-            return; // An older broker cannot merge. The change itself reports any other refusal.
+            return List.of(); // An older broker cannot merge. The change itself reports any other refusal.
         }
         JsonObject plan = Fields.child(envelope, "data");
         if (Fields.rows(plan, "problems").isEmpty()) {
             session.warn(envelope);
         }
-        List<String> losses = of(plan);
-        if (!losses.isEmpty() && session.terminal().isInteractive()) {
-            session.confirm(String.join(" ", losses));
-        } else {
-            losses.forEach(loss -> session.terminal().note("Warning: " + loss));
-        }
+        return of(plan);
     }
 }

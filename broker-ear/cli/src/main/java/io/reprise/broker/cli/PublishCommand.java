@@ -61,7 +61,7 @@ final class PublishCommand implements Runnable {
     @Option(
             names = {"-p", "--property"},
             paramLabel = "NAME=VALUE",
-            description = "A string property.")
+            description = "A string property, or with NAME:TYPE=VALUE a " + TypedProperty.TYPES + ".")
     private Map<String, String> properties = new LinkedHashMap<>();
 
     @Option(names = "--ttl", paramLabel = "DURATION", description = "The time to live, such as 10m.")
@@ -74,6 +74,8 @@ final class PublishCommand implements Runnable {
 
     private final Session session;
     private final MessageBatch batch = new MessageBatch();
+    private final Map<String, Object> propertyValues = new LinkedHashMap<>();
+    private final Map<String, String> propertyHeaders = new LinkedHashMap<>();
     private long published;
     private long currentLine;
 
@@ -121,13 +123,14 @@ final class PublishCommand implements Runnable {
         if (retain && (toQueue || timeToLive != null || !properties.isEmpty())) {
             throw ExitCode.USAGE.failure("--retain cannot be combined with --queue, --property or --ttl.");
         }
-        properties.forEach((name, value) -> {
-            if (!name.matches("[\\w.$-]+") || !Terminal.escape(value).strip().equals(value)) {
-                throw ExitCode.USAGE.failure(
-                        "Property '" + name
-                                + "' does not fit in an HTTP header. A name may contain A-Z, a-z, 0-9 and _.$-, and a value no control characters or surrounding spaces.");
-            }
-        });
+        properties.forEach((key, value) -> add(TypedProperty.parse(key, value)));
+    }
+
+    private void add(TypedProperty property) {
+        if (propertyValues.put(property.name(), property.value()) != null) {
+            throw ExitCode.USAGE.failure("Property '" + property.name() + "' is given twice.");
+        }
+        propertyHeaders.put("Solace-User-Property-" + property.name(), property.headerValue());
     }
 
     /** Lines that have already arrived share a request. A line never waits for the next. */
@@ -178,7 +181,7 @@ final class PublishCommand implements Runnable {
             return Optional.of(Message.to(target())
                     .contentType(type)
                     .ttlMillis(timeToLive == null ? 0 : timeToLive.toMillis())
-                    .properties(new LinkedHashMap<>(properties))
+                    .properties(new LinkedHashMap<>(propertyValues))
                     .body(BodyKind.TEXT, line)
                     .build());
         } catch (BrokerException invalidDestination) {
@@ -218,7 +221,7 @@ final class PublishCommand implements Runnable {
     private void publish(byte[] body, String defaultType) {
         Map<String, String> headers =
                 new LinkedHashMap<>(Map.of("Content-Type", contentType == null ? defaultType : contentType));
-        properties.forEach((name, value) -> headers.put("Solace-User-Property-" + name, value + "; type=string"));
+        headers.putAll(propertyHeaders);
         if (timeToLive != null) {
             headers.put("Solace-Time-To-Live-In-ms", String.valueOf(timeToLive.toMillis()));
         }

@@ -169,7 +169,9 @@ record QueueCommands(Session session) {
     @Command(description = "Delete a queue and its messages.")
     void delete(@Parameters(paramLabel = "QUEUE") String name) {
         JsonObject queue = session.semp().monitor(Semp.queue(name));
-        session.confirm("This deletes queue " + name + " and its " + Fields.messages(queue, "spooledMsgCount") + ".");
+        long hidden = Fields.number(queue, "replayHeldBackMsgCount") + Fields.number(queue, "replaySetAsideMsgCount");
+        session.confirm("This deletes queue " + name + " and its " + Fields.messages(queue, "spooledMsgCount")
+                + (hidden == 0 ? "." : ", and " + hidden + " more behind its replay."));
         session.semp().delete(Semp.queue(name));
         session.print(Fields.object(Map.of("queueName", name, "deleted", true)), "Deleted queue " + name + ".");
     }

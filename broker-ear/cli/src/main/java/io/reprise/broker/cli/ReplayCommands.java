@@ -85,6 +85,7 @@ record ReplayCommands(Session session) {
         if (wait) {
             JsonObject end = awaitEnd(queue, Fields.number(plan, "matchingMsgCount"));
             session.print(end, "Replayed " + Fields.messages(end, "replayedTxMsgCount") + " to " + queue + ".");
+            warnOfDeadLetters(end);
         } else {
             session.print(
                     started, "Started a replay of " + Fields.messages(plan, "matchingMsgCount") + " to " + queue + ".");
@@ -153,6 +154,29 @@ record ReplayCommands(Session session) {
         return state;
     }
 
+    private void warnOfDeadLetters(JsonObject state) {
+        String queue = Fields.text(state, "queueName");
+        if (Fields.number(state, "replayDeadLetteredMsgCount") > 0) {
+            session.terminal()
+                    .note("Warning: the replay has dead-lettered "
+                            + Fields.messages(state, "replayDeadLetteredMsgCount") + ". See 'reprise dead list " + queue
+                            + "'.");
+        }
+        if (Fields.text(state, "replayState").equals("pending-complete")) {
+            session.terminal()
+                    .note("Not all are consumed yet. 'reprise replay status " + queue + "' shows their outcome.");
+        }
+    }
+
+    /** The API counts every copy that has left the queue, and a failed replay has removed an unknown number of them. */
+    private static String acknowledged(JsonObject state) {
+        return Fields.text(state, "replayState").equals("failed")
+                ? ""
+                : Long.toString(Fields.number(state, "replayedAckedMsgCount")
+                        - Fields.number(state, "replayDeadLetteredMsgCount")
+                        - Fields.number(state, "replayDiscardedMsgCount"));
+    }
+
     private JsonObject state(String queue) {
         return session.semp().monitor(Semp.queue(queue) + "?select=queueName,bindCount,replay*,lastReplay*");
     }
@@ -164,7 +188,9 @@ record ReplayCommands(Session session) {
                 .column("STATE", "replayState")
                 .time("STARTED", "lastReplayStartTime")
                 .column("REPLAYED", "replayedTxMsgCount")
-                .column("ACKNOWLEDGED", "replayedAckedMsgCount")
+                .column("ACKNOWLEDGED", ReplayCommands::acknowledged)
+                .column("DEAD-LETTERED", "replayDeadLetteredMsgCount")
+                .column("DISCARDED", "replayDiscardedMsgCount")
                 .column("REMAINING", "replayRemainingMsgCount")
                 .column(
                         "FAILURE",

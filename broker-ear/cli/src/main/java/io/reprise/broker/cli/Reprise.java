@@ -50,6 +50,10 @@ public final class Reprise {
                     .registerConverter(Duration.class, Durations::parse)
                     .registerConverter(ShellCommand.class, ShellCommand::new)
                     .registerConverter(LogPosition.class, LogPosition::parse)
+                    .setExecutionStrategy(parsed -> {
+                        LocalTimes.explain(parsed, terminal);
+                        return new CommandLine.RunLast().execute(parsed);
+                    })
                     .setOut(terminal.helpWriter())
                     .setParameterExceptionHandler((invalid, unused) -> {
                         terminal.note("reprise: %s.%s See '%s --help'."
@@ -84,6 +88,7 @@ public final class Reprise {
                 .addSubcommand(new CommandLine(new MessageCommands(session))
                         .addSubcommand(new SearchCommand(session))
                         .addSubcommand(new HistoryCommand(session)))
+                .addSubcommand(new HistorySettingsCommands(session))
                 .addSubcommand(new RouteCommand(session))
                 .addSubcommand(new PublishCommand(session))
                 .addSubcommand(new ConsumeCommand(session))
@@ -100,6 +105,7 @@ public final class Reprise {
                 .addSubcommand(new ClientCommands(session))
                 .addSubcommand(new ContextCommands(session))
                 .addSubcommand(new DefinitionCommands(session))
+                .addSubcommand(new SupportBundleCommand(session))
                 .addSubcommand(new MigrateCommands(session))
                 .addSubcommand(new CommandLine(new Server())
                         .addSubcommand(new InstallCommand(session))

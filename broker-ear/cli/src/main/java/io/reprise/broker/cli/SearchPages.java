@@ -1,6 +1,7 @@
 package io.reprise.broker.cli;
 
 import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,7 @@ final class SearchPages {
         long startNanos = System.nanoTime();
         List<JsonObject> rows = new ArrayList<>();
         String next = cursor;
+        JsonObject withWarnings = JsonValue.EMPTY_JSON_OBJECT;
         do {
             long seconds = remaining(startNanos).toSeconds() + 1;
             JsonObject page = session.semp()
@@ -45,10 +47,12 @@ final class SearchPages {
                             + Math.max(1, Math.min(REQUEST_SECONDS, seconds))
                             + (next.isEmpty() ? "" : "&cursor=" + BrokerHttp.encode(next)));
             rows.addAll(Fields.rows(page, "data"));
+            withWarnings = Fields.child(page, "meta").containsKey("warnings") ? page : withWarnings;
             next = Fields.text(Fields.child(Fields.child(page, "meta"), "paging"), "cursorQuery")
                     .replaceFirst("^cursor=([^&]*).*", "$1");
         } while (!next.isEmpty() && rows.size() < count && remaining(startNanos).compareTo(Duration.ZERO) > 0);
         print.accept(rows);
+        session.warn(withWarnings);
         if (!next.isEmpty() && rows.size() < count) {
             throw ExitCode.FAILED.failure("The time limit ended the search. Continue with --cursor " + next);
         }

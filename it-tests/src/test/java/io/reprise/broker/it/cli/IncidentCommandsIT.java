@@ -1,0 +1,154 @@
+package io.reprise.broker.it.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.it.suite.SharedBroker;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipInputStream;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.as.arquillian.api.ServerSetup;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands that an operator needs during an incident. Each test has its own VPN. */
+@ArquillianTest
+@ServerSetup(SharedBroker.class)
+@RunAsClient
+class IncidentCommandsIT {
+    private final Cli cli = new Cli("admin");
+
+    @Deployment(testable = false)
+    static WebArchive application() {
+        return ShrinkWrap.create(WebArchive.class, "incidents.war").addClass(Cli.class);
+    }
+
+    /** Writes the file as PowerShell would. */
+    private void createVpn(String name, String members) {
+        String json = "\uFEFF{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'" + name
+                + "','queues':[{'queueName':'q','ingressEnabled':true,'egressEnabled':true}]" + members + "}]}";
+        cli.with("REPRISE_VPN", name)
+                .run(
+                        json.replace('\'', '"').getBytes(StandardCharsets.UTF_16LE),
+                        OutputStream.nullOutputStream(),
+                        "definitions apply -")
+                .ok();
+    }
+
+    @Test
+    void typedPropertiesAreFoundAndAStringIsMentioned() {
+        createVpn("incident-types", "");
+        cli.run("publish -q q text -p customer=42").ok();
+        assertThat(cli.run("message search q --selector customer=42").err())
+                .contains("customer is a string, not a number");
+
+        cli.run("publish -q q single -p customer:int=42 -p vip:boolean=TRUE").ok();
+        cli.pipe("batched", "publish -q q -p customer:long=42 -p vip:bool=true").ok();
+
+        assertThat(cli.run("message search q --selector", "customer = 42 AND vip")
+                        .ok())
+                .contains("single", "batched")
+                .doesNotContain("text");
+        assertThat(cli.run("publish -q q x -p n:byte=300").failed(2)).contains("'300' is not a valid byte");
+        assertThat(cli.run("publish -q q x -p n:date=1").failed(2)).contains("unknown type");
+        assertThat(cli.run("publish -q q x -p n=1 -p n:int=1").failed(2)).contains("twice");
+    }
+
+    @Test
+    void theHistoryIsTurnedOnAndCountedBeforeItIsDeleted() {
+        createVpn("incident-history", "");
+        assertThat(cli.run("history enable --quota 5 --keep 2h").ok()).contains("on: up to 5 MB, for 2h");
+        assertThat(cli.run("history enable").ok()).contains("5 MB, for 2h");
+        cli.run("publish -q q a").ok();
+
+        await().untilAsserted(() ->
+                assertThat(cli.run("history disable").err()).contains("bytes of message history", "--yes"));
+        assertThat(cli.run("history show").ok()).contains("is on");
+        assertThat(cli.run("history disable --yes").ok()).contains("is off");
+    }
+
+    @Test
+    void aReplayReportsItsDeadLettersAndCommandsCountWhatTheyDestroy() {
+        createVpn("incident-replay", "");
+        cli.run("log create").ok();
+        cli.pipe("poison\ngood", "publish -q q").ok();
+        List<JsonObject> sent = cli.rows("queue browse q");
+        String deadLetter = "message dead-letter q " + sent.get(0).get("msgId");
+        cli.run(deadLetter).ok();
+
+        cli.run("replay start q --wait --yes").ok();
+        assertThat(cli.run("queue delete q").failed(2)).contains("2 messages, and 1 more behind its replay");
+        cli.run(deadLetter).ok();
+
+        assertThat(cli.run("consume q -n 1 --json").ok())
+                .contains("\"replay\":1", "\"spooledTimeMillis\":" + sent.get(1).get("spooledTime"));
+        await().untilAsserted(() ->
+                assertThat(cli.run("replay status q").ok()).containsPattern("complete +\\S+ +2 +1 +1 +0"));
+        List<JsonObject> dead = cli.rows("dead list q");
+        assertThat(dead.get(0).get("twinMsgId")).isEqualTo(dead.get(1).get("msgId"));
+        assertThat(cli.run("log trim --before now").failed(2)).contains("trims 2 of the log's 2");
+        assertThat(cli.run("log trim --before", sent.get(1).getString("replicationGroupMsgId"))
+                        .failed(2))
+                .contains("trims 1 of the log's 2");
+        assertThat(cli.run("log export --from", "yesterday 10:00").err())
+                .containsPattern("--from yesterday 10:00 is \\S+T10:00:00")
+                .contains("Exported 2 messages");
+        assertThat(cli.run("replay start q --dry-run --from 10:00").err())
+                .containsPattern("--from 10:00 is \\S+T10:00:00");
+    }
+
+    @Test
+    void aSupportBundleHasEveryPartButNoPayloadOrSecret(@TempDir Path folder) throws IOException {
+        createVpn(
+                "incident-bundle",
+                ",'restDeliveryPoints':[{'restDeliveryPointName':'hook',"
+                        + "'restConsumers':[{'restConsumerName':'c','authenticationHttpBasicPassword':'hush-password'}],"
+                        + "'queueBindings':[{'queueBindingName':'q','postRequestTarget':'/hush-token'}]}]");
+        cli.run("publish -q q hush-payload -p card=hush-property").ok();
+        Path file = folder.resolve("all.zip");
+
+        new Cli("admin").run("support-bundle -o", file.toString()).ok();
+
+        Map<String, String> files = unzip(file);
+        assertThat(files).containsKeys("versions.json", "nodes.json", "alarms.json", "vpn-default/status.json");
+        assertThat(files.get("server.json"))
+                .contains("innodb_flush_log_at_trx_commit", "java.version")
+                .doesNotContain("wsrep_sst_auth");
+        assertThat(files.get("threads.txt")).contains("Committer");
+        assertThat(files.get("metrics.txt")).contains("reprise_");
+        assertThat(files.get("vpn-incident-bundle/queues.json")).contains("conditionReason");
+        assertThat(files.get("vpn-incident-bundle/definitions.json")).contains("postRequestTarget");
+        assertThat(files.toString()).doesNotContain("hush-");
+        assertThat(cli.run("support-bundle -o", file.toString()).failed(2)).contains("exists");
+
+        Path partial = folder.resolve("partial.zip");
+        assertThat(new Cli("monitor")
+                        .run("support-bundle --vpn default -o", partial.toString())
+                        .failed(1))
+                .contains("threads.txt");
+        assertThat(unzip(partial)).containsKeys("missing.txt", "alarms.json").doesNotContainKey("threads.txt");
+    }
+
+    private static Map<String, String> unzip(Path file) throws IOException {
+        Map<String, String> files = new HashMap<>();
+        try (var zip = new ZipInputStream(Files.newInputStream(file))) {
+            for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                files.put(entry.getName(), new String(zip.readAllBytes(), UTF_8));
+            }
+        }
+        return files;
+    }
+}
