@@ -1,19 +1,44 @@
 import { h } from "preact";
 import { DELIVERY_POINTS, QUEUE_BINDINGS, REST_CONSUMERS } from "../../api/kinds.js";
-import { inVpn } from "../../api/semp.js";
+import { act, inVpn, read } from "../../api/semp.js";
+import { can } from "../../api/session.js";
+import { usePolling } from "../../state/polling.js";
 import { link } from "../../state/route.js";
+import { button } from "../../ui/controls.js";
+import { time, words } from "../../ui/format.js";
 import { badge, hint, Page } from "../../ui/layout.js";
-import { numberColumn } from "../../ui/table.js";
+import { perform } from "../../ui/overlays.js";
+import { buttonColumn, numberColumn } from "../../ui/table.js";
 import { Collection } from "../objects/collection.js";
 
+/** @type {Record<string, Tone>} */
+const TONES = { up: "good", failing: "bad", down: "bad", paused: "warning" };
+
 /** @param {Row} row */
-function state({ enabled, up, lastFailureReason }) {
-  if (enabled === false) return badge("neutral", "Disabled");
-  return [up ? badge("good", "Up") : badge("bad", "Down"), hint(lastFailureReason)];
+const stateCell = ({ state, failingSince, lastFailureReason, lastFailureTime }) => [
+  badge(TONES[state] ?? "neutral", words(state)),
+  state === "failing" && hint(`Since ${time(failingSince)}`),
+  lastFailureReason && hint(`Last failure: ${lastFailureReason} (${time(lastFailureTime)})`),
+];
+
+/** @param {Row} point */
+function pauseOrResume({ restDeliveryPointName: name, enabled, paused }) {
+  const action = paused ? "resume" : "pause";
+  async function run() {
+    await act(inVpn(DELIVERY_POINTS.collection, name), action);
+    return `${words(action)}d ${name}.`;
+  }
+  return can("operate") && enabled && button(words(action), () => perform(run));
+}
+
+/** @param {{path: string}} props */
+function PauseButton({ path }) {
+  const { data } = usePolling(() => read(path), path);
+  return data && pauseOrResume(data);
 }
 
 const COLUMNS = [
-  { title: "State", cell: state },
+  { title: "State", cell: stateCell },
   numberColumn("Delivered", "ackedMsgs"),
   numberColumn("Failed", "failedMsgs"),
 ];
@@ -27,7 +52,7 @@ export function Webhooks({ name }) {
       h(Collection, {
         kind: DELIVERY_POINTS,
         parent: inVpn(),
-        columns: COLUMNS,
+        columns: [...COLUMNS, buttonColumn(pauseOrResume)],
         href: (point) => link(["webhooks", point]),
       }),
     );
@@ -40,7 +65,7 @@ export function Webhooks({ name }) {
   };
   return h(
     Page,
-    { title: name, parent: "Webhooks" },
+    { title: name, parent: "Webhooks", actions: h(PauseButton, { path: parent }) },
     h(Collection, { kind: REST_CONSUMERS, parent, columns: [target, ...COLUMNS] }),
     h(Collection, {
       kind: QUEUE_BINDINGS,

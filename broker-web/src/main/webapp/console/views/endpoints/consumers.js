@@ -13,6 +13,10 @@ import { buttonColumn, numberColumn, PagedTable, textColumn, timeColumn, usePage
 /** @type {Record<string, Tone>} */
 const BEAN_TONES = { RUNNING: "good", PAUSED: "warning", WAITING: "warning", GIVEN_UP: "bad" };
 
+/** @type {(kind: Kind, name: string) => string} */
+export const onEndpoint = (kind, name) =>
+  `endpointName==${literal(name)},endpointType${kind === QUEUES ? "==" : "!="}queue`;
+
 /** @param {{kind: Kind, name: string}} props */
 export function Consumers({ kind, name }) {
   const flows = h(PagedTable, {
@@ -31,8 +35,8 @@ export function Consumers({ kind, name }) {
     ],
     empty: placeholder("plug", "No consumer is bound"),
   });
-  const where = `endpointName==${literal(name)},endpointType${kind === QUEUES ? "==" : "!="}queue`;
-  return [h(Beans, { where }), h(Card, { title: "Bound consumers" }, flows)];
+
+  return [h(Beans, { where: onEndpoint(kind, name) }), h(Card, { title: "Bound consumers" }, flows)];
 }
 
 /** @param {{where?: string}} props */

@@ -13,7 +13,8 @@ import { deleteButton, editButton, Settings } from "../objects/editor.js";
 import { EndpointReplay } from "../replay/log.js";
 import { Traffic } from "../traffic.js";
 import { Condition } from "./condition.js";
-import { Consumers } from "./consumers.js";
+import { Consumers, onEndpoint } from "./consumers.js";
+import { SlowDeliveries } from "./running.js";
 import { quota, statusBadges } from "./status.js";
 
 /** @param {{kind: Kind, name: string}} props */
@@ -33,6 +34,7 @@ export function Endpoint({ kind, name }) {
     { title: name, parent: kind.title, actions },
     whenLoaded(loaded, (endpoint) => [
       h(Condition, { kind, endpoint }),
+      endpoint.inFlightMsgCount > 0 && h(SlowDeliveries, { where: onEndpoint(kind, name) }),
       stats({
         Messages: number(endpoint.spooledMsgCount),
         Oldest: age(endpoint.oldestSpooledTime),
@@ -59,7 +61,11 @@ function tabs(kind, endpoint) {
     return placeholder("tray", "No dead message queue", "Messages that cannot be delivered are deleted.");
   }
   const { effectiveMaxRedelivery: value, effectiveMaxRedeliverySource: source } = endpoint;
-  const overrides = source === "endpoint" ? undefined : { maxRedelivery: { value, source } };
+  const exactQuota = { value: bytes(endpoint.quotaBytes), source: "“Max message spool bytes”" };
+  const overrides = {
+    ...(source !== "endpoint" && { maxRedelivery: { value, source } }),
+    ...(endpoint.maxMsgSpoolBytes > 0 && { maxMsgSpoolUsage: exactQuota, maxSpoolUsage: exactQuota }),
+  };
   return {
     messages: {
       title: "Messages",

@@ -7,7 +7,8 @@ import { Lookup } from "../../ui/controls.js";
 import { duration, plural, preciseTime, words } from "../../ui/format.js";
 import { badge, Card, facts, hint } from "../../ui/layout.js";
 import { placeholder, whenLoaded } from "../../ui/states.js";
-import { Paged, usePagedList } from "../../ui/table.js";
+import { numberColumn, Paged, Table, usePagedList } from "../../ui/table.js";
+import { endpointLink } from "../endpoints/consumers.js";
 
 /** @type {Record<string, Tone>} */
 const TONES = {
@@ -21,7 +22,18 @@ const TONES = {
   discarded: "warning",
   retried: "info",
   replayed: "info",
+  waiting: "info",
 };
+
+/** @type {Record<string, string>} */
+const ID_KINDS = { correlationId: "Correlation ID", messageId: "The sender's message ID", msgId: "The broker's ID" };
+
+/** @type {Column[]} */
+const OUTCOME_COLUMNS = [
+  { title: "Endpoint", cell: endpointLink },
+  { title: "Outcome", cell: ({ outcome }) => badge(TONES[outcome] ?? "neutral", words(outcome)) },
+  numberColumn("Failures", "failureCount"),
+];
 
 export function History() {
   const path = inVpn();
@@ -58,12 +70,21 @@ function Results({ id, extent }) {
 }
 
 /** @param {Row} message */
-function history({ msgId, topic, correlationId, messageId, summary, events, omittedEventCount }) {
+function history({ msgId, topic, correlationId, messageId, matchedBy, summary, outcomes, events, omittedEventCount }) {
   return h(
     Card,
     { key: msgId, title: `Message ${msgId}` },
     h("strong", null, summary),
-    facts({ Topic: topic, "Correlation ID": correlationId, "Message ID": messageId }),
+    facts({
+      "Matched by": String(matchedBy)
+        .split(",")
+        .map((kind) => ID_KINDS[kind])
+        .join(", "),
+      Topic: topic,
+      "Correlation ID": correlationId,
+      "Message ID": messageId,
+    }),
+    outcomes.length > 1 && h(Table, { columns: OUTCOME_COLUMNS, rows: outcomes }),
     h("ol", { class: "events" }, events.map(event)),
     omittedEventCount > 0 && hint(`${plural(omittedEventCount, "further event")} not shown.`),
   );

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -16,6 +17,33 @@ record BeanCommands(Session session) {
     @Command(description = "List the beans with their state.")
     void list() {
         session.print(session.semp().list("/activations"), table());
+    }
+
+    @Command(description = "List the messages that beans are processing now, on all nodes.")
+    void running(@Option(names = "--stacks", description = "Also print the stack of each thread.") boolean stacks) {
+        List<JsonObject> rows = session.semp().list("/runningDeliveries?stacks=" + stacks);
+        if (!stacks || rows.isEmpty()) {
+            session.print(rows, runningTable());
+            return;
+        }
+        session.print(
+                Fields.array(rows),
+                () -> rows.forEach(row -> {
+                    runningTable().append(List.of(row), session.terminal());
+                    Fields.text(row, "stackTrace")
+                            .lines()
+                            .forEach(frame -> session.terminal().line("    at " + frame));
+                }));
+    }
+
+    static Table runningTable() {
+        return new Table()
+                .column("BEAN", "activationName")
+                .column("ENDPOINT", "endpointName")
+                .column("MESSAGE", "msgId")
+                .column("SECONDS", "runningSeconds")
+                .column("NODE", "nodeName")
+                .column("THREAD", "threadName");
     }
 
     @Command(description = "Stop delivering to a bean. Running deliveries finish, and messages wait on the queue.")

@@ -64,6 +64,14 @@ final class HistoryCommand implements Runnable {
         return value == null || value.isEmpty() ? "" : name + "=" + BrokerHttp.encode(value);
     }
 
+    private static String matchedBy(JsonObject history) {
+        return Fields.text(history, "matchedBy")
+                .replace("correlationId", "correlation id")
+                .replace("messageId", "the sender's message id")
+                .replace("msgId", "the broker's id")
+                .replace(",", " and ");
+    }
+
     private void print(List<JsonObject> histories) {
         for (int i = 0; i < histories.size(); i++) {
             if (i > 0) {
@@ -71,11 +79,16 @@ final class HistoryCommand implements Runnable {
             }
             new Table()
                     .column("Message", row -> Fields.number(row, "msgId") == 0 ? "" : Fields.text(row, "msgId"))
+                    .column("Matched by", HistoryCommand::matchedBy)
                     .column("Topic", "topic")
                     .column("Message id", "messageId")
                     .column("Correlation id", "correlationId")
                     .column("Summary", "summary")
                     .describe(histories.get(i), session.terminal());
+            new Table()
+                    .column("ENDPOINT", "endpointName")
+                    .column("OUTCOME", "outcome")
+                    .append(Fields.rows(histories.get(i), "outcomes"), session.terminal());
             new Table()
                     .column("TIME", event -> TIME.format(Instant.ofEpochMilli(Fields.number(event, "timeMillis"))))
                     .column("EVENT", "description")

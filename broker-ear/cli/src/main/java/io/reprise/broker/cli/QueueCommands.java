@@ -43,6 +43,14 @@ record QueueCommands(Session session) {
                         .column("NOTE", "conditionReason"));
     }
 
+    private static String quota(JsonObject queue) {
+        long bytes = Fields.number(queue, "quotaBytes");
+        if (bytes == 0) {
+            return "the newest message";
+        }
+        return bytes % 1_000_000 == 0 ? bytes / 1_000_000 + " MB" : bytes + " bytes";
+    }
+
     private static String deliveryLimit(JsonObject queue) {
         long limit = Fields.number(queue, "effectiveMaxRedelivery");
         String source = Fields.text(queue, "effectiveMaxRedeliverySource");
@@ -62,7 +70,7 @@ record QueueCommands(Session session) {
                     .column("In flight", "inFlightMsgCount")
                     .column("Delayed", "delayedMsgCount")
                     .column("Bytes", "spooledBytes")
-                    .column("Quota (MB)", "maxMsgSpoolUsage")
+                    .column("Quota", QueueCommands::quota)
                     .column("Quota used (%)", "quotaUsedPercent")
                     .column("Access type", "accessType")
                     .column("Permission", "permission")
@@ -87,7 +95,16 @@ record QueueCommands(Session session) {
                     .column("UNACKNOWLEDGED", "unackedMsgCount")
                     .column("SELECTOR", "selector")
                     .append(flows, session.terminal());
+            if (List.of("stuck", "refusing-sends").contains(Fields.text(queue, "condition"))) {
+                showRunning(name);
+            }
         });
+    }
+
+    private void showRunning(String queue) {
+        String where = "endpointType==queue,runningSeconds>0," + Semp.equalTo("endpointName", queue);
+        BeanCommands.runningTable()
+                .append(session.semp().list("/runningDeliveries", where, Long.MAX_VALUE), session.terminal());
     }
 
     @Command(description = "Create a queue that accepts and delivers messages.")

@@ -102,6 +102,7 @@ public final class Reprise {
                 .addSubcommand(new RetentionCommand(session))
                 .addSubcommand(new DeadLetterCommands(session))
                 .addSubcommand(new BeanCommands(session))
+                .addSubcommand(new WebhookCommands(session))
                 .addSubcommand(new ClientCommands(session))
                 .addSubcommand(new ContextCommands(session))
                 .addSubcommand(new DefinitionCommands(session))

@@ -4,6 +4,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.RejectToSender;
 import io.reprise.broker.model.error.ErrorCode;
@@ -127,7 +128,8 @@ public final class AdmissionCheck {
                     endpoint,
                     ErrorCode.QUEUE_QUOTA_EXCEEDED,
                     "message of " + sizeBytes + " B on top of " + usedBytes + " B",
-                    "maxMsgSpoolUsage=" + settings.maxSpoolBytes() + " B");
+                    (settings.get(EndpointAttributes.MAX_SPOOL_BYTES) > 0 ? "maxMsgSpoolBytes=" : "maxMsgSpoolUsage=")
+                            + settings.maxSpoolBytes() + " B");
         }
         return null;
     }

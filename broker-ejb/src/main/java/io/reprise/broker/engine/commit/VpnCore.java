@@ -84,6 +84,7 @@ public final class VpnCore {
             CommitCounters counters,
             CommitListener listener,
             Function<VpnCore, SettlementSink> settlements,
+            Duration maxFailurePause,
             MemoryBudget memory) {
         this.store = store;
         this.state = state;
@@ -108,7 +109,8 @@ public final class VpnCore {
                 clock,
                 new DeliveryTokens(),
                 state.sessions()::exists,
-                store.status()::mayPresent));
+                store.status()::mayPresent,
+                maxFailurePause));
         directory.all().forEach(endpoint -> dispatch.load(endpoint, state.endpoint(endpoint.id()), state));
         this.overflow = new OverflowControl(dispatch);
         this.logQuota = new ReplayLogQuota(state, directory);
@@ -224,6 +226,14 @@ public final class VpnCore {
     /** Returns how long a caller waits for an outcome. */
     public long timeoutMillis() {
         return settings.publishTimeout().toMillis();
+    }
+
+    public String node() {
+        return settings.node();
+    }
+
+    public Duration stuckDeliveryAge() {
+        return settings.stuckDeliveryAge();
     }
 
     /** Returns an endpoint, or throws {@code NOT_FOUND}. */

@@ -89,6 +89,20 @@ public final class EngineKeys {
             5,
             "Age at which an unsettled delivery is recorded with a commit of its own, so that it counts "
                     + "after a crash.");
+    public static final Attribute<Long> MAX_FAILURE_PAUSE = number(
+            "reprise.engine.maxFailurePause",
+            "ms",
+            0,
+            60_000,
+            3_000,
+            "Longest pause of a consumer whose message keeps failing without a redelivery delay; 0 means no pause.");
+    public static final Attribute<Long> STUCK_DELIVERY_AGE = number(
+            "reprise.engine.stuckDeliveryAge",
+            "ms",
+            1_000,
+            86_400_000,
+            30_000,
+            "Time for which a consumer may hold a message without progress before its endpoint is reported as stuck.");
     public static final Attribute<Long> REPLAY_LOG_WAIT = number(
             "reprise.engine.replayLogWait",
             "ms",

@@ -23,7 +23,9 @@ public record EngineSettings(
         Duration replayLogWait,
         Duration snapshotFlushInterval,
         long maxPublisherIds,
-        long memoryBytes) {
+        long memoryBytes,
+        Duration maxFailurePause,
+        Duration stuckDeliveryAge) {
     private static final long MIB = 1 << 20;
 
     public static EngineSettings defaults(String node) {
@@ -44,7 +46,9 @@ public record EngineSettings(
                 configuration.millis(EngineKeys.REPLAY_LOG_WAIT),
                 configuration.millis(EngineKeys.SNAPSHOT_FLUSH_INTERVAL),
                 configuration.number(EngineKeys.MAX_PUBLISHER_IDS),
-                configuration.number(EngineKeys.MEMORY_BUDGET) * MIB);
+                configuration.number(EngineKeys.MEMORY_BUDGET) * MIB,
+                configuration.millis(EngineKeys.MAX_FAILURE_PAUSE),
+                configuration.millis(EngineKeys.STUCK_DELIVERY_AGE));
     }
 
     /** Returns a memory budget. Unless its size is configured, it is large enough for the cache and publish queue of one VPN. */

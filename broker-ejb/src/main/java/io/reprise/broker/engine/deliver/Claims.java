@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -90,6 +91,24 @@ final class Claims {
     boolean isContinuedBy(long msgId, EngineSession session) {
         Claim claim = inFlight.get(msgId);
         return claim != null && claim.isContinuedBy(session);
+    }
+
+    /** Returns the flow that has the message, also in a prepared transaction. */
+    @Nullable
+    EngineFlow flowOf(long msgId) {
+        Claim claim = inFlight.getOrDefault(msgId, prepared.get(msgId));
+        return claim == null ? null : claim.session.flow();
+    }
+
+    /** Returns the unsettled delivery whose consumer has gone longest without progress. */
+    Optional<EngineDelivery> longestIdle() {
+        return inFlight.values().stream()
+                .flatMap(claim -> Stream.ofNullable(claim.delivery))
+                .filter(delivery -> delivery.isPresented()
+                        && !delivery.isEnlisted()
+                        && (delivery.wasPresented() || delivery.wasSent()))
+                .min(Comparator.comparingLong(EngineDelivery::idleSinceMillis)
+                        .thenComparingLong(EngineDelivery::token));
     }
 
     boolean isClaimedAndNotFailed(long msgId) {
@@ -185,6 +204,7 @@ final class Claims {
         }
         if (claim.delivery != null) {
             claim.delivery.settle();
+            claim.session.recordProgress();
         }
         if (claim.returnState != null) {
             returningCount--;

@@ -103,6 +103,10 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
     private void failed(long msgId, int attempts, long delayedUntilMillis) {
         if (attempts > monitor.messages().attempts(msgId)) {
             monitor.streak().failed(msgId, monitor.context().clock().millis());
+            EngineFlow flow = monitor.messages().claims().flowOf(msgId);
+            if (flow != null && delayedUntilMillis == 0) {
+                monitor.pauses().failed(flow, msgId, attempts, monitor);
+            }
         }
         monitor.messages()
                 .failed(

@@ -13,6 +13,9 @@ import java.util.Optional;
  * @param crashingMsgId a message with which many connections were lost; 0 if there is none
  * @param onlyWebhooks whether there are consumers, and all are webhooks
  * @param webhookOutage why no consumer can post messages; empty unless all are webhooks that are down
+ * @param lastHttpStatus a webhook's answer in the last failure; 0 if there was none
+ * @param longestIdle the unsettled delivery whose consumer has gone longest without progress
+ * @param selectsNothing whether messages are ready, and the selector of every active consumer has passed over all of them
  */
 public record ConsumerTrouble(
         Optional<Suspect> suspect,
@@ -20,7 +23,10 @@ public record ConsumerTrouble(
         long lastFailureMillis,
         long crashingMsgId,
         boolean onlyWebhooks,
-        String webhookOutage) {
+        String webhookOutage,
+        int lastHttpStatus,
+        Optional<IdleDelivery> longestIdle,
+        boolean selectsNothing) {
     /** Fewer failures in a row are ordinary retries. */
     public static final int MIN_FAILURES = 3;
 
@@ -30,8 +36,20 @@ public record ConsumerTrouble(
      */
     public record Suspect(long msgId, int attempts, MessageState state, boolean failsAlone, boolean holdsUpKey) {}
 
+    /**
+     * @param node the consumer's node; empty if it is the VPN's owner
+     * @param remote whether it was sent over a network, so that it may only be in the client's buffer
+     */
+    public record IdleDelivery(long msgId, String clientName, String node, boolean remote, long sinceMillis) {
+        static IdleDelivery of(EngineDelivery delivery) {
+            EngineFlow flow = delivery.session().flow();
+            return new IdleDelivery(
+                    delivery.msgId(), flow.clientName(), flow.node(), delivery.wasSent(), delivery.idleSinceMillis());
+        }
+    }
+
     /** Requires the monitor. */
-    static ConsumerTrouble of(DispatchMonitor monitor) {
+    static ConsumerTrouble of(DispatchMonitor monitor, RecentFailures failures) {
         FailureStreak streak = monitor.streak();
         List<EngineFlow> flows = monitor.flows().all();
         List<String> outages =
@@ -43,7 +61,20 @@ public record ConsumerTrouble(
                 streak.lastMillis(),
                 monitor.messages().remoteHistory().oldestOverAlarmThreshold().orElse(0L),
                 onlyWebhooks,
-                onlyWebhooks && !outages.contains("") ? outages.get(0) : "");
+                onlyWebhooks && !outages.contains("") ? outages.get(0) : "",
+                failures.httpStatus(streak.lastMsgId()),
+                monitor.messages().claims().longestIdle().map(IdleDelivery::of),
+                selectsNothing(monitor));
+    }
+
+    private static boolean selectsNothing(DispatchMonitor monitor) {
+        FreeMessages free = monitor.messages().free();
+        return free.hasScans()
+                && free.size() > 0
+                && monitor.flows().all().stream().filter(monitor::isActive).allMatch(flow -> {
+                    SelectorScan scan = flow.scan();
+                    return scan != null && !flow.selector().isBlank() && !scan.hasNext(free);
+                });
     }
 
     private static Optional<Suspect> suspect(MessageStateTable messages, FailureStreak streak) {

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -19,6 +20,7 @@ import java.util.function.Predicate;
  * @param tokens finds deliveries for settlement
  * @param hasSessionRecord tells whether any client session has a record with the given key
  * @param mayPresent false, which stops deliveries, while another broker could have taken the VPN over [LOG.md L10]
+ * @param maxFailurePause the limit of {@link FailurePauses}
  */
 public record DispatchContext(
         String vpn,
@@ -31,4 +33,5 @@ public record DispatchContext(
         InstantSource clock,
         DeliveryTokens tokens,
         Predicate<String> hasSessionRecord,
-        BooleanSupplier mayPresent) {}
+        BooleanSupplier mayPresent,
+        Duration maxFailurePause) {}

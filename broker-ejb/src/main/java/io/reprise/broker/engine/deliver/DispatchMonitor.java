@@ -29,6 +29,7 @@ final class DispatchMonitor {
     private final RemovalRequests removalRequests = new RemovalRequests();
     private final FailureStreak streak = new FailureStreak();
     private final PauseGate pauseGate = new PauseGate(this);
+    private final FailurePauses pauses = new FailurePauses();
     private volatile MessageStateTable messages;
     private volatile EndpointConfig config;
     private volatile BacklogGenerations backlogs = BacklogGenerations.FIRST;
@@ -114,6 +115,10 @@ final class DispatchMonitor {
         return streak;
     }
 
+    FailurePauses pauses() {
+        return pauses;
+    }
+
     void reconfigure(EndpointConfig changed) {
         config = changed;
     }
@@ -184,6 +189,7 @@ final class DispatchMonitor {
                 && !pauseGate.isClosed()
                 && context.mayPresent().getAsBoolean()
                 && isActive(session.flow())
+                && !pauses.isPaused(session.flow())
                 && !messages.soloAttempts().blocks(session)
                 && session.flow().hasCapacity(config.settings().maxDeliveredUnackedMsgsPerFlow())
                 && !messages.claims().mustReturnBefore(session)
@@ -194,7 +200,8 @@ final class DispatchMonitor {
 
     /** Returns all waiting sessions if a message was returned, and otherwise one that can take a message. */
     List<EngineSession> sessionsToWake() {
-        if (messages.claims().takeWakeAllPending()) {
+        boolean pauseEnded = pauses.endObsolete(messages);
+        if (messages.claims().takeWakeAllPending() || pauseEnded) {
             return waiting.signalAll();
         }
         if (waiting.isEmpty() || !messages.hasAny()) {
@@ -242,6 +249,7 @@ final class DispatchMonitor {
             change.run();
             reserved = removalRequests.reserveReturned(messages);
             notifyIfSettled();
+            pauses.endObsolete(messages);
             sessions = waiting.signalAll();
         }
         sessions.forEach(EngineSession::signal);

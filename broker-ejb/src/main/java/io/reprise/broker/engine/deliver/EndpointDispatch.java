@@ -2,13 +2,13 @@ package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.traffic.Traffic;
 import io.reprise.broker.model.endpoint.EndpointName;
-import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.FlowView;
@@ -19,6 +19,7 @@ import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Dispatches the messages of one endpoint. It tracks which messages are ready for delivery or in flight, and which sessions are waiting.
@@ -39,6 +40,7 @@ public final class EndpointDispatch {
     private final BacklogTrend trend = new BacklogTrend();
     private volatile boolean receivesDeadLetters;
     private volatile Optional<Discard> lastDiscard = Optional.empty();
+    private volatile @Nullable Refusals refusals;
     private volatile EndpointSummary storedSummary = EndpointSummary.NONE;
     private volatile boolean canDiscard = true;
 
@@ -314,7 +316,7 @@ public final class EndpointDispatch {
 
     public ConsumerTrouble trouble() {
         synchronized (monitor) {
-            return ConsumerTrouble.of(monitor);
+            return ConsumerTrouble.of(monitor, failures);
         }
     }
 
@@ -345,21 +347,35 @@ public final class EndpointDispatch {
         }
     }
 
-    /** Counts a message that this endpoint rejected, with or without notifying the publisher. */
-    public void countRejection(ErrorCode cause, boolean toSender) {
+    /** Counts a message that this endpoint rejected with an error to its sender. */
+    public void countRefusal(ErrorCode cause, int messageBytes, HistoryNote.Client sender) {
         traffic().refused(cause);
         synchronized (monitor) {
-            if (toSender) {
-                monitor.counters().rejected++;
-            } else {
-                monitor.counters().discarded++;
-                lastDiscard = Optional.of(new Discard(cause, context().clock().millis(), config().settings()));
-            }
+            monitor.counters().rejected++;
+            refusals = Refusals.add(refusals, cause, sender, moment(messageBytes));
         }
     }
 
-    /** A published message that the endpoint dropped without telling its sender, and the settings at that time. */
-    public record Discard(ErrorCode cause, long timeMillis, EndpointSettings settings) {}
+    /** Counts a message that this endpoint dropped without telling its sender. */
+    public void countDiscard(ErrorCode cause, int messageBytes) {
+        traffic().refused(cause);
+        synchronized (monitor) {
+            monitor.counters().discarded++;
+            lastDiscard = Optional.of(new Discard(cause, moment(messageBytes)));
+        }
+    }
+
+    private Refusals.Moment moment(int messageBytes) {
+        return new Refusals.Moment(
+                context().clock().millis(), messageBytes, monitor.counters().accepted, config().settings());
+    }
+
+    public Optional<Refusals> refusals() {
+        return Optional.ofNullable(refusals);
+    }
+
+    /** A published message that the endpoint dropped without telling its sender. */
+    public record Discard(ErrorCode cause, Refusals.Moment moment) {}
 
     public Optional<Discard> lastDiscard() {
         return lastDiscard;

@@ -79,6 +79,7 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
     private volatile boolean presented;
 
     private volatile long presentedNanos;
+    private volatile long sentMillis;
     /** Whether the delivery is marked as presented in the log, or is about to be. */
     private volatile boolean marked;
     /** Whether the consumer has rejected the message, so that it must not be redelivered. */
@@ -213,16 +214,24 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
     /** Records that the message is being passed to application code. Called under the dispatch monitor. */
     void recordPresented() {
         presentedNanos = System.nanoTime();
+        session.recordProgress();
         presented = true;
     }
 
     void recordSent(Runnable callback) {
+        sentMillis = session.context().clock().millis();
         onOutcome = callback;
+    }
+
+    /** Returns since when its consumer has had it without taking or settling another message. */
+    long idleSinceMillis() {
+        return Math.max(sentMillis, session.progressMillis());
     }
 
     /** Records that the remote consumer has accepted the delivery in a transaction. */
     void enlist() {
         enlisted = true;
+        session.recordProgress();
     }
 
     boolean isEnlisted() {

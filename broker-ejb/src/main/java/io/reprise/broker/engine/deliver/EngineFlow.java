@@ -45,6 +45,7 @@ public abstract class EngineFlow implements ConsumerFlow, WebhookFlow, Revocable
     private volatile boolean closed;
     private volatile Optional<FlowEnd> end = Optional.empty();
     private volatile Optional<String> webhookOutage = Optional.empty();
+    private volatile String node = "";
     private final AtomicInteger enlisted = new AtomicInteger();
     private final AtomicBoolean unbindCounted = new AtomicBoolean();
     // The following fields are guarded by the dispatch monitor.
@@ -55,6 +56,7 @@ public abstract class EngineFlow implements ConsumerFlow, WebhookFlow, Revocable
     private long redelivered;
     private long acknowledged;
     private long acknowledgedAtCheck;
+    private long acknowledgedAtFailure;
     private long atLimitSinceMillis = Long.MAX_VALUE;
 
     protected EngineFlow(EndpointDispatch dispatch, BindRequest request, ClientCounters client) {
@@ -194,6 +196,31 @@ public abstract class EngineFlow implements ConsumerFlow, WebhookFlow, Revocable
 
     String clientName() {
         return request.clientName();
+    }
+
+    String selector() {
+        return request.selector();
+    }
+
+    /** Records that the consumer is attached to another node of the cluster. */
+    public void attachedTo(String otherNode) {
+        node = otherNode;
+    }
+
+    /** Returns the consumer's node; empty if it is this one. */
+    String node() {
+        return node;
+    }
+
+    long acknowledged() {
+        return acknowledged;
+    }
+
+    /** Returns whether the flow has acknowledged a message since the last call. */
+    boolean takeProgress() {
+        boolean progressed = acknowledged != acknowledgedAtFailure;
+        acknowledgedAtFailure = acknowledged;
+        return progressed;
     }
 
     RedeliveryOverride redeliveryOverride() {

@@ -44,6 +44,7 @@ final class EngineSession implements ConsumerSession {
     private volatile boolean signalled;
     private volatile boolean closed;
     private volatile boolean takesTurns;
+    private volatile long progressMillis;
     private volatile @Nullable EngineConnection connection;
 
     EngineSession(EndpointDispatch dispatch, EngineFlow flow) {
@@ -75,6 +76,15 @@ final class EngineSession implements ConsumerSession {
         if (leaves) {
             dispatcher.leaveTurns(this);
         }
+    }
+
+    /** Records that the application has taken or settled a message. */
+    void recordProgress() {
+        progressMillis = context().clock().millis();
+    }
+
+    long progressMillis() {
+        return progressMillis;
     }
 
     boolean isRemote() {

@@ -27,6 +27,12 @@ public final class RecentFailures {
         }
     }
 
+    /** Returns the status with which a webhook last refused the message; 0 if there is none. */
+    synchronized int httpStatus(long msgId) {
+        DeliveryFailure failure = byMsgId.get(msgId);
+        return failure == null ? 0 : failure.httpStatus();
+    }
+
     private void forget(long msgId) {
         DeliveryFailure forgotten = byMsgId.remove(msgId);
         storedBytes -= forgotten == null ? 0 : forgotten.maxStoredBytes();

@@ -4,6 +4,7 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.DispatchTimer;
 import io.reprise.broker.engine.live.LiveFeed;
 import io.reprise.broker.model.spi.VpnSpi;
+import java.time.Duration;
 import java.time.InstantSource;
 
 /** The parts of the engine that test mode wraps. In production, each method returns what it is given. Thread-safe. */
@@ -18,6 +19,11 @@ public interface Instrumentation {
     /** Returns a timer whose delays pass on the {@link #clock}. */
     default DispatchTimer timer(DispatchTimer realTime) {
         return realTime;
+    }
+
+    /** Returns the longest pause of a consumer whose message keeps failing. */
+    default Duration maxFailurePause(Duration configured) {
+        return configured;
     }
 
     default LiveFeed feed(VpnCore core, LiveFeed feed) {

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The first and the latest events of one message. Endpoints are named last, because a deleted one's name is recorded with its deletion. */
@@ -48,7 +49,11 @@ final class EventList {
 
     void add(Event event) {
         if (events.size() == maxEvents) {
-            events.remove(MessageHistory.FIRST_EVENTS);
+            // Attempts go first, so that many failures on one endpoint do not hide the outcome on another.
+            events.remove(IntStream.range(MessageHistory.FIRST_EVENTS, maxEvents)
+                    .filter(index -> events.get(index).type().isAttempt())
+                    .findFirst()
+                    .orElse(MessageHistory.FIRST_EVENTS));
             omitted++;
         }
         events.add(event);

@@ -1,29 +1,41 @@
 package io.reprise.broker.engine.redelivery;
 
+import io.reprise.broker.engine.commit.OverflowControl;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.ConsumerTrouble;
+import io.reprise.broker.engine.deliver.ConsumerTrouble.IdleDelivery;
 import io.reprise.broker.engine.deliver.ConsumerTrouble.Suspect;
 import io.reprise.broker.engine.deliver.DispatchMetrics;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.object.ObjectDirectory;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.MessageState;
+import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.push.RestDeliveryPointAttributes;
+import io.reprise.broker.model.settings.AttributeValues;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Derives an endpoint's condition from its present state in memory, so that the condition clears with its cause. Used for one check. */
 public final class ConditionCheck {
     /** After this time without a failure, a streak says nothing about the consumer any more. */
     private static final Duration STREAK_AGE = Duration.ofMinutes(5);
 
-    private static final Duration DISCARD_AGE = Duration.ofMinutes(5);
-    private static final int FULL_PERCENT = 90;
+    /** A delivery that has run this long says more about the consumer than its earlier failures. */
+    private static final Duration SLOW_DELIVERY = Duration.ofSeconds(5);
+
+    /** These answers concern the credentials, so no message is to blame. */
+    private static final Set<Integer> UNAUTHORIZED = Set.of(401, 403);
+
     private static final int DEAD_MESSAGE_QUEUE_FULL_PERCENT = 80;
 
     private final VpnCore core;
@@ -34,6 +46,7 @@ public final class ConditionCheck {
     private final ConsumerTrouble trouble;
     private final EffectiveSettings.Limit limit;
     private final long waiting;
+    private final IngressCheck ingress;
 
     private ConditionCheck(VpnCore core, EndpointDispatch endpoint) {
         this.core = core;
@@ -44,6 +57,7 @@ public final class ConditionCheck {
         this.trouble = endpoint.trouble();
         this.limit = EffectiveSettings.deliveryLimit(endpoint);
         this.waiting = metrics.waiting(stored.messages());
+        this.ingress = new IngressCheck(core, endpoint, stored, metrics.counters());
     }
 
     public static EndpointHealth of(VpnEpoch epoch, EndpointDispatch endpoint) {
@@ -51,25 +65,79 @@ public final class ConditionCheck {
         ConditionCheck check = core.dispatch().betweenEntries(() -> new ConditionCheck(core, endpoint));
         return check.when(
                         !epoch.databaseFault().isEmpty(), EndpointCondition.UNAVAILABLE, "The database is unavailable.")
-                .or(check::webhookDown)
-                .or(check::blocked)
-                .or(check::consumerFailing)
+                .or(check::refusingSends)
+                .or(check::consumerFault)
+                .or(check::discarding)
                 .or(check::nearlyFull)
                 .or(check::deadLetters)
-                .or(check::discarding)
-                .or(check::disabled)
-                .or(check::noConsumer)
-                .or(check::fallingBehind)
+                .or(check::notConsumed)
                 .orElseGet(() -> check.health(EndpointCondition.OK, "", 0));
+    }
+
+    private Optional<EndpointHealth> consumerFault() {
+        return webhookDown()
+                .or(this::stuck)
+                .or(() -> blocked().or(this::consumerFailing).map(this::withLatestAttempt));
+    }
+
+    private Optional<EndpointHealth> notConsumed() {
+        return disabled().or(this::noConsumer).or(this::fallingBehind);
+    }
+
+    /** A full endpoint is a symptom, so the reason goes on to say what its consumers are doing. */
+    private Optional<EndpointHealth> refusingSends() {
+        return ingress.describeRefusals()
+                .map(reason -> consumerFault()
+                        .or(this::notConsumed)
+                        .map(cause ->
+                                health(EndpointCondition.REFUSING_SENDS, reason + " " + cause.reason(), cause.msgId()))
+                        .orElseGet(() -> health(EndpointCondition.REFUSING_SENDS, reason, 0)));
     }
 
     private Optional<EndpointHealth> webhookDown() {
         String outage = trouble.webhookOutage();
+        boolean unauthorized = UNAUTHORIZED.contains(trouble.lastHttpStatus())
+                && (failsEverything() || suspect().isPresent());
         return when(!outage.isEmpty(), EndpointCondition.WEBHOOK_DOWN, "The webhook is down: " + outage + ".")
+                .or(() -> when(
+                        trouble.onlyWebhooks() && unauthorized,
+                        EndpointCondition.WEBHOOK_DOWN,
+                        "Requests are not authorized." + lastAnswer()))
                 .or(() -> when(
                         trouble.onlyWebhooks() && failsEverything() && blocked().isEmpty(),
                         EndpointCondition.WEBHOOK_DOWN,
-                        "The webhook's last " + trouble.failuresInARow() + " requests have failed."));
+                        "The webhook's last " + trouble.failuresInARow() + " requests have failed." + lastAnswer()));
+    }
+
+    private String lastAnswer() {
+        return trouble.lastHttpStatus() == 0
+                ? ""
+                : " The webhook answered " + trouble.lastHttpStatus() + " at " + time(trouble.lastFailureMillis())
+                        + ".";
+    }
+
+    private EndpointHealth withLatestAttempt(EndpointHealth failing) {
+        String present = idleFor(SLOW_DELIVERY)
+                .map(open -> describeOpen(open) + " Earlier: ")
+                .orElse("");
+        return health(failing.condition(), present + failing.reason() + lastAnswer(), failing.msgId());
+    }
+
+    /** Remote clients may acknowledge in batches, so they are stuck only if other messages wait. */
+    private Optional<EndpointHealth> stuck() {
+        return idleFor(core.stuckDeliveryAge())
+                .filter(open -> !open.remote() || waiting > 0)
+                .map(open -> health(EndpointCondition.STUCK, describeOpen(open), open.msgId()));
+    }
+
+    private Optional<IdleDelivery> idleFor(Duration age) {
+        return trouble.longestIdle().filter(open -> core.clock().millis() - open.sinceMillis() >= age.toMillis());
+    }
+
+    private String describeOpen(IdleDelivery open) {
+        return "Consumer '" + open.clientName() + "' on node '" + (open.node().isEmpty() ? core.node() : open.node())
+                + "' has had message " + open.msgId() + " for " + (core.clock().millis() - open.sinceMillis()) / 1_000
+                + " s without finishing it.";
     }
 
     private Optional<EndpointHealth> blocked() {
@@ -142,10 +210,15 @@ public final class ConditionCheck {
 
     private Optional<EndpointHealth> nearlyFull() {
         double percent = quotaUsedPercent();
+        long overflowed =
+                OverflowControl.discardsOld(settings) ? metrics.counters().overflowed() : 0;
         return when(
-                percent > (isDeadMessageQueue() ? DEAD_MESSAGE_QUEUE_FULL_PERCENT : FULL_PERCENT),
+                percent > (isDeadMessageQueue() ? DEAD_MESSAGE_QUEUE_FULL_PERCENT : IngressCheck.FULL_PERCENT),
                 EndpointCondition.NEARLY_FULL,
-                (long) percent + " % of the quota is used.");
+                (long) percent + " % of the quota is used."
+                        + (overflowed == 0
+                                ? ""
+                                : " The oldest messages are removed to make room; " + overflowed + " so far."));
     }
 
     private double quotaUsedPercent() {
@@ -171,19 +244,8 @@ public final class ConditionCheck {
                         && endpoint.config().name().equals(EndpointName.DEAD_MESSAGE_QUEUE.text()));
     }
 
-    /** A full endpoint is reported by {@link #nearlyFull}, which clears as soon as there is room. */
     private Optional<EndpointHealth> discarding() {
-        return endpoint.lastDiscard()
-                .filter(last -> last.settings().equals(settings))
-                .flatMap(last -> {
-                    boolean isRecent = core.clock().millis() - last.timeMillis() < DISCARD_AGE.toMillis();
-                    String cause = settings.ingressEnabled() ? last.cause().slug() : "ingressEnabled is false";
-                    return when(
-                            !settings.ingressEnabled() || (isRecent && last.cause() != ErrorCode.QUEUE_QUOTA_EXCEEDED),
-                            EndpointCondition.DISCARDING,
-                            "Published messages are discarded (" + cause + "); "
-                                    + metrics.counters().discarded() + " so far.");
-                });
+        return ingress.describeDiscards().map(reason -> health(EndpointCondition.DISCARDING, reason, 0));
     }
 
     private Optional<EndpointHealth> disabled() {
@@ -193,19 +255,50 @@ public final class ConditionCheck {
     }
 
     private Optional<EndpointHealth> noConsumer() {
-        return when(
-                waiting > 0 && metrics.flows() == 0,
-                EndpointCondition.NO_CONSUMER,
-                count(waiting, "message waits", "messages wait") + ", and no consumer is bound.");
+        if (waiting == 0) {
+            return Optional.empty();
+        }
+        String backlog = count(waiting, "message waits", "messages wait");
+        return metrics.flows() == 0
+                ? Optional.of(health(EndpointCondition.NO_CONSUMER, backlog + ", and " + absentConsumer() + ".", 0))
+                : when(
+                        trouble.selectsNothing() && metrics.inFlight() == 0,
+                        EndpointCondition.NO_CONSUMER,
+                        backlog + ", and no active consumer's selector matches.");
+    }
+
+    private String absentConsumer() {
+        ObjectDirectory objects = core.directory().objects();
+        return objects.of(ObjectKind.QUEUE_BINDING).stream()
+                .filter(binding -> settings.kind() == EndpointKind.QUEUE
+                        && binding.name().name().equals(endpoint.config().name()))
+                .flatMap(
+                        binding -> Stream.ofNullable(objects.find(binding.name().owner())))
+                .map(point -> "its webhook '" + point.name().name() + "' is " + whyAbsent(point.values()))
+                .findFirst()
+                .orElse("no consumer is bound");
+    }
+
+    private static String whyAbsent(AttributeValues point) {
+        if (!point.get(RestDeliveryPointAttributes.ENABLED)) {
+            return "disabled";
+        }
+        return point.get(RestDeliveryPointAttributes.PAUSED) ? "paused" : "not bound";
     }
 
     private Optional<EndpointHealth> fallingBehind() {
         return endpoint.trend()
                 .describeLag(core.clock().millis(), waiting, metrics.counters().acknowledged())
-                .map(reason -> health(EndpointCondition.FALLING_BEHIND, reason, 0));
+                .map(reason -> health(EndpointCondition.FALLING_BEHIND, reason, 0))
+                .or(() -> idleFor(core.stuckDeliveryAge())
+                        .map(open -> health(EndpointCondition.FALLING_BEHIND, describeOpen(open), 0)));
     }
 
-    private static String count(long number, String singular, String plural) {
+    static String time(long millis) {
+        return Instant.ofEpochSecond(millis / 1_000).toString();
+    }
+
+    static String count(long number, String singular, String plural) {
         return number + " " + (number == 1 ? singular : plural);
     }
 

@@ -2,8 +2,11 @@ package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.deliver.ConsumerOverride;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.spi.management.EffectiveSetting;
+import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +42,7 @@ public final class EffectiveSettings {
                 .orElse(own);
     }
 
-    /** Returns the settings that some consumer overrides, by attribute name. */
+    /** Returns the settings that a consumer or another setting overrides, by attribute name. */
     public static Map<String, EffectiveSetting> overridden(EndpointDispatch endpoint) {
         List<ConsumerOverride> consumers = endpoint.activeOverrides();
         Map<String, Object> own = endpoint.config().settings().toMap();
@@ -61,6 +64,14 @@ public final class EffectiveSettings {
                 settings.put(attribute, new EffectiveSetting(values, source));
             }
         });
+        if (endpoint.config().settings().get(EndpointAttributes.MAX_SPOOL_BYTES) > 0) {
+            String megabytes = BigDecimal.valueOf(endpoint.config().settings().maxSpoolBytes(), 6)
+                    .stripTrailingZeros()
+                    .toPlainString();
+            settings.put(
+                    endpoint.config().kind() == EndpointKind.QUEUE ? "maxMsgSpoolUsage" : "maxSpoolUsage",
+                    new EffectiveSetting(megabytes, "maxMsgSpoolBytes"));
+        }
         return settings;
     }
 

@@ -62,7 +62,7 @@ record BranchDecider(
         List<EngineDelivery> current = new ArrayList<>(work.acknowledgements());
         current.removeIf(delivery -> delivery.isVoided() && delivery.wasClaimedAgain());
         List<AckRef> acks = acceptor.effectiveAcks(current, draft);
-        PublishAcceptor.Plan plan = acceptor.plan(prepare, work.right(), work.messages(), acks, draft);
+        PublishAcceptor.Plan plan = acceptor.plan(prepare, work, acks, draft);
         List<RoutingDecision> planned = plan.accepted();
         if (planned == null) {
             return plan.isDecided();

@@ -18,6 +18,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.BodyLocation;
+import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.log.UploadRef;
@@ -71,11 +72,11 @@ final class PublishAcceptor {
     /**
      * Routes and admits the messages of an operation.
      *
-     * @param right the permission under which they are published
      * @param acks the messages that the operation removes from endpoints
      */
-    Plan plan(Operation operation, PublishRight right, List<EncodedMessage> messages, List<AckRef> acks, Draft draft) {
-        Rejected denied = checkAccess(right, messages);
+    Plan plan(Operation operation, EncodedUnit work, List<AckRef> acks, Draft draft) {
+        List<EncodedMessage> messages = work.messages();
+        Rejected denied = checkAccess(work.right(), messages);
         if (denied != null) {
             operation.settle(denied);
             return Plan.HANDLED;
@@ -90,7 +91,7 @@ final class PublishAcceptor {
             parked.park(operation, messages);
             return Plan.HANDLED;
         }
-        List<RoutingDecision> planned = planner.plan(right.username(), messages, acks, draft);
+        List<RoutingDecision> planned = planner.plan(work.publisher(), messages, acks, draft);
         if (planned.size() == 1 && planned.get(0) instanceof RoutingDecision.ReplayLogFull noRoom) {
             return handleFullLog(noRoom, operation, messages);
         }
@@ -114,8 +115,7 @@ final class PublishAcceptor {
 
     /** Plans where a direct message is stored. Full endpoints are skipped without notifying the publisher. */
     Plan planPromotion(PromoteOperation promote, Draft draft) {
-        List<RoutingDecision> planned =
-                planner.plan(PublishRight.UNRESTRICTED.username(), promote.message(), List.of(), draft);
+        List<RoutingDecision> planned = planner.plan(HistoryNote.Client.UNKNOWN, promote.message(), List.of(), draft);
         RoutingDecision decision = planned.get(0);
         if (decision instanceof RoutingDecision.ReplayLogFull noRoom) {
             if (noRoom.verdict() == ReplayLogQuota.Verdict.IN_THE_NEXT_ENTRY) {

@@ -15,6 +15,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
+import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.log.HistoryNote.Skip;
 import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.MessageKeys;
@@ -75,15 +76,16 @@ final class PublishPlanner {
      * Returns a decision for each message, in order. If a message is rejected, or the replay log has no room for the
      * work unit, the list contains only that result.
      *
-     * @param username the user that scopes the messages' publisher ids
+     * @param sender the client, whose user scopes the messages' publisher ids
      * @param acknowledged the messages that the unit removes, whose quota is available to its publishes
      */
-    List<RoutingDecision> plan(String username, List<EncodedMessage> messages, List<AckRef> acknowledged, Draft draft) {
+    List<RoutingDecision> plan(
+            HistoryNote.Client sender, List<EncodedMessage> messages, List<AckRef> acknowledged, Draft draft) {
         if (messages.isEmpty()) {
             return List.of();
         }
         List<RoutingDecision> planned = new ArrayList<>(messages.size());
-        UnitTotals totals = new UnitTotals(username, new UnitKeys(draft, acknowledged));
+        UnitTotals totals = new UnitTotals(sender, new UnitKeys(draft, acknowledged));
         acknowledged.forEach(ack -> totals.add(ack.endpointId(), -1, -ack.sizeBytes()));
         for (EncodedMessage message : messages) {
             RoutingDecision next = plan(message, draft, totals);
@@ -106,7 +108,7 @@ final class PublishPlanner {
 
     /** The work unit's own additions so far, before it is known whether the unit will be stored. */
     private static final class UnitTotals {
-        final String username;
+        final HistoryNote.Client sender;
         final UnitKeys keys;
         final Map<Long, long[]> messagesAndBytes = new HashMap<>(2);
         final Set<PublisherAccepted> publishers = new HashSet<>(2);
@@ -125,8 +127,8 @@ final class PublishPlanner {
         /** The subscribers that the current message skips, for its history. */
         final List<Skip> skips = new ArrayList<>(0);
 
-        UnitTotals(String username, UnitKeys keys) {
-            this.username = username;
+        UnitTotals(HistoryNote.Client sender, UnitKeys keys) {
+            this.sender = sender;
             this.keys = keys;
         }
 
@@ -169,7 +171,7 @@ final class PublishPlanner {
         PublisherStamp stamp = message.publisher();
         PublisherAccepted publisher = null;
         if (stamp != null && message.deliveryMode().isGuaranteed()) {
-            String user = stamp.username() == null ? totals.username : stamp.username();
+            String user = stamp.username() == null ? totals.sender.username() : stamp.username();
             publisher = new PublisherAccepted(PublisherName.of(user, stamp.publisherId()), stamp.sequence());
             RoutingDecision duplicate = checkDuplicate(publisher, stamp, encoded, draft, totals);
             if (duplicate != null) {
@@ -320,7 +322,7 @@ final class PublishPlanner {
             }
             totals.noteSkip(target, refusal.text().replace(endpoint.label() + " refused", "it refused"), draft);
             boolean isDirect = !encoded.message().deliveryMode().isGuaranteed();
-            return recordRejection(target, isDirect ? refusal.silent() : refusal, totals);
+            return recordRejection(target, isDirect ? refusal.silent() : refusal, encoded.sizeBytes(), totals);
         }
         overflow.admitted(endpoint, endpointState, addedBytes + encoded.sizeBytes(), draft);
         if (lastValue != null) {
@@ -349,12 +351,13 @@ final class PublishPlanner {
                 : quota - state.spooledBytes() - state.reservedBytes() - draft.addedBytes() - totals.allBytes;
     }
 
-    private @Nullable RoutingDecision recordRejection(long target, Rejection refusal, UnitTotals totals) {
+    private @Nullable RoutingDecision recordRejection(
+            long target, Rejection refusal, int sizeBytes, UnitTotals totals) {
         EndpointDispatch endpointDispatch = dispatch.endpoint(target);
         if (endpointDispatch != null && refusal.toSender()) {
-            endpointDispatch.countRejection(refusal.code(), true);
+            endpointDispatch.countRefusal(refusal.code(), sizeBytes, totals.sender);
         } else if (endpointDispatch != null) {
-            totals.skipped.add(() -> endpointDispatch.countRejection(refusal.code(), false));
+            totals.skipped.add(() -> endpointDispatch.countDiscard(refusal.code(), sizeBytes));
         }
         return refusal.toSender() ? new RoutingDecision.Refused(refusal.rejected()) : null;
     }

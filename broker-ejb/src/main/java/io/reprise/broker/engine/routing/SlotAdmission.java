@@ -96,7 +96,7 @@ final class SlotAdmission extends Operation {
     protected boolean decide(Draft draft) {
         List<AckRef> freed =
                 acknowledged().stream().filter(draft::isAcknowledgeable).toList();
-        PublishAcceptor.Plan plan = acceptor.plan(this, work.right(), work.messages(), freed, draft);
+        PublishAcceptor.Plan plan = acceptor.plan(this, work, freed, draft);
         List<RoutingDecision> planned = plan.accepted();
         if (planned == null) {
             return plan.isDecided();

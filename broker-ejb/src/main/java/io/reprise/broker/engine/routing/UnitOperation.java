@@ -141,7 +141,7 @@ final class UnitOperation extends Operation {
             return true;
         }
         List<AckRef> acks = acceptor.effectiveAcks(work.acknowledgements(), draft);
-        PublishAcceptor.Plan plan = acceptor.plan(this, work.right(), work.messages(), acks, draft);
+        PublishAcceptor.Plan plan = acceptor.plan(this, work, acks, draft);
         List<RoutingDecision> planned = plan.accepted();
         if (planned == null) {
             return plan.isDecided();

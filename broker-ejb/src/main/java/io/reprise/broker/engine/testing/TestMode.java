@@ -55,6 +55,12 @@ public final class TestMode implements Instrumentation, TestControl {
         return clock.timer(realTime);
     }
 
+    /** A test that counts redeliveries should not have to wait for them. */
+    @Override
+    public Duration maxFailurePause(Duration configured) {
+        return Duration.ZERO;
+    }
+
     @Override
     public LiveFeed feed(VpnCore core, LiveFeed feed) {
         return new ObservedFeed(feed, core, journalOf(core.store().vpn()));

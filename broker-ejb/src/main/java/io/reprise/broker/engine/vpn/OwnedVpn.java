@@ -131,6 +131,7 @@ final class OwnedVpn implements VpnEpoch {
                 counters,
                 listener,
                 Settlements::new,
+                instrumentation.maxFailurePause(settings.maxFailurePause()),
                 context.memory());
         // Queue this first, so that interrupted deliveries are counted before they are delivered again.
         Settlements.countUnsettled(core);

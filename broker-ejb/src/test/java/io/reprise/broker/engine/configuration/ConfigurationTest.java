@@ -55,6 +55,8 @@ class ConfigurationTest {
                 entry("reprise.engine.answerTimeout", "9000"),
                 entry("reprise.engine.maxPublisherIds", "77"),
                 entry("reprise.engine.memoryBudget", "48"),
+                entry("reprise.engine.maxFailurePause", "11"),
+                entry("reprise.engine.stuckDeliveryAge", "1200"),
                 entry("reprise.engine.idleTransaction", "6")));
 
         assertThat(EngineSettings.from(configuration, "n"))
@@ -71,7 +73,9 @@ class ConfigurationTest {
                         Duration.ofMillis(300),
                         Duration.ofMillis(400),
                         77,
-                        48 << 20));
+                        48 << 20,
+                        Duration.ofMillis(11),
+                        Duration.ofMillis(1_200)));
         assertThat(DatabaseOptions.from(configuration))
                 .isEqualTo(new DatabaseOptions(
                         Duration.ZERO, Duration.ofSeconds(4), Duration.ofSeconds(9), Duration.ofSeconds(6)));

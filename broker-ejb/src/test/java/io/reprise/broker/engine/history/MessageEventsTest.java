@@ -8,6 +8,7 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.history.EndpointOutcome;
 import io.reprise.broker.model.history.MessageEvent.Type;
 import io.reprise.broker.model.history.MessageHistory;
 import io.reprise.broker.model.history.MessageHistoryQuery;
@@ -25,6 +26,7 @@ import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.awaitility.Awaitility;
@@ -313,5 +315,36 @@ class MessageEventsTest extends HistoryFixture {
                 .orThrow();
 
         assertThat(story(id)).startsWith("Published by client '?' of user 'default'");
+    }
+
+    @Test
+    void eachEndpointHasItsOwnOutcomeHoweverOftenAnotherFails() {
+        broker.createQueue("billing", "t");
+        publish(order("a"));
+        for (int i = 0; i < 30; i++) {
+            fail("billing", "");
+        }
+        consumeAll("q");
+        assertThat(history("a").summary())
+                .isEqualTo("Published, acknowledged on 'q', waiting on 'billing' after 30 failures");
+
+        for (int i = 0; i < MessageHistory.MAX_EVENTS; i++) {
+            fail("billing", "");
+        }
+        assertThat(history("a").outcomes())
+                .extracting(EndpointOutcome::outcome)
+                .containsExactly("acknowledged", "waiting");
+    }
+
+    @Test
+    void aQueryForAnyIdSaysWhichKindMatched() {
+        String id = Long.toString(publish(order("other")));
+        publish(order(id));
+        MessageHistoryQuery query = MessageHistoryQuery.anyId(id);
+
+        assertThat(find(query))
+                .map(query::matchedBy)
+                .containsExactly(
+                        List.of(MessageHistoryQuery.Key.MSG_ID), List.of(MessageHistoryQuery.Key.CORRELATION_ID));
     }
 }

@@ -18,6 +18,7 @@ import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
@@ -289,6 +290,133 @@ class ConditionCheckTest {
         publish(1);
         assertThat(describe("q")).contains("discarding", "message-too-big");
         broker.clock.advance(Duration.ofMinutes(5));
+        assertThat(describe("q")).isEqualTo("ok");
+    }
+
+    private void send(String client, int bytes) {
+        broker.vpn.named(client).commit(WorkUnit.publishing(TestVpn.message("t", "x".repeat(bytes))));
+    }
+
+    @Test
+    void aFullQueueSaysWhomItRefusesUntilThereIsRoom() {
+        change(Map.of("maxMsgSpoolBytes", 1_000));
+        send("shop", 900);
+        String since = ConditionCheck.time(broker.clock.millis());
+        for (String client : List.of("a", "b", "a", "c", "d", "e")) {
+            send(client, 200);
+            broker.clock.advance(Duration.ofMinutes(10));
+        }
+
+        assertThat(describe("q"))
+                .startsWith("refusing-sends 6 sends refused since " + since
+                        + ", from client 'a', client 'b', client 'c', others: the quota of 1,000 B has no room")
+                .endsWith("1 message waits, and no consumer is bound.");
+        messages("q").delete("");
+        assertThat(describe("q")).isEqualTo("ok");
+        send("shop", 900);
+        assertThat(describe("q")).startsWith("nearly-full");
+        send("f", 200);
+        assertThat(describe("q")).startsWith("refusing-sends 1 send refused");
+        change(Map.of("maxMsgSpoolBytes", 2_000));
+        assertThat(describe("q")).startsWith("no-consumer");
+    }
+
+    @Test
+    void aSlowConsumerDoesNotHideRefusals() {
+        change(Map.of("maxMsgSpoolBytes", 10_000));
+        for (int i = 0; i < 50; i++) {
+            send("shop", 200);
+        }
+
+        broker.acknowledge(TestVpn.next(broker.consume("q")));
+        assertThat(describe("q")).startsWith("refusing-sends");
+        broker.clock.advance(Duration.ofMinutes(1));
+        assertThat(describe("q")).startsWith("nearly-full");
+    }
+
+    @Test
+    void anEmptyQueueRefusesSendsWhileAnotherFillsTheVpn() {
+        broker.administration.changeVpn(broker.administration.vpn().settings().with(Map.of("maxMsgSpoolUsage", 1)), -1);
+        broker.createQueue("large", "u");
+        broker.publish("u", "x".repeat(990_000)).orThrow();
+
+        send("shop", 20_000);
+        assertThat(describe("q")).contains("refusing-sends", "the VPN's quota of 1,000,000 B");
+        messages("large").delete("");
+        assertThat(describe("q")).isEqualTo("ok");
+    }
+
+    @Test
+    void oversizedMessagesMatterOnlyInARow() {
+        change(Map.of("maxMsgSize", 500));
+        send("shop", 600);
+        send("shop", 600);
+        assertThat(describe("q")).isEqualTo("ok");
+        send("shop", 600);
+        assertThat(describe("q")).contains("refusing-sends", "message-too-big");
+        publish(1);
+        assertThat(describe("q")).startsWith("no-consumer");
+    }
+
+    @Test
+    void aFullQueueThatTellsNoSenderIsDiscarding() {
+        change(Map.of("maxMsgSpoolBytes", 1_000, "rejectMsgToSenderOnDiscardBehavior", "never"));
+        send("shop", 900);
+        send("shop", 900);
+
+        assertThat(describe("q")).contains("discarding", "the quota of 1,000 B", "1 so far");
+        messages("q").delete("");
+        assertThat(describe("q")).isEqualTo("ok");
+    }
+
+    @Test
+    void aHangingConsumerIsStuckWhateverFailedEarlier() {
+        change(Map.of("maxRedelivery", 1));
+        publish(10);
+        DeliverySession session = broker.consume("q");
+        fail(session, 9);
+        Delivery hanging = TestVpn.next(session);
+
+        broker.clock.advance(Duration.ofSeconds(5));
+        assertThat(describe("q")).contains("for 5 s without finishing it. Earlier: The last 9");
+        broker.clock.advance(Duration.ofSeconds(25));
+        assertThat(describe("q"))
+                .matches("stuck Consumer '.*' on node '.+' has had message 10 for 30 s without finishing it.");
+        broker.acknowledge(hanging);
+        assertThat(describe("q")).isEqualTo("ok");
+    }
+
+    @Test
+    void aSessionThatKeepsReceivingIsNotStuck() {
+        publish(3);
+        DeliverySession session = broker.consume("q");
+        for (int i = 0; i < 3; i++) {
+            TestVpn.next(session);
+            broker.clock.advance(Duration.ofSeconds(20));
+        }
+
+        assertThat(describe("q")).isEqualTo("ok");
+    }
+
+    @Test
+    void messagesThatNoSelectorMatchesHaveNoConsumer() {
+        change(Map.of("accessType", "non-exclusive"));
+        publish(2);
+        DeliverySession session = broker.vpn
+                .bind(new BindRequest(
+                        EndpointKind.QUEUE,
+                        "q",
+                        "bean",
+                        "region = 'EU'",
+                        Prefetch.INHERIT,
+                        RedeliveryOverride.NONE,
+                        List.of(),
+                        ""))
+                .openSession();
+        assertThat(session.receiveNow()).isNull();
+
+        assertThat(describe("q")).isEqualTo("no-consumer 2 messages wait, and no active consumer's selector matches.");
+        broker.bind("q");
         assertThat(describe("q")).isEqualTo("ok");
     }
 }

@@ -66,6 +66,11 @@ public record MessageEvent(
             this.sentence = sentence;
         }
 
+        /** Whether it ends an attempt and leaves the message on its endpoint. */
+        public boolean isAttempt() {
+            return this == FAILED || this == RETURNED;
+        }
+
         /** Returns the value used in the management API. */
         public String text() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -3,6 +3,7 @@ package io.reprise.broker.model.history;
 import io.reprise.broker.model.history.MessageEvent.Type;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +28,8 @@ public record MessageHistory(
     public static final int MAX_EVENTS = 500;
     public static final int FIRST_EVENTS = 20;
 
+    private static final int MAX_SUMMARIZED_ENDPOINTS = 10;
+
     public MessageHistory {
         events = List.copyOf(events);
     }
@@ -48,8 +51,53 @@ public record MessageHistory(
         return events.stream().filter(event -> event.type() == type).count();
     }
 
-    /** Returns one line that ends with the latest outcome, such as "Published, failed twice, acknowledged". The wording may change. */
+    /** Returns how the message stands on each endpoint that the listed events name, in the order of their first events. */
+    public List<EndpointOutcome> outcomes() {
+        return events.stream()
+                .filter(event -> !event.endpointName().isEmpty())
+                .collect(Collectors.groupingBy(
+                        event -> List.of(event.endpointType(), event.endpointName()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values()
+                .stream()
+                .map(EndpointOutcome::of)
+                .toList();
+    }
+
+    /**
+     * Returns one line that ends with the latest outcome, such as "Published, failed twice, acknowledged". If the message went to several
+     * endpoints at once, it gives the outcome for each. The wording may change.
+     */
     public String summary() {
+        String text = hasBranches() ? summarizeOutcomes() : summarizeEvents();
+        return (text.isEmpty() ? "" : Character.toUpperCase(text.charAt(0)) + text.substring(1))
+                + (omittedEvents == 0 ? "" : ", and " + omittedEvents + " events that are not listed");
+    }
+
+    /** A move gives the message a new id, so it does not count as another endpoint here. */
+    private boolean hasBranches() {
+        return events.stream()
+                        .filter(event -> !event.endpointName().isEmpty()
+                                && (event.msgId() == msgId || event.type() == Type.COPIED))
+                        .map(event -> List.of(event.endpointType(), event.endpointName()))
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    private String summarizeOutcomes() {
+        List<EndpointOutcome> outcomes = outcomes();
+        int unnamed = outcomes.size() - MAX_SUMMARIZED_ENDPOINTS;
+        return (count(Type.PUBLISHED) == 0 ? "" : "published, ")
+                + outcomes.stream()
+                        .limit(MAX_SUMMARIZED_ENDPOINTS)
+                        .map(EndpointOutcome::description)
+                        .collect(Collectors.joining(", "))
+                + (unnamed > 0 ? ", and " + unnamed + " more" : "");
+    }
+
+    private String summarizeEvents() {
         Set<Type> byLastOccurrence = new LinkedHashSet<>();
         for (MessageEvent event : events) {
             byLastOccurrence.remove(event.type());
@@ -59,9 +107,7 @@ public record MessageHistory(
         if (!Set.of(Type.PUBLISHED, Type.QUEUED).containsAll(byLastOccurrence)) {
             byLastOccurrence.remove(Type.QUEUED);
         }
-        String text = byLastOccurrence.stream().map(this::phrase).collect(Collectors.joining(", "));
-        return (text.isEmpty() ? "" : Character.toUpperCase(text.charAt(0)) + text.substring(1))
-                + (omittedEvents == 0 ? "" : ", and " + omittedEvents + " events that are not listed");
+        return byLastOccurrence.stream().map(this::phrase).collect(Collectors.joining(", "));
     }
 
     private String phrase(Type type) {

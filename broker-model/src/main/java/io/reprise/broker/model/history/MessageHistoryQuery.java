@@ -4,6 +4,8 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.search.MessageSearch;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Asks for the histories of the messages with an id. The factory methods ask for the first 100.
@@ -15,6 +17,9 @@ import java.time.Duration;
 public record MessageHistoryQuery(Key key, String id, long resumeAt, int limit, Duration timeLimit) {
 
     private static final int MAX_LIMIT = 100;
+
+    /** A header of this length may have been cut when it was recorded. */
+    private static final int RECORDED_CHARACTERS = 256;
 
     /** Which of a message's ids must match. */
     public enum Key {
@@ -66,5 +71,24 @@ public record MessageHistoryQuery(Key key, String id, long resumeAt, int limit, 
     /** Returns the query for the next page. */
     public MessageHistoryQuery resumingAt(long position) {
         return new MessageHistoryQuery(key, id, position, limit, timeLimit);
+    }
+
+    /** Returns the kinds of id by which this query found a history; none if it asks for no id. */
+    public List<Key> matchedBy(MessageHistory history) {
+        if (key != Key.ANY) {
+            return key == Key.NONE ? List.of() : List.of(key);
+        }
+        String recorded = id.substring(0, Math.min(id.length(), RECORDED_CHARACTERS));
+        List<Key> kinds = new ArrayList<>();
+        if (history.correlationId().equals(recorded)) {
+            kinds.add(Key.CORRELATION_ID);
+        }
+        if (history.messageId().replaceFirst("^ID:", "").equals(recorded.replaceFirst("^ID:", ""))) {
+            kinds.add(Key.MESSAGE_ID);
+        }
+        if (kinds.isEmpty() || id.equals(Long.toString(history.msgId()))) {
+            kinds.add(Key.MSG_ID);
+        }
+        return List.copyOf(kinds);
     }
 }

@@ -7,22 +7,28 @@ import java.util.Locale;
 public enum EndpointCondition {
     /** The database cannot be used. */
     UNAVAILABLE(Severity.CRITICAL),
+    /** Sends to the endpoint fail, mostly because it or its VPN is full. */
+    @SinceLevel(value = 2, fallback = "BLOCKED")
+    REFUSING_SENDS(Severity.CRITICAL),
     /** The target of the endpoint's webhook cannot be reached, or fails every message. */
     WEBHOOK_DOWN(Severity.CRITICAL),
+    /** A consumer has had a message for a long time, without taking or settling any. */
+    @SinceLevel(value = 2, fallback = "BLOCKED")
+    STUCK(Severity.CRITICAL),
     /** One message keeps failing, and others wait behind it. */
     BLOCKED(Severity.CRITICAL),
     /** Several messages have failed in a row, or one keeps failing without holding up others. */
     CONSUMER_FAILING(Severity.CRITICAL),
+    /** Published messages are dropped, and their senders are not told. */
+    @SinceLevel(value = 2, fallback = "DISABLED")
+    DISCARDING(Severity.WARNING),
     /** More than 90 % of the quota is used, or 80 % on a dead message queue. */
     NEARLY_FULL(Severity.WARNING),
     /** Dead letters wait on this dead message queue, or messages are held on the endpoint. */
     DEAD_LETTERS(Severity.WARNING),
-    /** Published messages are dropped, and their senders are not told. */
-    @SinceLevel(value = 2, fallback = "DISABLED")
-    DISCARDING(Severity.WARNING),
     /** Ingress or egress is disabled. */
     DISABLED(Severity.INFO),
-    /** Messages wait, and no consumer is bound. */
+    /** Messages wait, and no consumer is bound or selects them. */
     NO_CONSUMER(Severity.WARNING),
     /** For a minute, the backlog has grown or nothing has been acknowledged. */
     FALLING_BEHIND(Severity.WARNING),

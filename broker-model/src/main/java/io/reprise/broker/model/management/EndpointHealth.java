@@ -3,7 +3,7 @@ package io.reprise.broker.model.management;
 /**
  * An endpoint's condition, as the VPN's owner computes it.
  *
- * @param reason one sentence, which never quotes a payload or an exception; empty if the condition is {@code OK}
+ * @param reason a short explanation, which never quotes a payload or an exception; empty if the condition is {@code OK}
  * @param msgId the message that causes the condition; 0 if there is none
  * @param deliveryLimit the most deliveries that an active consumer allows, or else the endpoint's limit; 0 means no limit
  * @param deliveryLimitSource {@code endpoint}, or the consumer that sets that limit

@@ -2,6 +2,7 @@ package io.reprise.broker.model.spi;
 
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.Cluster;
+import io.reprise.broker.model.spi.management.RunningDelivery;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,9 @@ public interface ClusterSpi extends Cluster {
 
     /** Like {@link #remoteAlarms(String)}, for all VPNs. */
     Map<String, List<AlarmView>> remoteAlarms();
+
+    /** Returns what a VPN's beans are processing on the other nodes. Nodes that do not answer promptly are omitted. */
+    List<RunningDelivery> remoteDeliveries(String vpnName, boolean withStacks);
 
     /** A change of a VPN's owner. The nodes are equal if nothing had to change. */
     record Move(String vpnName, String fromNode, String toNode) {}

@@ -2,11 +2,10 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.delivery.DeliveryFailure.Cause;
+import io.reprise.broker.model.logging.StackFrames;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the bean's own exception, without the container's wrappers. An exception's methods are application code, and may throw. */
@@ -54,18 +53,9 @@ final class BeanFailures {
         }
     }
 
-    /** Leaves out the names of class loaders and modules, which would use up the space. */
     private static String framesOf(Throwable thrown) {
         try {
-            return Arrays.stream(thrown.getStackTrace())
-                    .limit(MAX_FRAMES)
-                    .map(frame -> new StackTraceElement(
-                                    frame.getClassName(),
-                                    frame.getMethodName(),
-                                    frame.getFileName(),
-                                    frame.getLineNumber())
-                            .toString())
-                    .collect(Collectors.joining("\n"));
+            return StackFrames.format(thrown.getStackTrace(), MAX_FRAMES);
         } catch (RuntimeException broken) {
             return "";
         }

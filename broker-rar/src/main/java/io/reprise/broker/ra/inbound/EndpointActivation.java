@@ -24,6 +24,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -47,6 +48,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
     private final AdapterEnvironment environment;
     private final ActivationStatus status;
     private final ActivationCounters counters;
+    private final BeanCalls calls;
     private final StartupGrace grace = new StartupGrace();
     private boolean bindInProgress;
     private volatile boolean clustered;
@@ -76,6 +78,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         this.endpoint = endpoint;
         this.environment = environment;
         this.status = new ActivationStatus(name, environment.clock());
+        this.calls = new BeanCalls(name, environment.clock());
         this.counters =
                 new ActivationCounters(new FailureStreak(settings.pause().failures()));
     }
@@ -89,6 +92,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                     return;
                 }
                 sharedState = shared;
+                ContainerLogFilter.SERVER.add(calls);
                 registeredName = shared.activations().register(name, this);
                 if (endpoint.destination().kind() == EndpointKind.TOPIC_ENDPOINT) {
                     shared.pendingSubscriptions().add(this);
@@ -116,6 +120,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         if (stopping != null) {
             stop(stopping);
         }
+        ContainerLogFilter.SERVER.remove(calls);
         presenters.sharedDataSource().ifPresent(SharedDataSource::stop);
         endpoint.release();
         if (shared != null) {
@@ -273,6 +278,11 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         }
     }
 
+    @Override
+    public List<Call> calls() {
+        return calls.list();
+    }
+
     private void bind() {
         synchronized (this) {
             if (!status.is(ActivationState.WAITING) || bindInProgress || delivery != null) {
@@ -356,7 +366,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
             created.start(
                     previous,
                     environment.engine().vpn(vpn()).vpn(),
-                    receiver -> presenters.create(receiver, vpn(), this::onDeliveryEnded),
+                    receiver -> presenters.create(receiver, vpn(), calls, this::onDeliveryEnded),
                     environment.executor());
         } catch (RuntimeException e) {
             synchronized (this) {

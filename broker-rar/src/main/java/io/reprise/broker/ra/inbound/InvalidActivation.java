@@ -14,6 +14,7 @@ import io.reprise.broker.ra.environment.SharedAdapterState;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,5 +102,10 @@ final class InvalidActivation implements Activation, ManagedActivation {
 
     private BrokerException mustBeRedeployed() {
         return new BrokerException(ErrorCode.NOT_ALLOWED, name + " must be corrected and redeployed: " + problem);
+    }
+
+    @Override
+    public List<Call> calls() {
+        return List.of();
     }
 }

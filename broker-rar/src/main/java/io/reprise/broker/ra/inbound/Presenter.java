@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
@@ -22,6 +23,7 @@ record Presenter(
         Settlement settlement,
         DeserializationAllowList allowList,
         BatchLimit limit,
+        BeanCalls calls,
         OutcomeListener outcomes) {
     private static final Logger LOG = SafeLogger.of(Presenter.class);
 
@@ -41,16 +43,24 @@ record Presenter(
         List<Delivery> deliveries = new ArrayList<>();
         deliveries.add(delivery);
         DeliveryAttempt attempt;
+        calls.begin(delivery);
         try {
             attempt = endpoint.deliver(new Batch(deliveries), settlement::voteRollback);
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "message " + delivery.msgId() + " could not be handed to the bean", e);
             attempt = DeliveryAttempt.threw(e);
+        } finally {
+            calls.end();
         }
+        DeliveryFailure failure = null;
         if (deliveries.size() == 1 && attempt.failure() != null && !attempt.wasRefused()) {
-            delivery.recordFailure(BeanFailures.describe(attempt.failure()));
+            failure = BeanFailures.describe(attempt.failure());
+            delivery.recordFailure(failure);
         }
         DeliveryOutcome outcome = settlement.end(delivery, attempt);
+        if (outcome == DeliveryOutcome.FAILED) {
+            calls.failed(delivery, failure);
+        }
         deliveries.forEach(each -> outcomes.onOutcome(each, outcome));
         return outcome;
     }
@@ -108,6 +118,7 @@ record Presenter(
             }
             deliveries.add(next);
             settlement.add(next);
+            calls.begin(next);
             return convert(next);
         }
 

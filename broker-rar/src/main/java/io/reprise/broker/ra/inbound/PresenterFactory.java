@@ -71,7 +71,7 @@ final class PresenterFactory {
         return Optional.ofNullable(sharedDataSource);
     }
 
-    Presenter create(CreditReceiver receiver, String vpnName, Presenter.OutcomeListener outcomes) {
+    Presenter create(CreditReceiver receiver, String vpnName, BeanCalls calls, Presenter.OutcomeListener outcomes) {
         Settlement settlement = settlement(receiver, environment.engine().vpn(vpnName));
         BeanEndpoint endpoint = new BeanEndpoint(
                 factory, environment.transactions(), settings.transactionTimeout(), settlement.resource());
@@ -81,6 +81,7 @@ final class PresenterFactory {
                 settlement,
                 settings.allowList(),
                 BatchLimit.of(settings, environment.clock()),
+                calls,
                 outcomes);
     }
 

@@ -57,6 +57,7 @@ class SessionDeliveryTest {
     private final ManualAdapterExecutor executor = new ManualAdapterExecutor(broker);
     private final List<String> received = new ArrayList<>();
     private final List<String> ended = new ArrayList<>();
+    private final BeanCalls calls = new BeanCalls("bean", InstantSource.system());
     private MessageListener listener = message -> {};
     private TestContainer container = new TestContainer(manager, this::onMessage);
     private Duration transactionTimeout = Duration.ZERO;
@@ -243,6 +244,26 @@ class SessionDeliveryTest {
                 .startsWith(Duration.ofMillis(10))
                 .contains(Duration.ofSeconds(1));
         assertThat(received).hasSizeLessThan(20);
+    }
+
+    @Test
+    void theContainerLogsEachWayInWhichAMessageFailsOnce() {
+        vpn.put("q", "a");
+        List<RuntimeException> failures =
+                List.of(new IllegalStateException("1"), new IllegalStateException("2"), new ArithmeticException());
+        List<Boolean> repeats = new ArrayList<>();
+        listener = message -> {
+            if (received.size() == 1) {
+                repeats.add(calls.repeats(failures.get(0)));
+                throw failures.get(0);
+            }
+            failures.forEach(failure -> repeats.add(calls.repeats(failure)));
+        };
+
+        deliver();
+
+        assertThat(repeats).containsExactly(false, true, true, false);
+        assertThat(calls.list()).isEmpty();
     }
 
     @Test
@@ -486,6 +507,7 @@ class SessionDeliveryTest {
                     settling,
                     DeserializationAllowList.EVERYTHING,
                     new BatchLimit(1, 0, InstantSource.system()),
+                    calls,
                     (delivered, outcome) -> {});
         };
         SessionDelivery sessionDelivery =

@@ -24,6 +24,7 @@ import io.reprise.broker.web.management.client.ConnectionResource;
 import io.reprise.broker.web.management.client.FlowResource;
 import io.reprise.broker.web.management.client.MqttSessionResource;
 import io.reprise.broker.web.management.client.RejectionResource;
+import io.reprise.broker.web.management.client.RunningDeliveryResource;
 import io.reprise.broker.web.management.endpoint.MonitorEndpoints;
 import io.reprise.broker.web.management.endpoint.RecentTrafficResource;
 import io.reprise.broker.web.management.endpoint.SettingResource;
@@ -105,6 +106,7 @@ public final class RepriseApplication extends Application {
                 new RouteResource(),
                 new DeadLetterGroupResource(),
                 new ActivationResource(),
+                new RunningDeliveryResource(),
                 new ConnectionResource(),
                 new Snapshots(),
                 new MqttSessionResource(),

@@ -5,6 +5,8 @@ import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.FailureLog;
+import io.reprise.broker.model.logging.RepeatedFailures;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.spi.BrokerSpi;
@@ -35,6 +37,7 @@ final class DeliveryPoint {
     private final PushServices services;
     private final BrokerSpi broker;
     private final PushCounters counters;
+    private final FailureLog failures;
     private final List<WebhookTarget> targets;
     private final List<Binding> bindings;
     private final List<InFlightPost> posts = new ArrayList<>();
@@ -53,6 +56,10 @@ final class DeliveryPoint {
         this.broker = broker;
         this.services = services;
         this.counters = services.counterRegistry().countersFor(config.vpn(), config.name());
+        this.failures = new FailureLog(
+                line -> LOG.log(
+                        System.Logger.Level.WARNING, config.name().label() + " of VPN '" + config.vpn() + "': " + line),
+                services.clock());
         this.targets = config.consumers().stream()
                 .map(view -> new WebhookTarget(config.vpn(), view, services))
                 .toList();
@@ -227,7 +234,10 @@ final class DeliveryPoint {
             memory.relieve();
             post.setAbortAction(services.poster().post(request, outcome -> submit(() -> onResponse(post, outcome))));
         } catch (RuntimeException | Error fault) {
-            LOG.log(System.Logger.Level.ERROR, "message " + delivery.msgId() + " can't be posted", fault);
+            LOG.log(
+                    RepeatedFailures.level(System.Logger.Level.ERROR, fault),
+                    "message " + delivery.msgId() + " can't be posted",
+                    fault);
             fail(post, "cannot be converted to an HTTP request: " + fault);
         }
     }
@@ -299,15 +309,11 @@ final class DeliveryPoint {
     private void fail(InFlightPost post, PostOutcome.Failed failure) {
         String reason = failure.reason();
         post.delivery().recordFailure(DeliveryFailure.ofWebhook(reason, failure.status(), failure.response()));
-        LOG.log(
-                System.Logger.Level.DEBUG,
-                "message {0} of {1}: {2}",
-                post.delivery().msgId(),
-                config.name().label(),
-                reason);
+        failures.failed(reason, post.delivery().msgId(), post.delivery().deliveryCount(), reason);
         post.end();
         post.counters()
-                .forEach(counts -> counts.recordFailed(reason, services.clock().instant()));
+                .forEach(counts -> counts.recordFailed(
+                        reason, failure.status(), services.clock().instant()));
         posts.remove(post);
         post.settle(Outcome.FAIL);
     }

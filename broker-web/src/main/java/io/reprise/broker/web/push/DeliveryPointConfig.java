@@ -39,7 +39,8 @@ record DeliveryPointConfig(String vpn, ObjectView point, List<ObjectView> consum
     }
 
     boolean isEnabled() {
-        return point.values().get(RestDeliveryPointAttributes.ENABLED);
+        return point.values().get(RestDeliveryPointAttributes.ENABLED)
+                && !point.values().get(RestDeliveryPointAttributes.PAUSED);
     }
 
     Stream<ObjectName> names() {

@@ -13,6 +13,7 @@ import io.reprise.broker.web.management.client.ConnectionResource;
 import io.reprise.broker.web.management.client.FlowResource;
 import io.reprise.broker.web.management.client.MqttSessionResource;
 import io.reprise.broker.web.management.client.RejectionResource;
+import io.reprise.broker.web.management.client.RunningDeliveryResource;
 import io.reprise.broker.web.management.endpoint.EndpointCollection;
 import io.reprise.broker.web.management.endpoint.MonitorEndpoints;
 import io.reprise.broker.web.management.endpoint.SettingResource;
@@ -101,8 +102,10 @@ public final class ManagedObjects {
         objects.put("MonitorMsgVpnMsgEvent", readOnly(MessageHistories.EVENT_COLUMNS));
         objects.put("MsgVpnRestorePoint", readOnly(RestorePointResource.COLUMNS));
         objects.put("MsgVpnDeliveryPause", readOnly(DeliveryPauseResource.COLUMNS));
+        objects.put("MonitorMsgVpnMsgOutcome", readOnly(MessageHistories.OUTCOME_COLUMNS));
         objects.put("MonitorMsgVpnRoute", readOnly(RouteResource.COLUMNS));
         objects.put("MonitorMsgVpnActivation", readOnly(ActivationResource.COLUMNS));
+        objects.put("MonitorMsgVpnRunningDelivery", readOnly(RunningDeliveryResource.COLUMNS));
         objects.put("MonitorMsgVpnSnapshot", readOnly(SnapshotListing.columns(true)));
         objects.put("MonitorMsgVpnMqttSession", readOnly(MqttSessionResource.COLUMNS));
         objects.put("MonitorMsgVpnMqttSessionSubscription", readOnly(MqttSessionResource.SUBSCRIPTION_COLUMNS));

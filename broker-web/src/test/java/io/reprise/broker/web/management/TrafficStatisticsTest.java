@@ -189,6 +189,20 @@ class TrafficStatisticsTest {
     }
 
     @Test
+    void aFullQueueIsCriticalForTheAlertRulesAndShowsTheQuotaInForce() {
+        server.engine().changeEndpoint(EndpointKind.QUEUE, "q", Map.of("maxMsgSpoolBytes", 1_000));
+        server.as("client").post("rest/v1/default/QUEUE/q", "x".repeat(900));
+        server.as("client").post("rest/v1/default/QUEUE/q", "x".repeat(900));
+
+        assertThat(server.as("monitor").get("metrics").text())
+                .contains("{condition=\"refusing-sends\",endpoint=\"q\",kind=\"queue\",severity=\"critical\"");
+        assertThat(server.as("monitor")
+                        .get("SEMP/v2/monitor/" + QUEUE + "/settings?where=settingName==maxMsgSpoolUsage")
+                        .column("effectiveValue"))
+                .containsExactly("0.001");
+    }
+
+    @Test
     void showsTheSameConditionAndQuotaUseInTheApiAndTheMetrics() {
         server.engine().changeEndpoint(EndpointKind.QUEUE, "q", Map.of("maxMsgSpoolUsage", 1));
         server.engine()

@@ -147,6 +147,13 @@ final class ActionOperations {
                         .accepts("Nothing", EMPTY)
                         .returns("MonitorMsgVpnConnection"),
                 Description.of(
+                                "ConfigObjects.pause",
+                                "Applies the {action} action to a REST delivery point. The effect survives a restart.")
+                        .pathValues("collection", "restDeliveryPoints")
+                        .accepts("Nothing", EMPTY)
+                        .returns("MonitorMsgVpnRestDeliveryPoint")
+                        .failsWith(ErrorCode.NOT_ALLOWED),
+                Description.of(
                                 "ActivationResource.act",
                                 "Applies the {action} action to a bean on this server. The effect does "
                                         + "not survive a restart.")

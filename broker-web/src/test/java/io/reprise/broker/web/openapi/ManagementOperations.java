@@ -338,6 +338,12 @@ final class ManagementOperations {
                         .list("MonitorMsgVpnActivation"),
                 Description.of("ActivationResource.read", "An activation of a message-driven bean on this server.")
                         .object("MonitorMsgVpnActivation"),
+                Description.of(
+                                "RunningDeliveryResource.list",
+                                "Lists the messages that beans are processing: the 200 longest-running of each reachable node.")
+                        .with(List.of(
+                                Parameters.query("stacks", Parameters.flag(false), "Whether to fill in stackTrace.")))
+                        .list("MonitorMsgVpnRunningDelivery"),
                 Description.of("NodeResource.list", "Lists the nodes of the cluster, as this server sees them.")
                         .list("MonitorNode"),
                 Description.of(

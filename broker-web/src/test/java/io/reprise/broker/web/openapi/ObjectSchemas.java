@@ -48,9 +48,10 @@ final class ObjectSchemas {
     }
 
     private static Schema<?> field(String schema, ManagedObject object, String attribute, Class<?> type) {
-        if (attribute.equals("events")) {
+        if (attribute.equals("events") || attribute.equals("outcomes")) {
             return new ArraySchema()
-                    .items(Fields.reference("MonitorMsgVpnMsgEvent"))
+                    .items(Fields.reference(
+                            attribute.equals("events") ? "MonitorMsgVpnMsgEvent" : "MonitorMsgVpnMsgOutcome"))
                     .description(AttributeDescriptions.of(schema, attribute));
         }
         Optional<Attribute<?>> setting = object.settings().stream()

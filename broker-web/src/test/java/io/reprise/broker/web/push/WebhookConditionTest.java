@@ -9,6 +9,7 @@ import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.EndpointMessages;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -60,5 +61,29 @@ class WebhookConditionTest extends PushFixture {
         dead.retryGroup(dead.deadLetterGroups().get(0).id());
         eventually(() -> statistics(BINDING).ackedMsgs() == 2);
         assertThat(health().condition()).isEqualTo(EndpointCondition.OK);
+    }
+
+    @Test
+    void aTargetThatAnswers401IsFailingUntilItAccepts() {
+        queue.put(text("one"));
+        configure(hook.port(), Map.of());
+        hook.respondWith(401, "");
+        startUnobserved();
+
+        eventually(() -> statistics(BINDING).failedMsgs() >= 3);
+        assertThat(List.of(POINT, CONSUMER, BINDING)).map(this::statistics).allSatisfy(failing -> {
+            assertThat(failing.up()).isFalse();
+            assertThat(failing.lastHttpStatus()).isEqualTo(401);
+            assertThat(failing.failingSince()).isEqualTo(engine.now().getEpochSecond());
+        });
+
+        eventually(() -> health().condition() == EndpointCondition.WEBHOOK_DOWN);
+        assertThat(health().reason()).contains("answered 401 at");
+
+        change(POINT, Map.of("paused", true));
+        eventually(() -> health().reason().endsWith("its webhook 'shop' is paused."));
+        hook.respondWith(200, "");
+        change(POINT, Map.of("paused", false));
+        retryUntil(() -> statistics(POINT).ackedMsgs() == 1 && statistics(POINT).up());
     }
 }

@@ -1,5 +1,6 @@
 package io.reprise.broker.it.cli;
 
+import static io.reprise.broker.it.fixture.Api.as;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -84,7 +85,7 @@ class CliIT {
     }
 
     @Test
-    void onCallUserUnblocksAQueueInThreeCommands() {
+    void onCallUserUnblocksAQueueInThreeCommands() throws IOException {
         Cli onCall = new Cli("support");
         eventually(() -> assertThat(onCall.run("queue show invoices").ok()).contains("active-consumer"));
         cli.pipe("poison\n" + "good\n".repeat(137), "publish -q invoices").ok();
@@ -92,6 +93,11 @@ class CliIT {
                 .containsPattern("(?s)redelivery-unbounded.*critical.*/queues/invoices"));
 
         String id = blockingMessage(onCall, 137);
+        assertThat(Files.readAllLines(SharedBroker.log()))
+                .filteredOn(line ->
+                        line.contains("WFLYEJB0034") && line.contains("InvoiceBean") && line.contains("Could not book"))
+                .hasSize(1);
+        onCall.run("bean running --stacks").ok();
         assertThat(onCall.run("message get invoices " + id).ok())
                 .contains(
                         "poison",
@@ -119,6 +125,29 @@ class CliIT {
         assertThat(onCall.run("message delete " + parked).failed(2)).contains("--yes");
         assertThat(onCall.run("message delete -y " + parked).ok()).contains("was deleted");
         onCall.run("message get " + parked).failed(5);
+    }
+
+    @Test
+    void operatorPausesAWebhookButCannotEnableIt() {
+        Cli operator = new Cli("operator");
+        String points = "SEMP/v2/config/msgVpns/default/restDeliveryPoints";
+        as("admin").json("POST", points, "{'restDeliveryPointName':'crm','enabled':true}");
+
+        new Cli("monitor").run("webhook pause crm").failed(3);
+        operator.run("webhook pause other").failed(5);
+        operator.run("webhook pause crm").ok();
+        assertThat(operator.run("webhook list").ok()).containsPattern("crm +paused");
+        as("admin").json("PATCH", points + "/crm", "{'enabled':false}");
+        assertThat(operator.run("webhook resume crm").ok()).contains("until an administrator enables it");
+        as("admin").delete(points + "/crm");
+    }
+
+    @Test
+    void showsTheQuotaInForce() {
+        cli.run("queue create exact --set maxMsgSpoolBytes=1000").ok();
+
+        assertThat(cli.run("queue show exact").ok()).containsPattern("Quota: +1000 bytes");
+        cli.run("queue delete -y exact").ok();
     }
 
     private static String blockingMessage(Cli user, int waiting) {

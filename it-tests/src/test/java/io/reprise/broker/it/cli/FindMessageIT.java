@@ -55,6 +55,8 @@ class FindMessageIT {
 
         eventually(() -> assertThat(onCall.run("message history order-1").ok())
                 .containsSubsequence(
+                        "Matched by:",
+                        "correlation id",
                         "Published, failed twice, dead-lettered, retried, acknowledged",
                         "Published by",
                         "user 'client'",

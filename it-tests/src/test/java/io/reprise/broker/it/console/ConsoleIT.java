@@ -32,7 +32,7 @@ class ConsoleIT {
     @Deployment(testable = false)
     static WebArchive application() {
         return ShrinkWrap.create(WebArchive.class, "alerts.war")
-                .addClasses(AlertBean.class, BookingBean.class, PrepareServlet.class)
+                .addClasses(AlertBean.class, BookingBean.class, ExportBean.class, PrepareServlet.class)
                 .setManifest(new StringAsset("Dependencies: deployment.broker-ear.ear\n"));
     }
 

@@ -5,6 +5,7 @@ import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.LinkHandler;
 import io.reprise.broker.engine.cluster.LinkedDelivery;
 import io.reprise.broker.engine.cluster.Reply;
+import io.reprise.broker.engine.deliver.EngineFlow;
 import io.reprise.broker.engine.deliver.Fence;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
@@ -21,6 +22,8 @@ import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.AnnotatedDelivery;
 import io.reprise.broker.model.spi.consumer.ConnectionEnd;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.FlowDecorator;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.Map;
 import java.util.Optional;
@@ -144,10 +147,11 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
 
     private void bind(long id, Caller caller, BindRequest request) {
         VpnSpi vpn = broker.vpn(link.vpnName());
-        flows.add(
-                id,
-                new HostedFlow(
-                        link, id, broker.redelivery().bindFlow(caller, request), vpn, HostedFlow.serialTasks(link)));
+        ConsumerFlow flow = broker.redelivery().bindFlow(caller, request);
+        if (FlowDecorator.unwrap(flow) instanceof EngineFlow bound) {
+            bound.attachedTo(link.peerNode());
+        }
+        flows.add(id, new HostedFlow(link, id, flow, vpn, HostedFlow.serialTasks(link)));
     }
 
     private void openSession(HostedFlow flow, long id) {

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.owner.Owner;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.Cluster;
 import io.reprise.broker.model.management.NodeView;
@@ -14,7 +15,9 @@ import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.spi.ClusterSpi;
 import io.reprise.broker.model.spi.UpgradeSpi;
+import io.reprise.broker.model.spi.management.Activations;
 import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.model.spi.management.RunningDelivery;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
 import java.util.List;
@@ -30,11 +33,15 @@ import org.jspecify.annotations.Nullable;
 /** The cluster as one of its nodes sees it. */
 public final class ClusterView implements ClusterSpi, Cluster.Calls {
     private static final String ALARMS_TOPIC = "alarms";
+    private static final String DELIVERIES_TOPIC = "deliveries";
+    private static final String STACKS_TOPIC = "delivery-stacks";
     private static final String ALL_VPNS = "";
-    private static final Duration ALARMS_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
     private static final ValueCodec<String> VPN_NAME = ValueCodec.of(String.class);
     private static final ValueCodec<List<AlarmView>> ALARMS =
             ValueCodec.of(AlarmView.class).list();
+    private static final ValueCodec<List<RunningDelivery>> DELIVERIES =
+            ValueCodec.of(RunningDelivery.class).list();
 
     private final Routes routes;
     private final ClusterSpi.Handovers handovers;
@@ -66,6 +73,19 @@ public final class ClusterView implements ClusterSpi, Cluster.Calls {
                             .toList();
             return CompletableFuture.completedFuture(ALARMS.at(level).encode(readable));
         });
+        Activations beans = routes.local().shared(Activations.class, Activations::new);
+        for (String topic : List.of(DELIVERIES_TOPIC, STACKS_TOPIC)) {
+            peers.serve(
+                    topic,
+                    request -> CompletableFuture.completedFuture(
+                            encode(beans.running(peers.node(), VPN_NAME.decode(request), topic.equals(STACKS_TOPIC)))));
+        }
+    }
+
+    /** Only nodes that know the topic ask, so the answer does not depend on the cluster's format level. */
+    @SinceLevel(2)
+    private static byte[] encode(List<RunningDelivery> deliveries) {
+        return DELIVERIES.at(FormatLevel.TWO).encode(deliveries);
     }
 
     @Override
@@ -118,14 +138,25 @@ public final class ClusterView implements ClusterSpi, Cluster.Calls {
 
     @Override
     public Map<String, List<AlarmView>> remoteAlarms(String vpnName) {
-        Map<String, List<AlarmView>> answers = new ConcurrentHashMap<>();
+        return askOthers(ALARMS_TOPIC, vpnName, ALARMS);
+    }
+
+    @Override
+    public List<RunningDelivery> remoteDeliveries(String vpnName, boolean withStacks) {
+        return askOthers(withStacks ? STACKS_TOPIC : DELIVERIES_TOPIC, vpnName, DELIVERIES).values().stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private <T> Map<String, T> askOthers(String topic, String vpnName, ValueCodec<T> codec) {
+        Map<String, T> answers = new ConcurrentHashMap<>();
         CompletableFuture<?>[] requests = peers.members().stream()
                 .map(Peers.Peer::node)
                 .filter(node -> !node.equals(localNode()))
-                .map(node -> request(node, ALARMS_TOPIC, VPN_NAME.encode(vpnName))
-                        .thenAccept(answer -> answers.put(node, ALARMS.decode(answer))))
+                .map(node -> request(node, topic, VPN_NAME.encode(vpnName))
+                        .thenAccept(answer -> answers.put(node, codec.decode(answer))))
                 .toArray(CompletableFuture<?>[]::new);
-        Uninterruptibly.awaitDone(CompletableFuture.allOf(requests), ALARMS_TIMEOUT.toNanos());
+        Uninterruptibly.awaitDone(CompletableFuture.allOf(requests), ANSWER_TIMEOUT.toNanos());
         return Map.copyOf(answers);
     }
 

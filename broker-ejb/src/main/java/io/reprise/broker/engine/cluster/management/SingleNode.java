@@ -7,6 +7,7 @@ import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.spi.ClusterSpi;
 import io.reprise.broker.model.spi.management.PushCountersRegistry;
+import io.reprise.broker.model.spi.management.RunningDelivery;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,11 @@ public record SingleNode(String localNode, Predicate<String> served, PushCounter
     @Override
     public Map<String, List<AlarmView>> remoteAlarms() {
         return Map.of();
+    }
+
+    @Override
+    public List<RunningDelivery> remoteDeliveries(String vpnName, boolean withStacks) {
+        return List.of();
     }
 
     @Override

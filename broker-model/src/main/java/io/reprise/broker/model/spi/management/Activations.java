@@ -2,7 +2,11 @@ package io.reprise.broker.model.spi.management;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.StackFrames;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
@@ -11,6 +15,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * Activations::new)}. Thread-safe; it holds no lock while calling an activation.
  */
 public final class Activations {
+    private static final int MAX_RUNNING = 200;
+    private static final int MAX_FRAMES = 64;
+
     private final ConcurrentSkipListMap<String, ManagedActivation> byName = new ConcurrentSkipListMap<>();
 
     /** Registers an activation and returns its name, with a numeric suffix if {@code name} is already taken. */
@@ -31,6 +38,36 @@ public final class Activations {
         return byName.entrySet().stream()
                 .map(entry -> entry.getValue().view(entry.getKey()))
                 .toList();
+    }
+
+    /** Returns a VPN's longest-running deliveries on this server, whose name is {@code node}. */
+    public List<RunningDelivery> running(String node, String vpnName, boolean withStacks) {
+        List<Map.Entry<ActivationView, ManagedActivation.Call>> calls = new ArrayList<>();
+        byName.forEach((name, activation) -> {
+            ActivationView view = activation.view(name);
+            if (view.vpnName().equals(vpnName)) {
+                activation.calls().forEach(call -> calls.add(Map.entry(view, call)));
+            }
+        });
+        return calls.stream()
+                .sorted(Comparator.comparing(each -> each.getValue().age().negated()))
+                .limit(MAX_RUNNING)
+                .map(each -> describe(node, each.getKey(), each.getValue(), withStacks))
+                .toList();
+    }
+
+    private static RunningDelivery describe(
+            String node, ActivationView bean, ManagedActivation.Call call, boolean withStack) {
+        String stack = withStack ? StackFrames.format(call.thread().getStackTrace(), MAX_FRAMES) : "";
+        return new RunningDelivery(
+                node,
+                bean.name(),
+                bean.kind(),
+                bean.endpointName(),
+                call.msgId(),
+                call.age().toSeconds(),
+                call.thread().getName(),
+                stack);
     }
 
     /** @throws BrokerException {@code NOT_FOUND} */

@@ -1,5 +1,8 @@
 package io.reprise.broker.model.spi.management;
 
+import java.time.Duration;
+import java.util.List;
+
 /** The adapter's management interface for one activation. Thread-safe; no call waits for a delivery. */
 public interface ManagedActivation {
     /** Returns the activation's current status, labelled with its registered name. */
@@ -13,4 +16,9 @@ public interface ManagedActivation {
 
     /** Ends a pause, or retries binding if the activation had given up. Otherwise has no effect. */
     void resume();
+
+    /** Returns the calls of the bean that are in progress. */
+    List<Call> calls();
+
+    record Call(long msgId, Duration age, Thread thread) {}
 }

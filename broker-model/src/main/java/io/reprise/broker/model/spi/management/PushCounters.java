@@ -5,7 +5,13 @@ import java.time.Instant;
 
 /** The mutable counters behind one object's {@link PushStatistics}. Guarded by this object's monitor. */
 public final class PushCounters {
+    /** Fewer failures in a row are ordinary retries. */
+    private static final int MIN_FAILURES = 3;
+
     private boolean up;
+    private long failuresInARow;
+    private long firstFailureTime;
+    private int lastHttpStatus;
     private String lastFailureReason = "";
     private long lastFailureTime;
     private long inFlight;
@@ -21,6 +27,7 @@ public final class PushCounters {
 
     /** Marks the object as down without a failure, because it was disabled or the broker is stopping. */
     public synchronized void markDisabled() {
+        failuresInARow = 0;
         up = false;
     }
 
@@ -39,10 +46,15 @@ public final class PushCounters {
         inFlight--;
         posted++;
         acked++;
+        failuresInARow = 0;
     }
 
     /** Counts a message that was posted but not accepted by the target. */
-    public synchronized void recordFailed(String reason, Instant now) {
+    public synchronized void recordFailed(String reason, int httpStatus, Instant now) {
+        if (failuresInARow++ == 0) {
+            firstFailureTime = now.getEpochSecond();
+        }
+        lastHttpStatus = httpStatus;
         inFlight--;
         posted++;
         failed++;
@@ -70,7 +82,18 @@ public final class PushCounters {
     }
 
     public synchronized PushStatistics snapshot() {
+        boolean failing = up && failuresInARow >= MIN_FAILURES;
         return new PushStatistics(
-                up, lastFailureReason, lastFailureTime, inFlight, posted, acked, failed, unreachable, targetNotAllowed);
+                up && !failing,
+                lastFailureReason,
+                lastFailureTime,
+                inFlight,
+                posted,
+                acked,
+                failed,
+                unreachable,
+                targetNotAllowed,
+                failing ? firstFailureTime : 0,
+                lastHttpStatus);
     }
 }

@@ -6,10 +6,10 @@ import io.reprise.broker.model.management.EndpointView;
 /**
  * An endpoint's condition, effective limit and quota use, as attributes of the monitor API.
  *
- * @param condition what is wrong: ok, unavailable, webhook-down, blocked, consumer-failing, nearly-full, dead-letters, discarding, disabled,
- *     no-consumer or falling-behind
+ * @param condition what is wrong: ok, unavailable, refusing-sends, webhook-down, stuck, blocked, consumer-failing, discarding, nearly-full,
+ *     dead-letters, disabled, no-consumer or falling-behind
  * @param conditionSeverity the condition's severity: ok, info, warning or critical
- * @param conditionReason one sentence that explains the condition; empty if it is ok
+ * @param conditionReason a short explanation of the condition; empty if it is ok
  * @param conditionMsgId the message that causes the condition; 0 if there is none
  * @param effectiveMaxRedelivery the most deliveries that an active consumer allows, or else maxRedelivery; 0 means no limit
  * @param effectiveMaxRedeliverySource endpoint, or the consumer that sets that limit

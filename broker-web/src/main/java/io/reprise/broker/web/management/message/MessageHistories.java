@@ -1,5 +1,6 @@
 package io.reprise.broker.web.management.message;
 
+import io.reprise.broker.model.history.EndpointOutcome;
 import io.reprise.broker.model.history.MessageEvent;
 import io.reprise.broker.model.history.MessageHistory;
 import io.reprise.broker.model.history.MessageHistoryPage;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Finds the histories of the messages with an id. Headers and exceptions need permission to see payloads. */
 @Path("SEMP/v2")
@@ -50,7 +52,13 @@ public final class MessageHistories extends EngineResource {
             .text("exceptionClass", MessageEvent::exceptionClass)
             .text("exceptionMessage", MessageEvent::exceptionMessage);
 
-    private static final AttributeTable<MessageHistory> HISTORY = new AttributeTable<MessageHistory>(VpnCall.VPN_NAME)
+    private static final AttributeTable<EndpointOutcome> OUTCOME = new AttributeTable<EndpointOutcome>()
+            .text("endpointType", EndpointOutcome::endpointType)
+            .text("endpointName", EndpointOutcome::endpointName)
+            .text("outcome", EndpointOutcome::outcome)
+            .number("failureCount", EndpointOutcome::failures);
+    private static final AttributeTable<MessageHistory> HISTORY = new AttributeTable<MessageHistory>(
+                    VpnCall.VPN_NAME, "matchedBy")
             .number("msgId", MessageHistory::msgId)
             .text(
                     "replicationGroupMsgId",
@@ -63,12 +71,17 @@ public final class MessageHistories extends EngineResource {
             .text("summary", MessageHistory::summary)
             .number("omittedEventCount", MessageHistory::omittedEvents)
             .add(
+                    "outcomes",
+                    List.class,
+                    history -> history.outcomes().stream().map(OUTCOME::read).toList())
+            .add(
                     "events",
                     List.class,
                     history -> history.events().stream().map(EVENT::read).toList());
 
     public static final Columns COLUMNS = HISTORY.columns();
     public static final Columns EVENT_COLUMNS = EVENT.columns();
+    public static final Columns OUTCOME_COLUMNS = OUTCOME.columns();
 
     @GET
     @Path("monitor/msgVpns/{vpn}/msgHistories")
@@ -114,9 +127,14 @@ public final class MessageHistories extends EngineResource {
         }
 
         private Row row(MessageHistory history) {
+            List<Key> matched = MessageHistoryQuery.of(key, id).matchedBy(history);
+            String matchedBy = KEYS.keySet().stream()
+                    .filter(name -> matched.contains(KEYS.get(name)))
+                    .sorted()
+                    .collect(Collectors.joining(","));
             return new Row(
                     Long.toString(history.msgId()),
-                    HISTORY.read(call.maySeePayloads() ? history : history.withoutContent(), call.vpn()),
+                    HISTORY.read(call.maySeePayloads() ? history : history.withoutContent(), call.vpn(), matchedBy),
                     Map.of());
         }
     }

@@ -5,6 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.object.VpnObjects;
+import io.reprise.broker.model.push.RestDeliveryPointAttributes;
 import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
@@ -198,6 +199,23 @@ public final class ConfigObjects extends EngineResource {
     @RolesAllowed(Roles.ADMIN)
     public Response deleteOwned(@BeanParam ObjectCall call) {
         return delete(call);
+    }
+
+    /** Pauses or resumes a delivery point. It leaves {@code enabled} alone, which only administrators may change. */
+    @PUT
+    @Path("action/msgVpns/{vpn}/{collection:restDeliveryPoints}/{name}/{action:pause|resume}")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
+    public Response pause(@BeanParam ObjectCall call, @PathParam("action") String action, InputStream json) {
+        JsonFields.requireEmptyBody(call.semp().uri(), json);
+        VpnObjects objects = objects(call);
+        Map<String, Boolean> change = Map.of(RestDeliveryPointAttributes.PAUSED.name(), action.equals("pause"));
+        return OptimisticRetry.run(() -> {
+            ObjectView view = call.requireObject(objects);
+            ObjectView changed = objects.change(view.name(), view.values().with(change), view.version());
+            return ObjectQuery.read(call.semp(), call.columns("monitor"))
+                    .respond(call.row(changed, "monitor", broker()))
+                    .build();
+        });
     }
 
     private VpnObjects objects(ObjectCall call) {

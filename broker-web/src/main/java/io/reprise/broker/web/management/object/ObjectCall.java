@@ -7,6 +7,8 @@ import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.object.VpnObjects;
+import io.reprise.broker.model.push.RestConsumerAttributes;
+import io.reprise.broker.model.push.RestDeliveryPointAttributes;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.management.StatisticsAttributes;
@@ -106,7 +108,9 @@ public final class ObjectCall extends VpnCall {
     /** Returns the columns of a kind: names, settings and, in the {@code monitor} API, any delivery statistics. */
     public static Columns columns(ObjectKind kind, String api) {
         Columns configured = columns(kind);
-        return hasStatistics(kind, api) ? configured.andComponentsOf(PushStatistics.class) : configured;
+        return hasStatistics(kind, api)
+                ? configured.andComponentsOf(PushStatistics.class).and("state", String.class)
+                : configured;
     }
 
     public static boolean hasStatistics(ObjectKind kind, String api) {
@@ -131,9 +135,28 @@ public final class ObjectCall extends VpnCall {
         attributes.putAll(view.values().toMap());
         attributes.putAll(semp().sempDefaults(kind().text()));
         if (hasStatistics(kind(), api)) {
-            StatisticsAttributes.addTo(attributes, broker.cluster().pushStatistics(vpn(), view.name()));
+            PushStatistics statistics = broker.cluster().pushStatistics(vpn(), view.name());
+            StatisticsAttributes.addTo(attributes, statistics);
+            attributes.put("state", pushState(view, statistics, broker));
         }
         return new Row(view.name().name(), attributes, SempCall.links(link(api, view.name()), childCollections()));
+    }
+
+    private String pushState(ObjectView view, PushStatistics statistics, BrokerSpi broker) {
+        ObjectView point = kind() == ObjectKind.REST_DELIVERY_POINT
+                ? view
+                : broker.administration(vpn())
+                        .objects()
+                        .find(view.name().owner())
+                        .orElseThrow(() -> notFound(view.name().owner()));
+        if (!point.values().get(RestDeliveryPointAttributes.ENABLED)
+                || (kind() == ObjectKind.REST_CONSUMER && !view.values().get(RestConsumerAttributes.ENABLED))) {
+            return "disabled";
+        }
+        if (point.values().get(RestDeliveryPointAttributes.PAUSED)) {
+            return "paused";
+        }
+        return statistics.up() ? "up" : statistics.failingSince() == 0 ? "down" : "failing";
     }
 
     private List<String> childCollections() {

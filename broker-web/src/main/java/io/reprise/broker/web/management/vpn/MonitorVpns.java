@@ -54,6 +54,8 @@ public final class MonitorVpns extends EngineResource {
             "clients",
             "transactions",
             "activations",
+            "runningDeliveries",
+            "deletionPlan",
             "connections",
             "listeners",
             "restDeliveryPoints",

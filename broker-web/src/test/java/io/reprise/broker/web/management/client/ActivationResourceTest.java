@@ -2,14 +2,9 @@ package io.reprise.broker.web.management.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.spi.management.ActivationState;
-import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.spi.management.Activations;
-import io.reprise.broker.model.spi.management.ManagedActivation;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
-import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -20,32 +15,6 @@ class ActivationResourceTest {
 
     @RegisterExtension
     final HttpServer server = new HttpServer();
-
-    private static final class StubActivation implements ManagedActivation {
-        private final String vpn;
-        private ActivationState state = ActivationState.RUNNING;
-
-        StubActivation(String vpn) {
-            this.vpn = vpn;
-        }
-
-        @Override
-        public ActivationView view(String name) {
-            String reason = state == ActivationState.PAUSED ? "by an administrator" : "";
-            return new ActivationView(
-                    name, vpn, EndpointKind.QUEUE, "q", 15, 14, state, reason, Instant.ofEpochSecond(77), 8, 9);
-        }
-
-        @Override
-        public void pause() {
-            state = ActivationState.PAUSED;
-        }
-
-        @Override
-        public void resume() {
-            state = ActivationState.RUNNING;
-        }
-    }
 
     @BeforeEach
     void activate() {
@@ -102,5 +71,18 @@ class ActivationResourceTest {
         assertThat(monitor.status()).isEqualTo(403);
         assertThat(server.as("monitor").get(MONITOR + "?where=state!=RUNNING").column("activationName"))
                 .isEmpty();
+    }
+
+    @Test
+    void listsRunningDeliveriesWithTheirStacksOnRequest() {
+        String path = "SEMP/v2/monitor/msgVpns/default/runningDeliveries";
+
+        assertThat(server.as("monitor").get(path).column("stackTrace")).containsExactly("", "");
+        assertThat(server.as("monitor").get(path + "?stacks=true").text())
+                .contains(
+                        "\"msgId\":7",
+                        "\"runningSeconds\":90",
+                        Thread.currentThread().getName(),
+                        "ActivationResourceTest.");
     }
 }

@@ -7,10 +7,12 @@ import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.spi.management.Activations;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;
 import io.reprise.broker.web.TestResponse;
+import io.reprise.broker.web.management.client.StubActivation;
 import io.reprise.broker.web.semp.SempCall;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -80,5 +82,18 @@ class ClusterMonitoringTest {
 
     private TestResponse monitor(String path) {
         return other.as("monitor").get("SEMP/v2/monitor/" + path);
+    }
+
+    @Test
+    void listsWhatTheBeansOfAnotherNodeAreProcessing() {
+        cluster.node(0)
+                .broker()
+                .shared(Activations.class, Activations::new)
+                .register("shop.OrderBean#1", new StubActivation("default"));
+
+        TestResponse running = monitor("msgVpns/default/runningDeliveries?stacks=true");
+
+        assertThat(running.column("nodeName")).containsExactly("node0");
+        assertThat(running.text()).contains("ClusterMonitoringTest.");
     }
 }

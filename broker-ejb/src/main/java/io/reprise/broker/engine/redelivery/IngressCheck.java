@@ -1,0 +1,98 @@
+package io.reprise.broker.engine.redelivery;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.DispatchCounters;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.Refusals;
+import io.reprise.broker.engine.state.EndpointSummary;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.error.ErrorCode;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Describes how an endpoint turns published messages away, as long as the cause lasts. Used for one {@link ConditionCheck}. */
+record IngressCheck(VpnCore core, EndpointDispatch endpoint, EndpointSummary stored, DispatchCounters counters) {
+    static final int FULL_PERCENT = 90;
+
+    private static final long RECENT_MILLIS = Duration.ofMinutes(5).toMillis();
+
+    /** A sender's single mistake says nothing about the endpoint. */
+    private static final int MIN_UNSUITABLE_MESSAGES = 3;
+
+    Optional<String> describeRefusals() {
+        return endpoint.refusals()
+                .filter(this::lasts)
+                .map(refusals -> ConditionCheck.count(refusals.count(), "send", "sends")
+                        + " refused since " + ConditionCheck.time(refusals.sinceMillis()) + ", from "
+                        + String.join(", ", refusals.senders())
+                        + ": " + explain(refusals.cause(), refusals.last()) + ".");
+    }
+
+    Optional<String> describeDiscards() {
+        return endpoint.lastDiscard()
+                .filter(last -> lasts(last.cause(), last.moment()))
+                .map(last -> "Published messages are discarded (" + explain(last.cause(), last.moment()) + "); "
+                        + counters.discarded() + " so far.");
+    }
+
+    private boolean lasts(Refusals refusals) {
+        boolean concernsEndpoint = switch (refusals.cause()) {
+            case MESSAGE_TOO_BIG, LOW_PRIORITY_REJECTED ->
+                refusals.count() >= MIN_UNSUITABLE_MESSAGES && refusals.last().accepted() == counters.accepted();
+            default -> true;
+        };
+        return concernsEndpoint && lasts(refusals.cause(), refusals.last());
+    }
+
+    private boolean lasts(ErrorCode cause, Refusals.Moment last) {
+        return switch (cause) {
+            case QUEUE_QUOTA_EXCEEDED ->
+                last.settings().overflowPolicy() == settings().overflowPolicy()
+                        && isFull(stored.usedBytes(), settings().maxSpoolBytes(), last);
+            case VPN_QUOTA_EXCEEDED -> isFull(vpnUsedBytes(), vpnQuotaBytes(), last);
+            case INGRESS_DISABLED -> last.settings().equals(settings());
+            default -> last.settings().equals(settings()) && ageMillis(last) < RECENT_MILLIS;
+        };
+    }
+
+    /** The little room that a slow consumer makes does not count, or the condition would change too often for an alert to fire. */
+    private boolean isFull(long usedBytes, long quotaBytes, Refusals.Moment last) {
+        boolean nearlyFull = 100.0 * usedBytes / quotaBytes > FULL_PERCENT;
+        boolean unchanged = usedBytes + last.messageBytes() > quotaBytes && last.accepted() == counters.accepted();
+        return quotaBytes > 0
+                && (nearlyFull
+                        ? unchanged || ageMillis(last) < Refusals.GAP_MILLIS
+                        : unchanged && ageMillis(last) < RECENT_MILLIS);
+    }
+
+    private String explain(ErrorCode cause, Refusals.Moment last) {
+        return switch (cause) {
+            case QUEUE_QUOTA_EXCEEDED -> noRoom("the", settings().maxSpoolBytes(), last);
+            case VPN_QUOTA_EXCEEDED -> noRoom("the VPN's", vpnQuotaBytes(), last);
+            case INGRESS_DISABLED -> "ingressEnabled is false";
+            default -> cause.slug();
+        };
+    }
+
+    private static String noRoom(String owner, long quotaBytes, Refusals.Moment last) {
+        return String.format(
+                Locale.ROOT, "%s quota of %,d B has no room for %,d B", owner, quotaBytes, last.messageBytes());
+    }
+
+    private long ageMillis(Refusals.Moment last) {
+        return core.clock().millis() - last.timeMillis();
+    }
+
+    private long vpnUsedBytes() {
+        return core.summary().spooledBytes() + core.summary().reservedBytes();
+    }
+
+    private long vpnQuotaBytes() {
+        return core.directory().vpn().settings().maxSpoolBytes();
+    }
+
+    private EndpointSettings settings() {
+        return endpoint.config().settings();
+    }
+}

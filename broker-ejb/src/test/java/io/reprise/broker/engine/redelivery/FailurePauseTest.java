@@ -1,0 +1,104 @@
+package io.reprise.broker.engine.redelivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.engine.fixture.TestSettings;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.MessageAction;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class FailurePauseTest {
+    private final TestVpn broker = TestVpn.start(TestSettings::withFailurePauses);
+
+    @BeforeEach
+    void fillQueue() {
+        broker.createQueue("q", "t");
+        for (String text : List.of("poison", "a", "b")) {
+            broker.publish("t", text).orThrow();
+        }
+    }
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    private void fail(DeliverySession session, int times) {
+        for (int i = 0; i < times; i++) {
+            broker.vpn.fail(TestVpn.next(session)).await().orThrow();
+        }
+        broker.awaitCommitter();
+    }
+
+    @Test
+    void pausesDoubleUpToThreeSecondsAndKeepOrderAndCounts() {
+        DeliverySession session = broker.consume("q");
+        fail(session, 9);
+
+        for (int millis : new int[] {10, 20, 40, 80, 160, 320, 640, 1_280, 2_560, 3_000, 3_000}) {
+            fail(session, 1);
+            broker.clock.advance(Duration.ofMillis(millis - 1));
+            assertThat(session.receiveNow()).isNull();
+            broker.clock.advance(Duration.ofMillis(1));
+        }
+
+        Delivery last = TestVpn.next(session);
+        assertThat(last.deliveryCount()).isEqualTo(21);
+        broker.acknowledge(last);
+        assertThat(broker.drain(session)).containsExactly("a", "b");
+    }
+
+    @Test
+    void bindingAgainDoesNotEndAPauseButRemovingTheMessageDoes() {
+        try (Flow flow = broker.bind("q")) {
+            fail(flow.openSession(), 10);
+        }
+        DeliverySession session = broker.consume("q");
+        assertThat(session.receiveNow()).isNull();
+        AtomicBoolean woken = new AtomicBoolean();
+        session.whenAvailable(() -> woken.set(true));
+
+        broker.administration.messages(EndpointKind.QUEUE, "q").act(1, new MessageAction.DeadLetter(), Duration.ZERO);
+
+        await().untilTrue(woken);
+        assertThat(broker.drain(session)).containsExactly("a", "b");
+    }
+
+    @Test
+    void aConsumerThatAcknowledgesOtherMessagesIsNotHeldUp() {
+        DeliverySession session = broker.consume("q");
+        Delivery poison = TestVpn.next(session);
+        Delivery other = TestVpn.next(session);
+        session.release(poison);
+        fail(session, 9);
+        assertThat(session.receiveNow()).isNull();
+
+        broker.acknowledge(other);
+        fail(session, 1);
+
+        assertThat(broker.drain(session)).containsExactly("poison", "b");
+    }
+
+    @Test
+    void aRedeliveryDelayReplacesThePause() {
+        DeliverySession session = broker.consume("q");
+        fail(session, 9);
+        broker.administration.changeEndpoint(
+                EndpointKind.QUEUE, "q", TestVpn.queue().with(Map.of("redeliveryDelayEnabled", true)), -1);
+
+        fail(session, 1);
+
+        assertThat(broker.drain(session)).containsExactly("a", "b");
+    }
+}

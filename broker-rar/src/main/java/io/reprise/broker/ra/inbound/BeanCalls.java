@@ -1,0 +1,69 @@
+package io.reprise.broker.ra.inbound;
+
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.logging.FailureLog;
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.spi.management.ManagedActivation;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Tracks which thread of one bean has which message, and which of its failures have been logged. Thread-safe. */
+final class BeanCalls {
+    private static final System.Logger LOG = SafeLogger.of(BeanCalls.class);
+
+    private final Map<Thread, Running> running = new ConcurrentHashMap<>();
+    private final FailureLog failures;
+    private final InstantSource clock;
+
+    private record Running(Delivery delivery, long startMillis) {}
+
+    BeanCalls(String bean, InstantSource clock) {
+        this.clock = clock;
+        this.failures = new FailureLog(line -> LOG.log(System.Logger.Level.WARNING, bean + ": " + line), clock);
+    }
+
+    /** Records that the calling thread passes a message to the bean. */
+    void begin(Delivery delivery) {
+        running.put(Thread.currentThread(), new Running(delivery, clock.millis()));
+    }
+
+    void end() {
+        running.remove(Thread.currentThread());
+    }
+
+    /** @param failure null if the bean threw nothing */
+    void failed(Delivery delivery, @Nullable DeliveryFailure failure) {
+        String cause =
+                failure == null ? "it was rolled back" : failure.rootCause().exceptionClass();
+        failures.failed(kind(delivery, cause), delivery.msgId(), delivery.deliveryCount(), cause);
+    }
+
+    /** Whether the calling thread's message has failed in this way before. */
+    boolean repeats(Throwable thrown) {
+        Running call = running.get(Thread.currentThread());
+        return call != null
+                && call.delivery().deliveryCount() > 1
+                && failures.hasLogged(kind(
+                        call.delivery(),
+                        BeanFailures.describe(thrown).rootCause().exceptionClass()));
+    }
+
+    private static String kind(Delivery delivery, String cause) {
+        return delivery.msgId() + " " + cause;
+    }
+
+    List<ManagedActivation.Call> list() {
+        return running.entrySet().stream()
+                .map(each -> new ManagedActivation.Call(
+                        each.getValue().delivery().msgId(),
+                        Duration.ofMillis(
+                                Math.max(0, clock.millis() - each.getValue().startMillis())),
+                        each.getKey()))
+                .toList();
+    }
+}

@@ -1,0 +1,119 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import { expect } from "@playwright/test";
+import { act, call, createQueue, depth, monitor, publish, put } from "./broker.js";
+import { test } from "./console.js";
+
+const send = (queue, text, headers, vpn = "default") =>
+  call("POST", `rest/v1/${vpn}/QUEUE/${queue}`, text, "text/plain", headers);
+const remove = (path) => call("DELETE", `SEMP/v2/config/msgVpns/${path}`);
+const attention = (ui, queue) => ui.row(queue, ui.card("Needs attention"));
+
+// A delivery is stuck after 30 s, which pass during the other tests.
+test.beforeAll(() => send("exports", "hang"));
+
+test("a full queue says whom it refuses or that it discards, and shows the quota in force", async ({ ui }) => {
+  await createQueue("archive", undefined, { maxMsgSpoolBytes: 1000 });
+  await send("archive", "x".repeat(900));
+  for (let count = 0; count < 3; count++)
+    await expect(send("archive", "x".repeat(200))).rejects.toThrow("maxMsgSpoolBytes=1000");
+
+  await ui.signIn("monitor");
+  await expect(attention(ui, "archive")).toContainText(/Refusing sends.*3 sends refused since .* from client 'admin@/);
+  await ui.inspect("refusing");
+  await ui.open("queues/archive/settings");
+  await ui.sees(/Max message spool usage1 kB/);
+
+  await createQueue("archive", undefined, { maxMsgSpoolBytes: 1000, rejectMsgToSenderOnDiscardBehavior: "never" });
+  await send("archive", "x".repeat(200));
+  await ui.sees("Published messages are discarded (the quota of 1,000 B");
+  await ui.inspect("full-and-discarding");
+  await remove("default/queues/archive");
+});
+
+test("an empty queue says that it refuses sends because its VPN is full", async ({ ui, page }) => {
+  const config = "SEMP/v2/config/msgVpns/small";
+  await call("PUT", config, '{"maxMsgSpoolUsage": 1}');
+  for (const queue of ["scans", "letters"])
+    await call("PUT", `${config}/queues/${queue}`, '{"ingressEnabled": true, "egressEnabled": true}');
+  await send("scans", "x".repeat(990_000), {}, "small");
+  await expect(send("letters", "x".repeat(20_000), {}, "small")).rejects.toThrow("VPN");
+
+  await ui.signIn("monitor");
+  await page.goto("#/small/overview");
+  await expect(attention(ui, "letters")).toContainText(/Refusing sends.*the VPN's quota/);
+  await ui.inspect("vpn-full");
+  await page.goto("about:blank");
+  for (const path of ["small/queues/scans", "small/queues/letters", "small"]) await remove(path);
+});
+
+test("a webhook that answers 401 is failing, and an operator pauses and resumes it", async ({ ui }) => {
+  let status = 401;
+  const target = createServer((request, response) => response.writeHead(status).end()).unref();
+  await once(target.listen(0, "127.0.0.1"), "listening");
+  await createQueue("leads");
+  await put("restDeliveryPoints/partner");
+  await put("restDeliveryPoints/partner/restConsumers/api", {
+    enabled: true,
+    remoteHost: "127.0.0.1",
+    remotePort: target.address().port,
+  });
+  await put("restDeliveryPoints/partner/queueBindings/leads");
+  await put("restDeliveryPoints/partner", { enabled: true });
+  await send("leads", "one");
+
+  await ui.signIn("operator");
+  await expect(attention(ui, "leads")).toContainText(/Webhook down.*answered 401 at/);
+  await ui.open("webhooks");
+  await expect(ui.row("partner")).toContainText(/Failing.*Since.*answered 401/);
+  await ui.inspect("webhook-failing", { phone: true });
+  await ui.button("Pause", ui.row("partner")).click();
+  await expect(ui.row("partner")).toContainText("Paused");
+  await ui.open("queues/leads");
+  await ui.sees("its webhook 'partner' is paused");
+
+  status = 200;
+  await ui.open("webhooks/partner");
+  await ui.button("Resume").click();
+  await expect.poll(() => depth("leads")).toBe(0);
+  await ui.page.goto("about:blank");
+  for (const path of ["restDeliveryPoints/partner", "queues/leads"]) await remove(`default/${path}`);
+  target.close();
+});
+
+test("a history gives the outcome for each queue, and the kind of id that matched", async ({ ui }) => {
+  await createQueue("dunning", "bookings/late");
+  await publish("bookings/late", "{}");
+  const [{ msgId }] = await monitor("queues/dunning/msgs");
+  await send("dunning", "other", { "Solace-Correlation-ID": String(msgId) });
+
+  await ui.signIn("support", `find?id=${msgId}`);
+  await expect(ui.card(`Message ${msgId}`)).toContainText(
+    /acknowledged on 'bookings', waiting on 'dunning'.*Matched byThe broker's ID/,
+  );
+  await ui.sees(/Matched byCorrelation ID/);
+  await ui.inspect("outcomes", { phone: true });
+  await remove("default/queues/dunning");
+});
+
+test("a bean that hangs is stuck, and its stack shows where", async ({ ui }) => {
+  await ui.signIn("support", "queues/exports");
+  await expect(ui.main.locator(".heading .badge")).toHaveText("Stuck");
+  await ui.sees(/ExportBean#\d+' on node '.+' has had message \d+ for \d+ s/);
+  await ui.inspect("stuck", { phone: true });
+  await ui.button("Stack", ui.card("Slow deliveries")).click();
+  await expect(ui.dialog).toContainText(/Semaphore\.acquire.*ExportBean\.onMessage/s);
+  await ui.inspect("stuck-stack");
+
+  await send("exports", "answer");
+  await expect.poll(() => monitor("queues/exports")).toMatchObject({ condition: "ok", spooledMsgCount: 0 });
+});
+
+test("a message that the only consumer's selector skips needs attention", async ({ ui }) => {
+  await send("exports", "skipped", { "Solace-Correlation-ID": "7" });
+
+  await ui.signIn("monitor", "queues/exports/consumers");
+  await ui.sees("1 message waits, and no active consumer's selector matches.");
+  await ui.inspect("selector-matches-nothing");
+  await act("queues/exports/deleteMsgs");
+});

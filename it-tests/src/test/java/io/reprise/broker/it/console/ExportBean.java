@@ -1,0 +1,32 @@
+package io.reprise.broker.it.console;
+
+import jakarta.ejb.ActivationConfigProperty;
+import jakarta.ejb.MessageDriven;
+import jakarta.jms.JMSException;
+import jakarta.jms.MessageListener;
+import java.util.concurrent.Semaphore;
+
+/** Hangs on the message "hang" until its other session receives another one. It takes only messages without a correlation id. */
+@MessageDriven(
+        activationConfig = {
+            @ActivationConfigProperty(propertyName = "destination", propertyValue = "exports"),
+            @ActivationConfigProperty(propertyName = "autoCreate", propertyValue = "true"),
+            @ActivationConfigProperty(propertyName = "messageSelector", propertyValue = "JMSCorrelationID IS NULL"),
+            @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "2")
+        })
+public class ExportBean implements MessageListener {
+    private static final Semaphore ANSWERS = new Semaphore(0);
+
+    @Override
+    public void onMessage(jakarta.jms.Message message) {
+        try {
+            if (message.getBody(String.class).contains("hang")) {
+                ANSWERS.acquireUninterruptibly();
+            } else {
+                ANSWERS.release();
+            }
+        } catch (JMSException unreadable) {
+            throw new IllegalArgumentException(unreadable);
+        }
+    }
+}
