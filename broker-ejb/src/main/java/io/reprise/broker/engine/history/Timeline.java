@@ -205,7 +205,9 @@ final class Timeline {
         kept.remove(copy);
         replayed.remove(copy);
         MessageSlot moved = aliases.stream()
-                .filter(slot -> isDeadLetter(slot) ? isFrom(slot, copy) : isMove(removal))
+                .filter(slot -> isDeadLetter(slot)
+                        ? isFrom(slot, copy) && !cause(removal).isEmpty()
+                        : isMove(removal))
                 .findFirst()
                 .orElse(null);
         if (moved == null || removal == Removal.EXPIRED) {

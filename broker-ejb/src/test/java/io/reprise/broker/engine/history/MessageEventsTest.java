@@ -2,11 +2,14 @@ package io.reprise.broker.engine.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.endpoint.AccessType;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.history.EndpointOutcome;
 import io.reprise.broker.model.history.MessageEvent.Type;
@@ -18,6 +21,7 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -133,6 +137,27 @@ class MessageEventsTest extends HistoryFixture {
                         "Expired on queue 'q'",
                         "Dead-lettered from queue 'q': its time to live ended");
         assertThat(story("deleted")).endsWith("Deleted from queue 'q'");
+    }
+
+    @Test
+    void tellsTwoCopiesApartThatLeaveOneQueueInOneCommit() {
+        broker.change("q", EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE);
+        broker.createQueue("other", "t");
+        publish(order("a"));
+        fail("q", "");
+        messages("q").copyFrom("other", history("a").replicationGroupMsgId());
+        Delivery original = TestVpn.next(broker.consume("q"));
+        Delivery copy = TestVpn.next(broker.consume("q"));
+
+        ScriptedStore.Gate gate = broker.holdCommitter();
+        List<PendingOutcome> outcomes =
+                List.of(broker.vpn.submit(WorkUnit.acknowledging(copy)), broker.vpn.fail(original));
+        gate.open();
+        outcomes.forEach(outcome -> outcome.await().orThrow());
+
+        assertThat(story("a"))
+                .contains("Dead-lettered from queue 'q': it reached the delivery limit")
+                .anyMatch(event -> event.startsWith("Acknowledged on queue 'q'"));
     }
 
     @Test
