@@ -250,7 +250,7 @@ class LoggedMessagesTest {
                 .isEqualTo(
                         engine.withIds(
                                 "{\"msgVpnName\":\"default\",\"replayLogName\":\"all\",\"ingressEnabled\":true,"
-                                        + "\"egressEnabled\":false,\"maxSpoolUsage\":5,\"topicFilterEnabled\":true,"
+                                        + "\"egressEnabled\":false,\"maxSpoolUsage\":5,\"topicFilterEnabled\":true,\"maxMsgAge\":0,"
                                         + "\"createdTime\":1000,\"spoolUsageBytes\":2500,\"msgSpoolUsage\":2500,\"spooledMsgCount\":24,\"oldestMsgId\":10,"
                                         + "\"oldestReplicationGroupMsgId\":\"RMID(10)\",\"oldestSpooledTime\":1000,\"newestMsgId\":250,"
                                         + "\"newestReplicationGroupMsgId\":\"RMID(250)\","
@@ -284,7 +284,7 @@ class LoggedMessagesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {}                                  | 228 MISSING_PARAMETER | olderThanTime and beforeMsg are missing
-            {"olderThan":5}                     | 11 INVALID_PARAMETER  | olderThan: 5; allowed: the attributes beforeMsg, olderThanTime
+            {"olderThan":5}                     | 11 INVALID_PARAMETER  | olderThan: 5; allowed: the attributes beforeMsg, dryRun, olderThanTime
             {"olderThanTime":null}              | 11 INVALID_PARAMETER  | olderThanTime
             {"olderThanTime":"202001010000"}    | 11 INVALID_PARAMETER  | digits are read as unix seconds
             {"beforeMsg":"10"}                  | 11 INVALID_PARAMETER  | beforeMsg
