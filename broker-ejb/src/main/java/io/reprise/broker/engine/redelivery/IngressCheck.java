@@ -6,6 +6,7 @@ import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.Refusals;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.endpoint.RejectToSender;
 import io.reprise.broker.model.error.ErrorCode;
 import java.time.Duration;
 import java.util.Locale;
@@ -46,6 +47,9 @@ record IngressCheck(VpnCore core, EndpointDispatch endpoint, EndpointSummary sto
     }
 
     private boolean lasts(ErrorCode cause, Refusals.Moment last) {
+        if (isSilent(last.settings()) != isSilent(settings())) {
+            return false;
+        }
         return switch (cause) {
             case QUEUE_QUOTA_EXCEEDED ->
                 last.settings().overflowPolicy() == settings().overflowPolicy()
@@ -54,6 +58,10 @@ record IngressCheck(VpnCore core, EndpointDispatch endpoint, EndpointSummary sto
             case INGRESS_DISABLED -> last.settings().equals(settings());
             default -> last.settings().equals(settings()) && ageMillis(last) < RECENT_MILLIS;
         };
+    }
+
+    private static boolean isSilent(EndpointSettings settings) {
+        return settings.rejectMsgToSender() == RejectToSender.NEVER;
     }
 
     /** The little room that a slow consumer makes does not count, or the condition would change too often for an alert to fire. */

@@ -370,6 +370,18 @@ class ConditionCheckTest {
     }
 
     @Test
+    void aFullQueueStopsRefusingWhenItIsSetToDiscard() {
+        change(Map.of("maxMsgSpoolBytes", 1_000));
+        send("shop", 900);
+        send("shop", 900);
+
+        change(Map.of("maxMsgSpoolBytes", 1_000, "rejectMsgToSenderOnDiscardBehavior", "never"));
+        send("shop", 900);
+
+        assertThat(describe("q")).startsWith("discarding");
+    }
+
+    @Test
     void aHangingConsumerIsStuckWhateverFailedEarlier() {
         change(Map.of("maxRedelivery", 1));
         publish(10);
