@@ -9,26 +9,37 @@ const send = (queue, text, headers, vpn = "default") =>
 const remove = (path) => call("DELETE", `SEMP/v2/config/msgVpns/${path}`);
 const attention = (ui, queue) => ui.row(queue, ui.card("Needs attention"));
 
-// A delivery is stuck after 30 s, which pass during the other tests.
-test.beforeAll(() => send("exports", "hang"));
+// A delivery is stuck after 30 s, which pass during the other tests. The hook runs again after a failed test.
+test.beforeAll(async () => {
+  if ((await depth("exports")) === 0) await send("exports", "hang");
+});
 
 test("a full queue says whom it refuses or that it discards, and shows the quota in force", async ({ ui }) => {
-  await createQueue("archive", undefined, { maxMsgSpoolBytes: 1000 });
-  await send("archive", "x".repeat(900));
+  await createQueue("receipts", undefined, { maxMsgSpoolBytes: 1000 });
+  await send("receipts", "x".repeat(900));
   for (let count = 0; count < 3; count++)
-    await expect(send("archive", "x".repeat(200))).rejects.toThrow("maxMsgSpoolBytes=1000");
+    await expect(send("receipts", "x".repeat(200))).rejects.toThrow("maxMsgSpoolBytes=1000");
 
-  await ui.signIn("monitor");
-  await expect(attention(ui, "archive")).toContainText(/Refusing sends.*3 sends refused since .* from client 'admin@/);
+  await ui.signIn("admin");
+  await expect(attention(ui, "receipts")).toContainText(
+    /Refusing sends.*3 sends refused since .*, \d\d:\d\d:\d\d, from client 'admin@/,
+  );
   await ui.inspect("refusing");
-  await ui.open("queues/archive/settings");
+  await ui.open("queues/receipts/settings");
   await ui.sees(/Max message spool usage1 kB/);
 
-  await createQueue("archive", undefined, { maxMsgSpoolBytes: 1000, rejectMsgToSenderOnDiscardBehavior: "never" });
-  await send("archive", "x".repeat(200));
+  await createQueue("receipts", undefined, { maxMsgSpoolBytes: 1000, rejectMsgToSenderOnDiscardBehavior: "never" });
+  await send("receipts", "x".repeat(200));
   await ui.sees("Published messages are discarded (the quota of 1,000 B");
+  await ui.open("queues/receipts");
+  await ui.button("Send a message").click();
+  await ui.field("Payload").fill("1".repeat(200));
+  await ui.confirm("Send");
+  await ui.sees("has probably discarded this one");
+  await ui.sees("Discarded2");
   await ui.inspect("full-and-discarding");
-  await remove("default/queues/archive");
+  await ui.page.goto("about:blank");
+  await remove("default/queues/receipts");
 });
 
 test("an empty queue says that it refuses sends because its VPN is full", async ({ ui, page }) => {
@@ -42,6 +53,8 @@ test("an empty queue says that it refuses sends because its VPN is full", async 
   await ui.signIn("monitor");
   await page.goto("#/small/overview");
   await expect(attention(ui, "letters")).toContainText(/Refusing sends.*the VPN's quota/);
+  await ui.sees(/Spool usage990(\.\d)? kB99% of 1 MB/);
+  await expect(ui.row("scans", ui.card("Largest backlogs"))).toContainText(/990(\.\d)? kB/);
   await ui.inspect("vpn-full");
   await page.goto("about:blank");
   for (const path of ["small/queues/scans", "small/queues/letters", "small"]) await remove(path);
@@ -96,10 +109,38 @@ test("a history gives the outcome for each queue, and the kind of id that matche
   await remove("default/queues/dunning");
 });
 
+test("an age limit takes units, and Retention shows what keeps the oldest message", async ({ ui, page }) => {
+  const config = "SEMP/v2/config/msgVpns/records";
+  await call("PUT", config, "{}");
+  await call("PUT", `${config}/queues/contracts`, '{"ingressEnabled": true}');
+  await send("contracts", "signed", {}, "records");
+  await call("PUT", `${config}/replayLogs/audit`, '{"ingressEnabled": true, "maxSpoolUsage": 1}');
+
+  await ui.signIn("admin");
+  await page.goto("#/records/replay");
+  await ui.button("Edit").click();
+  const age = ui.field("Max message age (s)");
+  for (const invalid of ["1M", "1.5d", "", "99999999w"]) {
+    await age.fill(invalid);
+    expect(await age.evaluate((field) => field.validationMessage), invalid).toMatch(/^Enter .*seconds/);
+  }
+  await age.fill("30d");
+  await ui.confirm("Save");
+  await ui.sees("or after 30 d");
+  expect(await call("GET", `${config}/replayLogs/audit`)).toMatchObject({ maxMsgAge: 30 * 86_400 });
+
+  await ui.link("Retention", page).click();
+  await expect(ui.card("Stored messages")).toContainText(/Oldest message\d+ \w+ old.*Kept byQueue contracts/);
+  await ui.inspect("retention", { phone: true });
+  await page.goto("about:blank");
+  for (const path of ["records/queues/contracts", "records/replayLogs/audit", "records"]) await remove(path);
+});
+
 test("a bean that hangs is stuck, and its stack shows where", async ({ ui }) => {
   await ui.signIn("support", "queues/exports");
   await expect(ui.main.locator(".heading .badge")).toHaveText("Stuck");
   await ui.sees(/ExportBean#\d+' on node '.+' has had message \d+ for \d+ s/);
+  await expect(ui.card("Slow deliveries")).toContainText(/default-threads - \d+/);
   await ui.inspect("stuck", { phone: true });
   await ui.button("Stack", ui.card("Slow deliveries")).click();
   await expect(ui.dialog).toContainText(/Semaphore\.acquire.*ExportBean\.onMessage/s);
@@ -114,6 +155,7 @@ test("a message that the only consumer's selector skips needs attention", async 
 
   await ui.signIn("monitor", "queues/exports/consumers");
   await ui.sees("1 message waits, and no active consumer's selector matches.");
+  await expect(ui.card("Bound consumers")).toContainText("Selector: JMSCorrelationID IS NULL");
   await ui.inspect("selector-matches-nothing");
   await act("queues/exports/deleteMsgs");
 });

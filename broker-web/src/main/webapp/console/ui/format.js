@@ -16,6 +16,15 @@ export const plural = (value, noun) => `${number(value)} ${noun}${value === 1 ? 
 /** @param {number} unixSeconds */
 export const time = (unixSeconds) => (unixSeconds ? TIME.format(unixSeconds * 1000) : NONE);
 
+/**
+ * Converts the UTC times in a sentence from the broker. Quoted names stay as they are.
+ * @param {string} text
+ */
+export const withLocalTimes = (text) =>
+  text.replace(/ '[^']*'|(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ)/g, (match, utc) =>
+    utc ? time(Date.parse(utc) / 1000) : match,
+  );
+
 /** @param {number} unixMillis */
 export const preciseTime = (unixMillis) => `${TIME.format(unixMillis)}.${String(unixMillis % 1000).padStart(3, "0")}`;
 
@@ -30,6 +39,30 @@ export function duration(seconds) {
   if (seconds < 120) return `${seconds} s`;
   if (seconds < 7200) return `${Math.floor(seconds / 60)} min`;
   return seconds < 172_800 ? `${Math.floor(seconds / 3600)} h` : `${Math.floor(seconds / 86_400)} d`;
+}
+
+/** @type {[RegExp, number][]} */
+const TIME_UNITS = [
+  [/^(s|secs?|seconds?)$/i, 1],
+  [/^(m|mins?|minutes?)$/i, 60],
+  [/^(h|hrs?|hours?)$/i, 3600],
+  [/^(d|days?)$/i, 86_400],
+  [/^(w|weeks?)$/i, 604_800],
+];
+
+/**
+ * Parses `90`, `30d` or `1h 30m`. Returns NaN for anything else, such as `1M`, which could mean minutes or months.
+ * @param {string} text
+ */
+export function parseSeconds(text) {
+  if (/^\s*\d+\s*$/.test(text)) return Number(text);
+  if (!/^\s*(\d+\s*[a-z]+\s*)+$/i.test(text)) return NaN;
+  /** @param {string} unit */
+  const length = (unit) => TIME_UNITS.find(([names]) => unit !== "M" && names.test(unit))?.[1] ?? NaN;
+  return [...text.matchAll(/(\d+)\s*([a-z]+)/gi)].reduce(
+    (sum, [, count, unit]) => sum + Number(count) * length(unit),
+    0,
+  );
 }
 
 /**

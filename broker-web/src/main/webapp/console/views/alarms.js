@@ -66,7 +66,10 @@ function alarm({
   whatToDo,
   since,
 }) {
-  const place = [subjectName || subject, (!subject || msgVpnName !== route.value.vpn) && `VPN ${msgVpnName}`];
+  const place =
+    subjectType === "msgVpn" && !subject
+      ? [`VPN ${msgVpnName}`]
+      : [subjectName || subject, (!subject || msgVpnName !== route.value.vpn) && `VPN ${msgVpnName}`];
   const remedy = String(whatToDo)
     .split("`")
     .map((part, index) => (index % 2 ? code(part) : part));

@@ -10,6 +10,7 @@ import { whenLoaded } from "../ui/states.js";
 import { Table } from "../ui/table.js";
 import { NeedsAttention } from "./endpoints/condition.js";
 import { endpointColumns } from "./endpoints/list.js";
+import { quota } from "./endpoints/status.js";
 import { Traffic } from "./traffic.js";
 
 /** An unhealthy broker answers 503 with the same document. */
@@ -58,7 +59,13 @@ const HEALTH_COLUMNS = [
 function totals(vpn) {
   return stats({
     "Stored messages": number(vpn.spooledMsgCount),
-    "Spool usage": bytes(vpn.spooledBytes),
+    "Spool usage": [
+      bytes(vpn.spooledBytes),
+      quota({
+        quotaBytes: vpn.maxSpooledBytes,
+        quotaUsedPercent: Math.floor((100 * vpn.spooledBytes) / vpn.maxSpooledBytes),
+      }),
+    ],
     "Published since start": number(vpn.publishedMsgs + vpn.directMsgs),
     "Live subscribers": number(vpn.subscribers),
     "Running replays": number(vpn.runningReplays),

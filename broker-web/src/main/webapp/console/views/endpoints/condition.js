@@ -4,6 +4,7 @@ import { child, inVpn, list, read } from "../../api/semp.js";
 import { usePolling } from "../../state/polling.js";
 import { link } from "../../state/route.js";
 import { linkButton } from "../../ui/controls.js";
+import { withLocalTimes } from "../../ui/format.js";
 import { Card, hint, notice, toolbar } from "../../ui/layout.js";
 import { numberColumn, Table } from "../../ui/table.js";
 import { messageActions } from "../messages/actions.js";
@@ -22,7 +23,7 @@ export function Condition({ kind, endpoint }) {
   const path = inVpn(kind.collection, name);
   return notice(
     SEVERITY_TONES[conditionSeverity],
-    [h("p", null, conditionReason), id > 0 && h(Cause, { path: child(path, "msgs", id) })],
+    [h("p", null, withLocalTimes(conditionReason)), id > 0 && h(Cause, { path: child(path, "msgs", id) })],
     id > 0 &&
       toolbar(
         linkButton("Open message", link([kind.collection, name, "messages"], { message: id })),
@@ -63,7 +64,7 @@ const COLUMNS = [
   { title: "Name", cell: ({ name, href }) => h("a", { href }, name) },
   { title: "Condition", cell: conditionBadge },
   numberColumn("Messages", "spooledMsgCount"),
-  { title: "Reason", class: "prose", cell: (row) => row.conditionReason },
+  { title: "Reason", class: "prose", cell: (row) => withLocalTimes(row.conditionReason) },
 ];
 
 /** The endpoints whose condition is a warning or critical, worst first. */

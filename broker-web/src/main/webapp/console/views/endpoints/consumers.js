@@ -23,7 +23,7 @@ export function Consumers({ kind, name }) {
     page: usePagedList(inVpn(kind.collection, name, "txFlows")),
     rowKey: "flowId",
     columns: [
-      { title: "Client", cell: (flow) => [flow.clientName, flow.selector && hint(flow.selector)] },
+      { title: "Client", cell: (flow) => [flow.clientName, flow.selector && hint(`Selector: ${flow.selector}`)] },
       textColumn("User", "clientUsername"),
       {
         title: "State",

@@ -42,6 +42,7 @@ export function Endpoint({ kind, name }) {
         "In flight": number(endpoint.inFlightMsgCount),
         Acknowledged: number(endpoint.acknowledgedMsgs),
         Redelivered: number(endpoint.redeliveredMsgs),
+        ...(endpoint.discardedMsgs > 0 && { Discarded: number(endpoint.discardedMsgs) }),
       }),
       h(Tabs, { base: [kind.collection, name], current: route.value.tab, tabs: tabs(kind, endpoint) }),
     ]),

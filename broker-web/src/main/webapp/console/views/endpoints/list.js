@@ -2,7 +2,7 @@ import { h } from "preact";
 import { inVpn } from "../../api/semp.js";
 import { link, route } from "../../state/route.js";
 import { Search } from "../../ui/controls.js";
-import { age, plural } from "../../ui/format.js";
+import { age, bytes, plural } from "../../ui/format.js";
 import { Card, Page } from "../../ui/layout.js";
 import { placeholder } from "../../ui/states.js";
 import { numberColumn, PagedTable, usePagedList } from "../../ui/table.js";
@@ -11,7 +11,7 @@ import { quota, statusBadges } from "./status.js";
 
 /** What the columns and the status need. */
 const FIELDS =
-  "spooledMsgCount,oldestSpooledTime,rxMsgRate,txMsgRate,bindCount,redeliveredMsgs," +
+  "spooledMsgCount,spooledBytes,oldestSpooledTime,rxMsgRate,txMsgRate,bindCount,redeliveredMsgs," +
   "condition,conditionSeverity,replayState,quotaBytes,quotaUsedPercent";
 
 /** @type {(kind: Kind) => Column[]} */
@@ -20,7 +20,7 @@ export const endpointColumns = ({ collection, key }) => [
   { title: "Condition", cell: statusBadges },
   { ...numberColumn("Messages", "spooledMsgCount"), sort: "depth" },
   { ...numberColumn("Oldest", "oldestSpooledTime", age), sort: "age" },
-  { title: "Quota", class: "nowrap", cell: quota },
+  { title: "Size", class: "nowrap", cell: (row) => [bytes(row.spooledBytes), quota(row)] },
   numberColumn("In/s", "rxMsgRate"),
   numberColumn("Out/s", "txMsgRate"),
   numberColumn("Consumers", "bindCount"),

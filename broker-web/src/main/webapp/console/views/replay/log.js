@@ -6,7 +6,7 @@ import { can } from "../../api/session.js";
 import { usePolling } from "../../state/polling.js";
 import { link } from "../../state/route.js";
 import { button, Field, linkButton } from "../../ui/controls.js";
-import { bytes, plural, time } from "../../ui/format.js";
+import { bytes, duration, plural, time } from "../../ui/format.js";
 import { badge, bar, Card, hint, notice, Page, Tabs } from "../../ui/layout.js";
 import { Dialog, DialogForm, openDialog } from "../../ui/overlays.js";
 import { placeholder, whenLoaded } from "../../ui/states.js";
@@ -107,7 +107,7 @@ function usage(log) {
       "div",
       { class: "heading" },
       `${bytes(log.spoolUsageBytes)} of ${bytes(quota)} · ${plural(log.spooledMsgCount, "message")}${range}`,
-      hint("The oldest messages are trimmed at 90%"),
+      hint(`The oldest messages are trimmed at 90%${log.maxMsgAge ? `, or after ${duration(log.maxMsgAge)}` : ""}`),
     ),
   );
 }
