@@ -38,6 +38,8 @@ public final class ConditionCheck {
 
     private static final int DEAD_MESSAGE_QUEUE_FULL_PERCENT = 80;
 
+    private static final String PAUSED = "Delivery is paused for a restore point.";
+
     private final VpnCore core;
     private final EndpointDispatch endpoint;
     private final EndpointSettings settings;
@@ -46,6 +48,7 @@ public final class ConditionCheck {
     private final ConsumerTrouble trouble;
     private final EffectiveSettings.Limit limit;
     private final long waiting;
+    private final boolean paused;
     private final IngressCheck ingress;
 
     private ConditionCheck(VpnCore core, EndpointDispatch endpoint) {
@@ -57,6 +60,7 @@ public final class ConditionCheck {
         this.trouble = endpoint.trouble();
         this.limit = EffectiveSettings.deliveryLimit(endpoint);
         this.waiting = metrics.waiting(stored.messages());
+        this.paused = endpoint.pauseGate().isClosed();
         this.ingress = new IngressCheck(core, endpoint, stored, metrics.counters());
     }
 
@@ -71,6 +75,7 @@ public final class ConditionCheck {
                 .or(check::nearlyFull)
                 .or(check::deadLetters)
                 .or(check::notConsumed)
+                .map(check::withPause)
                 .orElseGet(() -> check.health(EndpointCondition.OK, "", 0));
     }
 
@@ -81,7 +86,17 @@ public final class ConditionCheck {
     }
 
     private Optional<EndpointHealth> notConsumed() {
-        return disabled().or(this::noConsumer).or(this::fallingBehind);
+        return disabled()
+                .or(() -> when(paused, EndpointCondition.DISABLED, PAUSED))
+                .or(this::noConsumer)
+                .or(this::fallingBehind);
+    }
+
+    /** A pause does not hide a fault, such as the stuck delivery that keeps it from draining. */
+    private EndpointHealth withPause(EndpointHealth found) {
+        return paused && !found.reason().endsWith(PAUSED)
+                ? health(found.condition(), found.reason() + " " + PAUSED, found.msgId())
+                : found;
     }
 
     /** A full endpoint is a symptom, so the reason goes on to say what its consumers are doing. */

@@ -11,6 +11,8 @@ import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.EndpointCondition;
+import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.EndpointNames;
@@ -144,6 +146,32 @@ class DeliveryPauseTest extends RestorePointFixture {
         points().resume(ids.get(0));
 
         assertThat(consume(1)).containsExactly("m");
+    }
+
+    @Test
+    void theConditionNamesThePauseUntilItEnds() {
+        publish("q", "m");
+        String pause = pause();
+
+        assertThat(health("q").condition()).isEqualTo(EndpointCondition.DISABLED);
+        assertThat(health("q").reason()).isEqualTo("Delivery is paused for a restore point.");
+        assertThat(health("r").condition()).isEqualTo(EndpointCondition.OK);
+
+        points().resume(pause);
+        assertThat(health("q").condition()).isEqualTo(EndpointCondition.NO_CONSUMER);
+        assertThat(health("q").reason()).doesNotContain("paused");
+    }
+
+    @Test
+    void aPauseIsNamedAfterAnotherCondition() {
+        set("egressEnabled", false);
+        pause();
+
+        assertThat(health("q").reason()).isEqualTo("Delivery is disabled. Delivery is paused for a restore point.");
+    }
+
+    private EndpointHealth health(String queue) {
+        return broker.administration().endpointHealth(EndpointKind.QUEUE, queue);
     }
 
     private ConsumerSession openSession() {

@@ -26,7 +26,7 @@ public enum EndpointCondition {
     NEARLY_FULL(Severity.WARNING),
     /** Dead letters wait on this dead message queue, or messages are held on the endpoint. */
     DEAD_LETTERS(Severity.WARNING),
-    /** Ingress or egress is disabled. */
+    /** Ingress or egress is disabled, or delivery is paused for a restore point. */
     DISABLED(Severity.INFO),
     /** Messages wait, and no consumer is bound or selects them. */
     NO_CONSUMER(Severity.WARNING),
