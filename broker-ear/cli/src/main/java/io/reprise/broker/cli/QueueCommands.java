@@ -240,13 +240,27 @@ record QueueCommands(Session session) {
             throw ExitCode.USAGE.failure("The selector is empty. Omit it to delete all messages.");
         }
         JsonObject queue = session.semp().monitor(Semp.queue(name));
-        session.confirm("This deletes " + (selector == null ? "" : "up to ") + Fields.messages(queue, "spooledMsgCount")
-                + " from queue " + name + ".");
+        session.confirm(() -> "This deletes " + (selector == null ? "" : countMatches(name, selector) + " of ")
+                + Fields.messages(queue, "spooledMsgCount") + " from queue " + name + ".");
         JsonObject result = BulkAction.run(session, name, "deleteMsgs", BulkAction.selecting(selector));
         session.print(result, "Deleted " + Fields.messages(result, "deletedMsgCount") + ".");
         if (Fields.number(result, "pendingMsgCount") > 0) {
             session.terminal()
                     .note(Fields.messages(result, "pendingMsgCount") + " will follow when the running attempt ends.");
+        }
+    }
+
+    /** A user who may delete messages but not read them cannot search either. */
+    private String countMatches(String queue, String selector) {
+        try {
+            return Long.toString(session.semp()
+                    .count(Semp.queue(queue) + "/msgs?select=msgId&selector=" + BrokerHttp.encode(selector)));
+        } catch (CommandFailure failure) {
+            if (failure.exitCode() != ExitCode.DENIED) {
+                throw failure;
+            }
+            session.terminal().note("The matches cannot be counted: " + failure.getMessage());
+            return "an unknown number";
         }
     }
 }

@@ -4,6 +4,7 @@ import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The management API of one VPN. Paths are relative to the VPN, and results are the envelope's {@code data}. */
@@ -75,18 +76,31 @@ record Semp(BrokerHttp http, String vpn) {
     }
 
     private List<JsonObject> readPages(String path, @Nullable String where, long limit) {
+        List<JsonObject> rows = new ArrayList<>();
+        visitPages(path, where, limit, rows::addAll);
+        return rows;
+    }
+
+    /** Counts the rows of a search, which reports no total, without keeping them. */
+    long count(String search) {
+        return visitPages(path("monitor", search), null, Long.MAX_VALUE, rows -> {});
+    }
+
+    private long visitPages(String path, @Nullable String where, long limit, Consumer<List<JsonObject>> visitor) {
         String query = path
                 + (path.contains("?") ? "&" : "?")
                 + (where == null ? "" : "where=" + BrokerHttp.encode(where) + "&");
-        List<JsonObject> rows = new ArrayList<>();
+        long count = 0;
         String cursor = "";
         do {
-            JsonObject page = http.get(query + "count=" + Math.min(PAGE_SIZE, limit - rows.size())
+            JsonObject page = http.get(query + "count=" + Math.min(PAGE_SIZE, limit - count)
                     + (cursor.isEmpty() ? "" : "&cursor=" + BrokerHttp.encode(cursor)));
-            rows.addAll(Fields.rows(page, "data"));
+            List<JsonObject> rows = Fields.rows(page, "data");
+            visitor.accept(rows);
+            count += rows.size();
             cursor = Fields.text(Fields.child(Fields.child(page, "meta"), "paging"), "cursorQuery");
-        } while (!cursor.isEmpty() && rows.size() < limit);
-        return rows;
+        } while (!cursor.isEmpty() && count < limit);
+        return count;
     }
 
     JsonObject replayLog() {

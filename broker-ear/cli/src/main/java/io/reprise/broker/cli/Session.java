@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -182,6 +183,13 @@ final class Session implements AutoCloseable {
                         .isEmpty()) {
             throw ExitCode.USAGE.failure(
                     terminal.isInteractive() ? "Cancelled." : consequence + " Add --yes to confirm.");
+        }
+    }
+
+    /** As {@link #confirm(String)}, for a consequence that takes time to work out. */
+    void confirm(Supplier<String> consequence) {
+        if (!yes) {
+            confirm(consequence.get());
         }
     }
 

@@ -142,6 +142,33 @@ class IncidentCommandsIT {
         assertThat(unzip(partial)).containsKeys("missing.txt", "alarms.json").doesNotContainKey("threads.txt");
     }
 
+    @Test
+    void aPurgeCountsTheMatchesOfItsSelector() {
+        createVpn("incident-purge", "");
+        cli.run("publish -q q kept").ok();
+        cli.pipe("bad\n".repeat(205), "publish -q q -p k=a&b").ok();
+        String purge = "queue purge q --selector k='a&b'";
+
+        assertThat(cli.run(purge).failed(2)).contains("deletes 205 of 206 messages");
+        assertThat(new Cli("operator").run(purge + " --vpn incident-purge").err())
+                .contains("an unknown number of 206 messages");
+    }
+
+    @Test
+    void theLogTakesAnAgeLimitAndRetentionNamesWhatKeepsTheOldestMessage() {
+        createVpn("incident-retention", "");
+        cli.run("log create").ok();
+        assertThat(cli.run("log update --max-age 30d").ok()).contains("an age limit of 30d");
+        assertThat(cli.run("log update --quota 50 --json").ok()).contains("\"maxMsgAge\":2592000");
+        assertThat(cli.run("log update --max-age soon").failed(2)).contains("soon");
+        cli.run("publish -q q a").ok();
+        long msgId = cli.rows("queue browse q").get(0).getJsonNumber("msgId").longValue();
+
+        await().untilAsserted(() -> assertThat(cli.run("retention").ok())
+                .contains("old, id " + msgId)
+                .containsPattern("Kept by:? +queue q"));
+    }
+
     private static Map<String, String> unzip(Path file) throws IOException {
         Map<String, String> files = new HashMap<>();
         try (var zip = new ZipInputStream(Files.newInputStream(file))) {
