@@ -4,8 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.ra.amqp.message.AmqpDecoder;
@@ -22,10 +26,12 @@ import jakarta.jms.StreamMessage;
 import jakarta.jms.TextMessage;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.apache.qpid.jms.message.JmsMessage;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.messaging.Accepted;
 import org.apache.qpid.protonj2.types.messaging.AmqpValue;
@@ -246,5 +252,33 @@ final class MessageMappingTest extends AmqpFixture {
 
         assertThatThrownBy(() -> decode(manySections)).hasMessageContaining("10000 body sections");
         assertThatThrownBy(() -> decode(hugeProperties)).hasMessageContaining("1 MiB");
+    }
+
+    @Test
+    void onlyAReplayedMessageHasTheReplayAnnotations() {
+        ReplayLogs.enable(broker.administration());
+        put("logged");
+        long published = broker.administration()
+                .messages(EndpointKind.QUEUE, "orders")
+                .after(0, 1)
+                .get(0)
+                .spooledTimeMillis();
+        broker.administration()
+                .replays()
+                .start(EndpointKind.QUEUE, "orders", ReplayRequest.from(new ReplayStart.Beginning()));
+        put("live");
+        JMSConsumer consumer = context().createConsumer(orders);
+
+        assertThat(annotations(consumer.receive(WAIT_MILLIS)))
+                .containsEntry("x-opt-reprise-replay", 1)
+                .containsEntry("x-opt-reprise-first-publish-time", published);
+        assertThat(annotations(consumer.receive(WAIT_MILLIS)))
+                .doesNotContainKeys("x-opt-reprise-replay", "x-opt-reprise-first-publish-time");
+    }
+
+    private static Map<String, Object> annotations(Message received) {
+        Map<String, Object> annotations = new HashMap<>();
+        ((JmsMessage) received).getFacade().filterTracingAnnotations(annotations::put);
+        return annotations;
     }
 }

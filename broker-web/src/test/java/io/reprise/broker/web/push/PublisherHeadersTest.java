@@ -3,8 +3,12 @@ package io.reprise.broker.web.push;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.settings.InvalidSettingsException;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.HttpServer;
@@ -181,5 +185,25 @@ class PublisherHeadersTest extends PushFixture {
         assertThat(request(0).header("Tracestate")).isEmpty();
         assertThat(request(1).header("Traceparent")).isEqualTo(PARENT);
         assertThat(request(2).header("Traceparent")).isEmpty();
+    }
+
+    @Test
+    void onlyAReplayedMessageHasTheReplayHeaders() {
+        ReplayLogs.enable(engine.vpn());
+        publish();
+        long published = engine.vpn()
+                .messages(EndpointKind.QUEUE, "orders")
+                .after(0, 1)
+                .get(0)
+                .spooledTimeMillis();
+        engine.vpn().replays().start(EndpointKind.QUEUE, "orders", ReplayRequest.from(new ReplayStart.Beginning()));
+        configure(hook.port(), Map.of());
+        start("127.0.0.1");
+
+        assertThat(request(0).header("Reprise-replay")).isEqualTo("1");
+        assertThat(request(0).header("Reprise-first-publish-time")).isEqualTo(Long.toString(published));
+
+        publish();
+        assertThat(request(1).headers()).doesNotContainKeys("Reprise-replay", "Reprise-first-publish-time");
     }
 }
