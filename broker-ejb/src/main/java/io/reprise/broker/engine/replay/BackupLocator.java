@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds what an application had consumed in a snapshot: the acknowledgements up to the snapshot's last commit, and those of its slots that
- * were not yet folded [LOG.md L41]. Blocks on the database.
+ * were not yet folded [LOG.md L40]. Blocks on the database.
  */
 record BackupLocator(VpnCore core, long originBits) {
 

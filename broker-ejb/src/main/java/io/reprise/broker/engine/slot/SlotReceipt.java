@@ -13,7 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * What a slot acknowledges, in the terms of the record of acknowledgements [LOG.md L41].
+ * What a slot acknowledges, in the terms of the record of acknowledgements [LOG.md L40].
  *
  * @param leasedAfterCommitNo a commit that precedes the slot's fold
  */

@@ -41,6 +41,15 @@ class StoredReplayFormat2Test {
         assertStoredAs("effect-39-format-2.hex", new Effect.ReplayUnconsumed(300, 2, 3, 1));
     }
 
+    @Test
+    void readsAndWritesTheStartOfAReplayFromARestorePoint() throws IOException {
+        ReplayScope scope = new ReplayScope("", true)
+                .consumedIn(new CommitRange(500, 70_000))
+                .rollingForward(new RollForward(499, 70_001, List.of(7L, 899L)));
+
+        assertStoredAs("replay-restore-point-format-2.hex", start(scope));
+    }
+
     private static Effect start(ReplayScope scope) {
         return new Effect.ReplayStarted(300, 2, 3, 901, List.of(), "", 7, 900, 0, List.of("b"), TIME, scope);
     }

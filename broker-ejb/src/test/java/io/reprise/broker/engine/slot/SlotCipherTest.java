@@ -50,4 +50,16 @@ class SlotCipherTest {
         assertThat(cipher.openReceipt(7, 1, cipher.seal(LEASE, 1, UNIT))).isNull();
         assertThat(cipher.open(new SlotLease.Id(7, -9), 1, sealed)).isNull();
     }
+
+    @Test
+    void keepsTheStoredFormatOfASealedReceipt() {
+        String golden = "00000000000000095a2d2b5636df49a3436a7f7858c790b4ef1a27c1b4e2a35ef8b9c790265e"
+                + "fffffffffffffff72a76f7380ed4d7e8fab43e32389ce1170007c122a71791" + "0000001f0000000000000009";
+        SlotReceipt receipt = new SlotReceipt(300, List.of(new SlotReceipt.Ack(1, 9), new SlotReceipt.Ack(2, 3)));
+
+        assertThat(HexFormat.of().formatHex(cipher.seal(LEASE, 1, UNIT, receipt)))
+                .isEqualTo(golden);
+        SlotTrailer trailer = SlotTrailer.of(HexFormat.of().parseHex(golden)).orElseThrow();
+        assertThat(cipher.openReceipt(7, 1, trailer.sealedReceipt())).isEqualTo(receipt);
+    }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * The optional end of a slot's content: a sealed receipt, its length, and the stamp with which the content begins. It can be cut out
- * without a key, so a backup tool need not send the slot's messages to the broker [LOG.md L41].
+ * without a key, so a backup tool need not send the slot's messages to the broker [LOG.md L40].
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record SlotTrailer(long stamp, byte[] sealedReceipt) {
