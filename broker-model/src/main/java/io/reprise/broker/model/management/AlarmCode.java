@@ -17,12 +17,12 @@ public enum AlarmCode {
             "queue",
             "A dead message queue uses more than 80 % of its quota.",
             "Check `deathReason` and `deathEndpointName`, then use `retryMsgs` or `deleteMsgs`, or raise "
-                    + "`maxMsgSpoolUsage`. When the queue is full, dead messages are held on their source "
+                    + "the quota (`maxMsgSpoolBytes` if set, else `maxMsgSpoolUsage`). When the queue is full, dead messages are held on their source "
                     + "endpoints."),
     ENDPOINT_FILLING(
             "endpoint",
             "An endpoint uses more than 90 % of its quota.",
-            "Check its `txFlows`, then start or add consumers, or raise `maxMsgSpoolUsage`. A full "
+            "Check its `txFlows`, then start or add consumers, or raise the quota (`maxMsgSpoolBytes` if set, else `maxMsgSpoolUsage`). A full "
                     + "endpoint rejects new messages or dead-letters its oldest, depending on its settings."),
     VPN_SPOOL_FILLING(
             "VPN",
@@ -160,7 +160,7 @@ public enum AlarmCode {
     REPLAY_STALLED(
             "endpoint",
             "A replay cannot advance, and the endpoint's live messages wait behind it.",
-            "Fix the cause given in the detail: bind or resume a consumer, raise `maxMsgSpoolUsage`, or delete the messages that no consumer selects. `cancelReplay` restores the previous backlog."),
+            "Fix the cause given in the detail: bind or resume a consumer, raise the quota (`maxMsgSpoolBytes` if set, else `maxMsgSpoolUsage`), or delete the messages that no consumer selects. `cancelReplay` restores the previous backlog."),
     /** Reported in the default VPN, because the format level belongs to the database. */
     @SinceLevel(2)
     UPGRADE_UNFINISHED(
