@@ -9,6 +9,7 @@ import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.feature.LocalVpn;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.redelivery.RedeliveryService;
+import io.reprise.broker.engine.replay.ReplayService;
 import io.reprise.broker.engine.routing.RoutingService;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.BrokerSpi;
@@ -44,7 +45,9 @@ record EpochLocks(LocalVpn localVpn, VpnEpoch epoch) implements LocalVpn {
         public void change(QueueChange change) {
             FeatureHost host = new FeatureHost(vpnName -> epoch);
             new RoutingService().start(host);
-            new RedeliveryService().start(host); // A change of selector purges the subscription.
+            // A change of selector cancels the subscription's replay, and purges it.
+            new ReplayService().start(host);
+            new RedeliveryService().start(host);
             change.applyTo(host.routing());
         }
 
