@@ -106,13 +106,13 @@ final class EngineSession implements ConsumerSession {
     @Override
     public @Nullable Delivery take(Duration timeout) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        boolean searches =
+                flow.scan() != null || isPartitioned() || dispatch.config().ordersGroups();
         BooleanSupplier timedOut = timeout.isZero()
-                        || (flow.scan() == null
-                                && !isPartitioned()
-                                && !dispatch.config().ordersGroups())
                 ? NO_TIME_OUT
-                : () -> System.nanoTime() - deadlineNanos >= 0
-                        || Thread.currentThread().isInterrupted();
+                : () -> searches
+                        && (System.nanoTime() - deadlineNanos >= 0
+                                || Thread.currentThread().isInterrupted());
         while (true) {
             Delivery delivery = takeNow(timedOut);
             if (delivery != null || isEnded()) {
@@ -152,6 +152,9 @@ final class EngineSession implements ConsumerSession {
     @Override
     public @Nullable EngineDelivery takeNow(BooleanSupplier timedOut) {
         beanCommit.taking();
+        if (timedOut instanceof Poll) {
+            dispatcher.endFailurePause(flow);
+        }
         for (long skipped = 0; ; skipped++) {
             // Many messages may be waiting for an earlier one with their key, so limit the search. The next call
             // continues behind those that this call has skipped.

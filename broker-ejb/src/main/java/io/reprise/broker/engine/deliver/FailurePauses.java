@@ -40,6 +40,13 @@ final class FailurePauses {
         monitor.context().timer().schedule(millis, () -> monitor.changeAndWakeAll(() -> pauses.remove(key, pause)));
     }
 
+    /** The pause's timer still wakes the consumer's other sessions. */
+    void end(EngineFlow flow) {
+        if (isPaused(flow)) {
+            pauses.remove(ConsumerKey.of(flow));
+        }
+    }
+
     boolean isPaused(EngineFlow flow) {
         return !pauses.isEmpty() && pauses.containsKey(ConsumerKey.of(flow));
     }

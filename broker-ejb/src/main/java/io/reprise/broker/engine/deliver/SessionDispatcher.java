@@ -21,6 +21,12 @@ final class SessionDispatcher {
 
     // ---- Claiming and waiting ----
 
+    void endFailurePause(EngineFlow flow) {
+        synchronized (monitor) {
+            monitor.pauses().end(flow);
+        }
+    }
+
     /**
      * Claims a session's next message and prefetches more. Returns {@link FreeMessages#NONE} if none is available,
      * or {@link MessageStateTable#SEARCHING}.

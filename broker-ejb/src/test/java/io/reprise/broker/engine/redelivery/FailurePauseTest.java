@@ -41,6 +41,16 @@ class FailurePauseTest {
         broker.awaitCommitter();
     }
 
+    /** Uses receives that wait, and the clock stands still, so a pause fails the test. */
+    private void consume(DeliverySession session, String... expected) {
+        for (String text : expected) {
+            Delivery delivery = TestVpn.next(session);
+            assertThat(TestVpn.text(delivery)).isEqualTo(text);
+            broker.acknowledge(delivery);
+        }
+        assertThat(session.receiveNow()).isNull();
+    }
+
     @Test
     void pausesDoubleUpToThreeSecondsAndKeepOrderAndCounts() {
         DeliverySession session = broker.consume("q");
@@ -49,14 +59,14 @@ class FailurePauseTest {
         for (int millis : new int[] {10, 20, 40, 80, 160, 320, 640, 1_280, 2_560, 3_000, 3_000}) {
             fail(session, 1);
             broker.clock.advance(Duration.ofMillis(millis - 1));
-            assertThat(session.receiveNow()).isNull();
+            assertThat(session.takeNow(() -> false)).isNull();
             broker.clock.advance(Duration.ofMillis(1));
         }
 
         Delivery last = TestVpn.next(session);
         assertThat(last.deliveryCount()).isEqualTo(21);
         broker.acknowledge(last);
-        assertThat(broker.drain(session)).containsExactly("a", "b");
+        consume(session, "a", "b");
     }
 
     @Test
@@ -65,14 +75,14 @@ class FailurePauseTest {
             fail(flow.openSession(), 10);
         }
         DeliverySession session = broker.consume("q");
-        assertThat(session.receiveNow()).isNull();
+        assertThat(session.takeNow(() -> false)).isNull();
         AtomicBoolean woken = new AtomicBoolean();
         session.whenAvailable(() -> woken.set(true));
 
         broker.administration.messages(EndpointKind.QUEUE, "q").act(1, new MessageAction.DeadLetter(), Duration.ZERO);
 
         await().untilTrue(woken);
-        assertThat(broker.drain(session)).containsExactly("a", "b");
+        consume(session, "a", "b");
     }
 
     @Test
@@ -82,12 +92,21 @@ class FailurePauseTest {
         Delivery other = TestVpn.next(session);
         session.release(poison);
         fail(session, 9);
-        assertThat(session.receiveNow()).isNull();
+        assertThat(session.takeNow(() -> false)).isNull();
 
         broker.acknowledge(other);
         fail(session, 1);
 
-        assertThat(broker.drain(session)).containsExactly("poison", "b");
+        consume(session, "poison", "b");
+    }
+
+    @Test
+    void aReceiveThatDoesNotWaitEndsThePause() {
+        DeliverySession session = broker.consume("q");
+        fail(session, 10);
+        assertThat(session.receive(Duration.ofMillis(1))).isNull();
+
+        assertThat(session.receiveNow()).extracting(TestVpn::text).isEqualTo("poison");
     }
 
     @Test
@@ -99,6 +118,6 @@ class FailurePauseTest {
 
         fail(session, 1);
 
-        assertThat(broker.drain(session)).containsExactly("a", "b");
+        consume(session, "a", "b");
     }
 }

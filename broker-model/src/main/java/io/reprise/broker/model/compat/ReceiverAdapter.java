@@ -41,7 +41,7 @@ public class ReceiverAdapter implements Receiver {
                         ApplicationSession.of(session),
                         executor,
                         new ApplicationHandler(handler),
-                        new WaitPolicy(handler::linger, handler::isOverdue)),
+                        new WaitPolicy(handler::linger, handler::isOverdue, () -> false)),
                 handler);
     }
 

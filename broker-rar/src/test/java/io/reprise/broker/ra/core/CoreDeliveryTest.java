@@ -94,6 +94,21 @@ final class CoreDeliveryTest extends CoreFixture {
     }
 
     @Test
+    void aMessageThatKeepsFailingStaysAvailableToReceiveNoWait() {
+        Queue unlimited = createQueue("unlimited", Map.of("maxRedelivery", 0));
+        context().createProducer().send(unlimited, "poison");
+        JMSContext context = context("", JMSContext.SESSION_TRANSACTED);
+        JMSConsumer consumer = context.createConsumer(unlimited);
+
+        for (int attempt = 1; attempt <= 20; attempt++) {
+            assertThat(consumer.receiveBodyNoWait(String.class))
+                    .as("attempt %d", attempt)
+                    .isEqualTo("poison");
+            context.rollback();
+        }
+    }
+
+    @Test
     void aFailingListenerDeadLettersItsMessageAndNotThePrefetchedOnes() throws Exception {
         put("poison", "a", "b");
         BlockingQueue<String> seen = new LinkedBlockingQueue<>();

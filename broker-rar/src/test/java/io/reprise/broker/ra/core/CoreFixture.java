@@ -3,6 +3,7 @@ package io.reprise.broker.ra.core;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -55,7 +56,7 @@ abstract class CoreFixture {
     static final String RECONNECT = "&reconnectAttempts=-1&retryInterval=20";
     static final String DEAD = "#DEAD_MSG_QUEUE";
 
-    final InMemoryBroker broker = InMemoryBroker.start();
+    final InMemoryBroker broker = InMemoryBroker.start(InstantSource.system(), TestSettings::withFailurePauses);
     final WireRegistry registry = broker.broker().shared(WireRegistry.class, WireRegistry::new);
     final AtomicBoolean suspended = new AtomicBoolean();
     final Queue orders = createQueue("orders", Map.of());

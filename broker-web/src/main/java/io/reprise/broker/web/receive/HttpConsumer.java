@@ -80,7 +80,12 @@ final class HttpConsumer implements ConsumerHandler {
         this.clock = services.clock();
         this.lastCalledMillis = clock.millis();
         this.receiver = CreditReceiver.of(
-                vpn, flow, flow.openSession(), services.executor(), this, WaitPolicy.until(this::isOverdue));
+                vpn,
+                flow,
+                flow.openSession(),
+                services.executor(),
+                this,
+                WaitPolicy.until(this::isOverdue, () -> hasPassedDeadline(receive -> true)));
     }
 
     ConsumerKey key() {

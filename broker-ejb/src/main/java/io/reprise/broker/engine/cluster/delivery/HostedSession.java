@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -157,7 +158,8 @@ final class HostedSession {
     private boolean sendNext(long current, boolean draining) {
         Delivery next;
         try {
-            next = session.takeNow(() -> current != generation);
+            BooleanSupplier revoked = () -> current != generation;
+            next = session.takeNow(draining && !readsAhead() ? (ConsumerSession.Poll) revoked::getAsBoolean : revoked);
         } catch (RuntimeException e) {
             ifCurrent(current, () -> readFailed(e));
             return false;
@@ -170,6 +172,11 @@ final class HostedSession {
             ifCurrent(current, draining ? this::drained : this::idle);
         }
         return next != null;
+    }
+
+    /** A bean also fetches with drains, but reports no empty endpoint to its application. */
+    private synchronized boolean readsAhead() {
+        return prefetchOnAck;
     }
 
     private synchronized void ifCurrent(long current, Runnable action) {

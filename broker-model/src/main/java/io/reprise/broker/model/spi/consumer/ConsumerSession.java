@@ -12,8 +12,11 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ConsumerSession extends AutoCloseable {
 
-    /** Lets {@link #takeNow} search the whole backlog. */
-    BooleanSupplier NO_TIME_OUT = () -> false;
+    /** Lets {@link #takeNow} search the whole backlog, for a receive that does not wait. */
+    Poll NO_TIME_OUT = () -> false;
+
+    /** The time-out of a take whose client would read null as an empty endpoint. It ends the pause after a failure. */
+    interface Poll extends BooleanSupplier {}
 
     /** Waits for the next message. Returns null on time-out, if the flow or session closes, or on an interrupt, which is preserved. */
     @Nullable

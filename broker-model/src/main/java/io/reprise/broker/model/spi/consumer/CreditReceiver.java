@@ -288,7 +288,9 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
 
     private @Nullable Delivery take(boolean drain) {
         waiting |= !waitPolicy.linger().get().isZero() && session.requestReadAhead();
-        Delivery next = session.takeNow(new SearchLimit());
+        SearchLimit limit = new SearchLimit();
+        boolean polls = drain || waitPolicy.polling().getAsBoolean();
+        Delivery next = session.takeNow(polls ? (ConsumerSession.Poll) limit::getAsBoolean : limit);
         waiting |= next == null;
         if (next != null || drain || !isOpen() || isFetching(false)) {
             return next;

@@ -9,17 +9,18 @@ import java.util.function.Supplier;
  *
  * @param linger how long it keeps its thread after {@link ConsumerHandler#onIdle}, in case another message arrives
  * @param overdue whether a client's receive has timed out, which interrupts a selector's long search
+ * @param polling whether a client is told at once if there is no message
  */
-public record WaitPolicy(Supplier<Duration> linger, BooleanSupplier overdue) {
+public record WaitPolicy(Supplier<Duration> linger, BooleanSupplier overdue, BooleanSupplier polling) {
 
     /** Gives up the thread at once, and never interrupts a search. */
-    public static final WaitPolicy NONE = new WaitPolicy(() -> Duration.ZERO, () -> false);
+    public static final WaitPolicy NONE = new WaitPolicy(() -> Duration.ZERO, () -> false, () -> false);
 
     public static WaitPolicy lingering(Supplier<Duration> linger) {
-        return new WaitPolicy(linger, NONE.overdue);
+        return new WaitPolicy(linger, NONE.overdue, NONE.polling);
     }
 
-    public static WaitPolicy until(BooleanSupplier overdue) {
-        return new WaitPolicy(NONE.linger, overdue);
+    public static WaitPolicy until(BooleanSupplier overdue, BooleanSupplier polling) {
+        return new WaitPolicy(NONE.linger, overdue, polling);
     }
 }
