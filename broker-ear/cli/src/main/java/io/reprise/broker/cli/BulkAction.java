@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Runs an action that removes many messages from a queue, and shows the shrinking backlog as progress. */
+/** Runs an action that removes many messages from an endpoint, and shows the shrinking backlog as progress. */
 final class BulkAction {
     private static final long REFRESH_MILLIS = 300;
 
@@ -18,13 +18,13 @@ final class BulkAction {
         return selector == null ? Map.of() : Map.of("selector", selector);
     }
 
-    static JsonObject run(Session session, String queue, String action, Map<String, String> selection) {
+    static JsonObject run(Session session, Endpoint endpoint, String action, Map<String, String> selection) {
         Semp semp = session.semp();
-        long total = backlog(semp, queue);
-        var result = CompletableFuture.supplyAsync(() -> semp.action(Semp.queue(queue) + "/" + action, selection));
+        long total = backlog(semp, endpoint);
+        var result = CompletableFuture.supplyAsync(() -> semp.action(endpoint.path() + "/" + action, selection));
         try {
             while (session.terminal().isInteractive() && !finishesSoon(result)) {
-                session.terminal().progress(total - backlog(semp, queue), total, "of " + total + " messages");
+                session.terminal().progress(total - backlog(semp, endpoint), total, "of " + total + " messages");
             }
         } catch (CommandFailure failure) {
             session.terminal().note("Progress is unavailable: " + failure.getMessage());
@@ -42,7 +42,7 @@ final class BulkAction {
                 .join();
     }
 
-    private static long backlog(Semp semp, String queue) {
-        return Fields.number(semp.monitor(Semp.queue(queue)), "spooledMsgCount");
+    private static long backlog(Semp semp, Endpoint endpoint) {
+        return Fields.number(semp.monitor(endpoint.path()), "spooledMsgCount");
     }
 }

@@ -54,7 +54,7 @@ record DeadLetterCommands(Session session) {
     @Command(description = "List dead messages with the reason and the last exception.")
     void list(@Mixin Source source, @Mixin MessageList messages) {
         session.print(
-                messages.read(session, source.deadQueue(session.semp()), source.where()),
+                messages.read(session, Endpoint.queue(source.deadQueue(session.semp())), source.where()),
                 new Table()
                         .column("ID", "msgId")
                         .time("FAILED", "deathTime")
@@ -108,7 +108,10 @@ record DeadLetterCommands(Session session) {
                 .map(name -> "JMS_Reprise_DeathQueue = '" + name.replace("'", "''") + "'")
                 .orElse(null);
         JsonObject result = BulkAction.run(
-                session, deadQueue, "retryMsgs", cause == null ? BulkAction.selecting(selector) : group(source, cause));
+                session,
+                Endpoint.queue(deadQueue),
+                "retryMsgs",
+                cause == null ? BulkAction.selecting(selector) : group(source, cause));
         session.print(result, "Retried " + Fields.messages(result, "retriedMsgCount") + ".");
         if (Fields.number(result, "stayedMsgCount") > 0) {
             throw ExitCode.FAILED.failure(Fields.messages(result, "stayedMsgCount") + " could not be retried: "

@@ -30,6 +30,10 @@ record Endpoint(Kind kind, String name) {
         }
     }
 
+    static Endpoint queue(String name) {
+        return new Endpoint(Kind.QUEUE, name);
+    }
+
     /** Returns the endpoints that a restore point names. */
     static List<Endpoint> listedIn(JsonObject point) {
         List<Endpoint> endpoints = new ArrayList<>();
@@ -51,6 +55,10 @@ record Endpoint(Kind kind, String name) {
 
     static String names(List<Endpoint> endpoints) {
         return endpoints.stream().map(Endpoint::name).collect(Collectors.joining(", "));
+    }
+
+    String describe() {
+        return (kind == Kind.QUEUE ? "queue " : "topic endpoint ") + name;
     }
 
     String path() {

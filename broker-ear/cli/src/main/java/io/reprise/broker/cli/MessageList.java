@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Lists the first messages of a queue, and prints a note if there are more. */
+/** Lists the first messages of an endpoint, and prints a note if there are more. */
 final class MessageList {
     private static final int PREVIEW_LENGTH = 60;
 
@@ -16,10 +16,10 @@ final class MessageList {
             description = "List at most N messages. Default: 100.")
     private int count = 100;
 
-    List<JsonObject> read(Session session, String queue, @Nullable String where) {
+    List<JsonObject> read(Session session, Endpoint endpoint, @Nullable String where) {
         // Check the login first: fetch() retries if denied, and WildFly locks a user out after ten wrong passwords.
-        session.semp().monitor(Semp.queue(queue));
-        List<JsonObject> messages = fetch(session.semp(), Semp.queue(queue) + "/msgs", where);
+        session.semp().monitor(endpoint.path());
+        List<JsonObject> messages = fetch(session.semp(), endpoint.path() + "/msgs", where);
         if (messages.size() <= count) {
             return messages;
         }

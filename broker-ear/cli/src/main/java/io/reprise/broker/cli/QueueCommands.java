@@ -185,12 +185,7 @@ record QueueCommands(Session session) {
 
     @Command(description = "Delete a queue and its messages.")
     void delete(@Parameters(paramLabel = "QUEUE") String name) {
-        JsonObject queue = session.semp().monitor(Semp.queue(name));
-        long hidden = Fields.number(queue, "replayHeldBackMsgCount") + Fields.number(queue, "replaySetAsideMsgCount");
-        session.confirm("This deletes queue " + name + " and its " + Fields.messages(queue, "spooledMsgCount")
-                + (hidden == 0 ? "." : ", and " + hidden + " more behind its replay."));
-        session.semp().delete(Semp.queue(name));
-        session.print(Fields.object(Map.of("queueName", name, "deleted", true)), "Deleted queue " + name + ".");
+        actions(name).delete();
     }
 
     @Command(description = "Subscribe a queue to topics. Quote filters that contain > or *.")
@@ -219,15 +214,7 @@ record QueueCommands(Session session) {
 
     @Command(description = "List a queue's messages without consuming them.")
     void browse(@Parameters(paramLabel = "QUEUE") String name, @Mixin MessageList messages) {
-        session.print(
-                messages.read(session, name, null),
-                new Table()
-                        .column("ID", "msgId")
-                        .time("RECEIVED", "spooledTime")
-                        .column("TOPIC", "topic")
-                        .column("STATE", "state")
-                        .column("DELIVERIES", "deliveryCount")
-                        .column("PAYLOAD", MessageList::preview));
+        actions(name).browse(messages);
     }
 
     @Command(description = "Delete a queue's messages, except those in their first attempt.")
@@ -236,31 +223,10 @@ record QueueCommands(Session session) {
             @Option(names = "--selector", paramLabel = "SELECTOR", description = "Delete only the messages that match.")
                     @Nullable
                     String selector) {
-        if (selector != null && selector.isBlank()) {
-            throw ExitCode.USAGE.failure("The selector is empty. Omit it to delete all messages.");
-        }
-        JsonObject queue = session.semp().monitor(Semp.queue(name));
-        session.confirm(() -> "This deletes " + (selector == null ? "" : countMatches(name, selector) + " of ")
-                + Fields.messages(queue, "spooledMsgCount") + " from queue " + name + ".");
-        JsonObject result = BulkAction.run(session, name, "deleteMsgs", BulkAction.selecting(selector));
-        session.print(result, "Deleted " + Fields.messages(result, "deletedMsgCount") + ".");
-        if (Fields.number(result, "pendingMsgCount") > 0) {
-            session.terminal()
-                    .note(Fields.messages(result, "pendingMsgCount") + " will follow when the running attempt ends.");
-        }
+        actions(name).purge(selector);
     }
 
-    /** A user who may delete messages but not read them cannot search either. */
-    private String countMatches(String queue, String selector) {
-        try {
-            return Long.toString(session.semp()
-                    .count(Semp.queue(queue) + "/msgs?select=msgId&selector=" + BrokerHttp.encode(selector)));
-        } catch (CommandFailure failure) {
-            if (failure.exitCode() != ExitCode.DENIED) {
-                throw failure;
-            }
-            session.terminal().note("The matches cannot be counted: " + failure.getMessage());
-            return "an unknown number";
-        }
+    private EndpointActions actions(String name) {
+        return new EndpointActions(session, Endpoint.queue(name));
     }
 }

@@ -31,7 +31,7 @@ class UsageTest {
             stauts                   | status
             queue lsit               | list
             queue unsub q t          | unsubscribe
-            purge q                  | reprise queue purge
+            subscribe q t            | reprise queue subscribe
             queue list --jsno        | --json
             consume q --timout=5s    | --timeout
             """)

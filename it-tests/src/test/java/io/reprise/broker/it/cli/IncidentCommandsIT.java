@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.suite.SharedBroker;
+import io.reprise.broker.it.suite.SuiteUsers;
+import jakarta.jms.XAJMSContext;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,6 +18,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipInputStream;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import org.apache.activemq.artemis.core.transaction.impl.XidImpl;
+import org.apache.activemq.artemis.jms.client.ActiveMQXAConnectionFactory;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -23,8 +30,10 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The commands that an operator needs during an incident. Each test has its own VPN. */
+/** The commands that an operator needs during an incident. Each test has its own VPN where its protocol allows that. */
 @ArquillianTest
 @ServerSetup(SharedBroker.class)
 @RunAsClient
@@ -46,6 +55,69 @@ class IncidentCommandsIT {
                         OutputStream.nullOutputStream(),
                         "definitions apply -")
                 .ok();
+    }
+
+    @Test
+    void aTopicEndpointIsListedBrowsedPurgedAndDeleted() {
+        createVpn(
+                "incident-topics",
+                ",'topicEndpoints':[{'topicEndpointName':'shop/news','ingressEnabled':true,'egressEnabled':true}]");
+        Api.as("admin")
+                .json(
+                        "PUT",
+                        "SEMP/v2/config/msgVpns/incident-topics/topicEndpoints/shop%2Fnews/subscriptions/news",
+                        "{}");
+        cli.run("publish news first -p n:int=1").ok();
+        cli.run("publish news second").ok();
+
+        assertThat(cli.run("topic-endpoint list").ok()).containsPattern("shop/news +true +2 ");
+        assertThat(cli.run("topic-endpoint purge shop/news --selector n=1").failed(2))
+                .contains("1 of 2 messages from topic endpoint shop/news");
+        cli.run("topic-endpoint purge shop/news --selector n=1 --yes").ok();
+        assertThat(cli.run("topic-endpoint browse shop/news").ok())
+                .contains("second")
+                .doesNotContain("first");
+        cli.run("topic-endpoint delete shop/news --yes").ok();
+        assertThat(cli.rows("topic-endpoint list")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"commit, heuristically-committed, 1", "rollback, heuristically-rolled-back, 0"})
+    void anInDoubtTransactionIsDecidedAndForgotten(String decision, String state, int messages) throws XAException {
+        String queue = "incident-" + decision;
+        cli.run("queue create", queue).ok();
+        List<String> earlier = xids();
+        prepareSend(queue);
+        String xid = xids().stream()
+                .filter(each -> !earlier.contains(each))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(cli.run("transaction", decision, xid).failed(2)).contains("--yes");
+        cli.run("transaction", decision, xid, "--yes").ok();
+
+        assertThat(cli.run("transaction list").ok()).containsPattern(xid + " +" + state);
+        assertThat(cli.rows("queue browse " + queue)).hasSize(messages);
+        cli.run("transaction forget --yes", xid).ok();
+        assertThat(xids()).doesNotContain(xid);
+    }
+
+    private List<String> xids() {
+        return cli.rows("transaction list").stream()
+                .map(row -> row.getString("xid"))
+                .toList();
+    }
+
+    private static void prepareSend(String queue) throws XAException {
+        var xid = new XidImpl(new byte[] {1}, 7, queue.getBytes(UTF_8));
+        String url = "tcp://" + SharedBroker.httpUri().getAuthority() + "?httpUpgradeEnabled=true&useEpoll=false";
+        try (var factory = new ActiveMQXAConnectionFactory(url + "&initialConnectAttempts=10");
+                XAJMSContext context = factory.createXAContext("admin", SuiteUsers.password("admin"))) {
+            context.getXAResource().start(xid, XAResource.TMNOFLAGS);
+            context.createProducer().send(context.createQueue(queue), "in doubt");
+            context.getXAResource().end(xid, XAResource.TMSUCCESS);
+            context.getXAResource().prepare(xid);
+        }
     }
 
     @Test
