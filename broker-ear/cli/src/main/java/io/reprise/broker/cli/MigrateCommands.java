@@ -1,5 +1,6 @@
 package io.reprise.broker.cli;
 
+import io.reprise.broker.cli.migrate.ArtemisOperation;
 import io.reprise.broker.cli.migrate.MigrationCheck;
 import io.reprise.broker.cli.migrate.Report;
 import io.reprise.broker.cli.migrate.UnreadableInputException;
@@ -64,6 +65,13 @@ record MigrateCommands(Session session) {
                     .forEach(setting -> terminal.line(
                             "  %-44s %s".formatted(setting.name() + "=" + setting.value(), setting.source())));
         }
+        terminal.line("");
+        terminal.line("After the move, these operations of jboss-cli.sh see only Artemis:");
+        new Table()
+                .column("RESOURCE", "resource")
+                .column("OPERATION OR ATTRIBUTE", "names")
+                .column("USE INSTEAD", "command")
+                .print(artemisOperations(), terminal);
         report.notes().forEach(note -> print("NOTE", note));
         report.problems().forEach(problem -> print("PROBLEM", problem));
         if (report.problems().isEmpty()) {
@@ -84,9 +92,19 @@ record MigrateCommands(Session session) {
         terminal.line("  Fix:         " + item.finding().fix());
     }
 
+    private static List<JsonObject> artemisOperations() {
+        return ArtemisOperation.ALL.stream()
+                .map(operation -> Fields.object(Map.of(
+                        "resource", operation.resource(),
+                        "names", String.join(", ", operation.names()),
+                        "command", operation.command())))
+                .toList();
+    }
+
     private static JsonObject json(Report report) {
         return Fields.object(Map.of(
                 "safe", report.problems().isEmpty(),
+                "artemisOperations", artemisOperations(),
                 "destinations",
                         report.destinations().stream()
                                 .map(MigrateCommands::json)

@@ -69,6 +69,7 @@ class MigrateCheckIT {
     void stockConfigurationIsSafe() throws IOException {
         assertThat(check().ok())
                 .contains("queue ExpiryQueue", "queue DLQ", "NOTE queues DLQ and ExpiryQueue", "permission=consume")
+                .containsPattern("jms-queue +remove-messages +reprise queue purge QUEUE")
                 .containsOnlyOnce("NOTE")
                 .endsWith("The move is safe.\n");
     }

@@ -9,7 +9,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Judges what an application declares, whether by annotation or in a descriptor. The adapters are the server's in-VM pooled factories. */
-record ApplicationChecks(Set<String> adapters, Destinations destinations, SecurityChecks security, Report report) {
+record ApplicationChecks(
+        Set<String> adapters,
+        String defaultAdapter,
+        Destinations destinations,
+        SecurityChecks security,
+        Report report) {
     private static final Pattern MODULE = Pattern.compile("([^/!]+)\\.(?:ear|war|jar)(?=!?/)");
 
     /**
@@ -70,7 +75,7 @@ record ApplicationChecks(Set<String> adapters, Destinations destinations, Securi
 
     /** @param adapter the resource adapter that the bean names; empty for the default */
     void bean(String file, String name, String adapter, Map<String, String> activation) {
-        if (!isArtemis(adapter)) {
+        if (!isArtemis(adapter.isEmpty() ? defaultAdapter : adapter)) {
             return;
         }
         Map<String, String> properties = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -145,6 +150,17 @@ record ApplicationChecks(Set<String> adapters, Destinations destinations, Securi
                             "The bean receives nothing, because the user " + user + " may not read that queue.",
                             "Remove the user and password, or " + SecurityChecks.OPEN_DEAD_QUEUES));
         }
+    }
+
+    /** Reports the innermost archive once, however many of its files use the API. */
+    void javaxUsedBy(String file) {
+        report.problem(
+                file.replaceFirst("(.*\\.[ewjrs]ar)!?/.*", "$1"),
+                new Finding(
+                        "use of javax.jms",
+                        "",
+                        "It cannot run in the same server as Reprise, which has only jakarta.jms.",
+                        "Convert it to jakarta.jms, or keep it on its server and " + VersionCheck.USE_REMOTELY));
     }
 
     void artemisClassUsedBy(String file) {

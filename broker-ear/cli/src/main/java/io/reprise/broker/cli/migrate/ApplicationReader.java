@@ -23,6 +23,14 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
 
     private static final Pattern ARTEMIS_CLASS = Pattern.compile("org/apache/activemq/artemis/");
 
+    /** Libraries that refer to {@code javax.jms} only in optional parts, such as a log appender, and that API itself. */
+    private static final Pattern OPTIONAL_JAVAX = Pattern.compile(
+            ".*/lib/[^/]+\\.jar!?/(javax|ch/qos|io/opentelemetry|org/(apache|eclipse|hibernate|jboss|quartz|wildfly))/.*");
+
+    /** The elements of a descriptor that name a class which the server loads. */
+    private static final List<String> TYPE_ELEMENTS =
+            List.of("messaging-type", "interface-name", "res-type", "resource-env-ref-type");
+
     void read(ApplicationFiles.Entry entry) {
         if (entry.location().endsWith(".class")) {
             readClass(entry);
@@ -50,6 +58,11 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
     }
 
     private void readDescriptor(Xml root) {
+        if (TYPE_ELEMENTS.stream()
+                .flatMap(root::descendants)
+                .anyMatch(type -> type.element().getTextContent().contains("javax.jms."))) {
+            checks.javaxUsedBy(root.file());
+        }
         root.descendants("jms-destination")
                 .forEach(destination -> checks.destination(
                         definition(destination),
@@ -101,6 +114,10 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
         if (ARTEMIS_CLASS.matcher(constants).find()
                 && !LIBRARY.matcher(entry.location()).matches()) {
             checks.artemisClassUsedBy(entry.location());
+        }
+        if (constants.contains("javax/jms/")
+                && !OPTIONAL_JAVAX.matcher(entry.location()).matches()) {
+            checks.javaxUsedBy(entry.location());
         }
         if (constants.contains("/jms/JMS") || constants.contains("/ejb/MessageDriven;")) {
             index(entry).getKnownClasses().forEach(type -> readAnnotations(entry.location(), type));

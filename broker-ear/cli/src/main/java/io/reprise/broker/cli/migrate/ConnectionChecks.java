@@ -21,7 +21,7 @@ record ConnectionChecks(ServerFile configuration, SecurityChecks security, Repor
 
     void run() {
         if (!configuration.isSetUp()) {
-            new SetupChecks(configuration, report).run();
+            checkDefaultAdapter();
             configuration.servers().forEach(this::checkFactories);
             configuration.messaging().all("jms-bridge").forEach(this::checkBridge);
         }
@@ -42,6 +42,18 @@ record ConnectionChecks(ServerFile configuration, SecurityChecks security, Repor
                                         "",
                                         "The destination stays on its remote Artemis.",
                                         "Its beans must name that Artemis's pooled-connection-factory with @ResourceAdapter.")));
+    }
+
+    private void checkDefaultAdapter() {
+        if (!inVmAdapters().contains(configuration.defaultAdapter())) {
+            report.note(
+                    configuration.root().file(),
+                    new Finding(
+                            "default resource adapter " + configuration.defaultAdapter(),
+                            "",
+                            "Beans that name no adapter stay with it, and do not consume from Reprise.",
+                            "To move a bean, give it @ResourceAdapter(\"broker-ear.ear#broker-rar.rar\")."));
+        }
     }
 
     /** Returns the names of the pooled factories that connect to the embedded Artemis. */
@@ -125,7 +137,7 @@ record ConnectionChecks(ServerFile configuration, SecurityChecks security, Repor
     }
 
     private void checkInVmFactory(Xml server, Xml factory) {
-        boolean stock = SetupChecks.STOCK_FACTORIES.containsKey(factory.name());
+        boolean stock = SetupChecks.STOCK_FACTORIES.contains(factory.name());
         String serverId =
                 inVmConnector(server, factory).orElseThrow().raw("server-id").strip();
         FACTORY_SETTINGS.stream()

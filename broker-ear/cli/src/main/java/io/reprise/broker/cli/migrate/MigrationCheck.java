@@ -35,16 +35,34 @@ public final class MigrationCheck {
 
     /** Runs the check, once. Throws {@link UnreadableInputException}. */
     public Report run(byte[] configuration, List<Path> applications) {
-        ServerFile server = ServerFile.read(configurationFile.toString(), configuration, expressions);
-        server.addDestinationsTo(destinations);
+        Xml root = ServerFile.parse(configurationFile.toString(), configuration, expressions);
         SecurityChecks security = SecurityChecks.beside(configurationFile, report);
+        boolean installable = new VersionCheck(root, report).run();
+        if (!installable && ServerFile.subsystem(root, ServerFile.MESSAGING).isEmpty()) {
+            check(applications, new ApplicationChecks(Set.of(), "", destinations, security, report));
+            return report;
+        }
+        ServerFile server = ServerFile.of(root);
+        if (installable && !server.isSetUp()) {
+            new SetupChecks(server, report).run();
+        }
+        server.addDestinationsTo(destinations);
         server.servers().forEach(security::check);
         ConnectionChecks connections = new ConnectionChecks(server, security, report);
         connections.run();
-        ApplicationReader reader = new ApplicationReader(
-                new ApplicationChecks(connections.inVmAdapters(), destinations, security, report), expressions);
-        applications.forEach(new ApplicationFiles(reader::read)::visit);
+        check(
+                applications,
+                new ApplicationChecks(
+                        connections.inVmAdapters(), server.defaultAdapter(), destinations, security, report));
+        addDestinations(server);
+        return report;
+    }
 
+    private void check(List<Path> applications, ApplicationChecks checks) {
+        applications.forEach(new ApplicationFiles(new ApplicationReader(checks, expressions)::read)::visit);
+    }
+
+    private void addDestinations(ServerFile server) {
         ConfigurationMapping mapping = new ConfigurationMapping(
                 server.configurations(destinations),
                 address -> Destinations.without(ArtemisConfiguration.TOPIC_PREFIX, address));
@@ -65,7 +83,6 @@ public final class MigrationCheck {
                             "A subscription takes messages of up to 10 MB by default, and a topic none above 30 MB.",
                             "Raise the subscription's maxMsgSize, or send large messages to queues."));
         }
-        return report;
     }
 
     private void addQueue(String name, DeclaredEndpoint queue) {

@@ -13,8 +13,10 @@ import java.util.stream.Stream;
 
 /** The messaging subsystem of a {@code standalone*.xml}. */
 record ServerFile(Xml root, Xml messaging) {
+    static final String MESSAGING = "messaging-activemq";
 
-    static ServerFile read(String file, byte[] content, Expressions expressions) {
+    /** Returns the root element, and declares its system properties. */
+    static Xml parse(String file, byte[] content, Expressions expressions) {
         Xml root = Xml.parse(file, content, expressions);
         if (!root.tag().equals("server")) {
             throw new UnreadableInputException(
@@ -23,10 +25,14 @@ record ServerFile(Xml root, Xml messaging) {
         }
         root.all("system-properties", "property")
                 .forEach(property -> expressions.declare(property.raw("name"), property.raw("value")));
-        Xml messaging = subsystem(root, "messaging-activemq")
-                .filter(found -> !found.all("server").isEmpty())
-                .orElseThrow(
-                        () -> new UnreadableInputException(file, "it has no Artemis server, which replace mode needs"));
+        return root;
+    }
+
+    static ServerFile of(Xml root) {
+        Xml messaging = subsystem(root, MESSAGING)
+                .orElseThrow(() -> new UnreadableInputException(
+                        root.file(),
+                        "it has no messaging subsystem. Give a configuration such as standalone-full.xml"));
         return new ServerFile(root, messaging);
     }
 
@@ -42,6 +48,16 @@ record ServerFile(Xml root, Xml messaging) {
 
     static Stream<Xml> factories(Xml parent) {
         return Stream.of("connection-factory", "pooled-connection-factory").flatMap(tag -> parent.all(tag).stream());
+    }
+
+    /** Returns the adapter of the beans that name none, without {@code .rar}. */
+    String defaultAdapter() {
+        return subsystem(root, "ejb3").stream()
+                .flatMap(ejb -> ejb.all("mdb", "resource-adapter-ref").stream())
+                .map(adapter -> adapter.get("resource-adapter-name").replaceFirst("\\.rar$", ""))
+                .filter(adapter -> !adapter.endsWith("#broker-rar"))
+                .findFirst()
+                .orElse(SetupChecks.POOLED_FACTORY);
     }
 
     boolean isSetUp() {

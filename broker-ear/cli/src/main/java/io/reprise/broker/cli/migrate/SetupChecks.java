@@ -2,49 +2,46 @@ package io.reprise.broker.cli.migrate;
 
 import io.reprise.broker.model.spi.artemis.Finding;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds what {@code reprise-setup.cli} refuses in replace mode. */
 record SetupChecks(ServerFile configuration, Report report) {
-    /** The factories that set-up takes over, each with the JNDI names that it needs. */
-    static final Map<String, List<String>> STOCK_FACTORIES = Map.of(
-            "activemq-ra", List.of("java:/JmsXA", "java:jboss/DefaultJMSConnectionFactory"),
-            "InVmConnectionFactory", List.of("java:/ConnectionFactory"));
+    static final String POOLED_FACTORY = "activemq-ra";
 
+    /** The factories that set-up takes over, whatever their settings. */
+    static final Set<String> STOCK_FACTORIES = Set.of(POOLED_FACTORY, "InVmConnectionFactory");
+
+    private static final List<String> SUBSYSTEMS =
+            List.of("datasources", "ejb3", "jaxrs", "jpa", "resource-adapters", "undertow", "weld");
     private static final long STOCK_POST_BYTES = 10 << 20;
     private static final long REQUIRED_POST_BYTES = 32 << 20;
 
     void run() {
-        checkDefaults();
-        ServerFile.subsystem(configuration.root(), "ejb3").ifPresent(this::checkPool);
-        ServerFile.subsystem(configuration.root(), "undertow").ifPresent(undertow -> {
-            checkListener(undertow, "http-listener", "default");
-            checkListener(undertow, "https-listener", "https");
-        });
+        SUBSYSTEMS.stream()
+                .filter(name -> ServerFile.subsystem(configuration.root(), name).isEmpty())
+                .forEach(name -> refusal("subsystem " + name, "", "Add it, as in standalone-full.xml."));
+        ServerFile.subsystem(configuration.root(), "undertow").ifPresent(this::checkUndertow);
+        defaultServer().forEach(this::checkStockFactories);
+        checkDefaultFactory();
     }
 
-    private void checkPool(Xml ejb) {
-        if (ejb.all("mdb", "bean-instance-pool-ref").stream()
-                .noneMatch(pool -> pool.raw("pool-name").equals("mdb-strict-max-pool"))) {
+    private void checkUndertow(Xml undertow) {
+        if (undertow.descendants("application-security-domain")
+                .noneMatch(domain -> domain.name().equals("other"))) {
             refusal(
-                    ejb,
-                    "mdb",
-                    "bean-instance-pool-ref",
-                    "Set it to mdb-strict-max-pool, and give the pool's size as reprise.mdb.pool.");
+                    "application-security-domain other",
+                    "",
+                    "Add it to Undertow, with security-domain=ApplicationDomain.");
         }
-    }
-
-    private void checkListener(Xml undertow, String tag, String name) {
-        List<Xml> listeners = undertow.all("server").stream()
-                .filter(server -> server.name().equals("default-server"))
-                .flatMap(server -> server.all(tag).stream())
-                .filter(listener -> listener.name().equals(name))
-                .toList();
-        if (listeners.isEmpty()) {
-            refusal(undertow, tag + " " + name, "", "Add the listener to Undertow's default-server.");
-        } else if (isTooSmall(listeners.get(0).get("max-post-size"))) {
-            refusal(undertow, tag + " " + name, "max-post-size", "Raise it to " + REQUIRED_POST_BYTES + " or more.");
-        }
+        named(undertow, "server", "default-server")
+                .flatMap(server -> Stream.concat(
+                        named(server, "http-listener", "default"), named(server, "https-listener", "https")))
+                .filter(listener -> isTooSmall(listener.get("max-post-size")))
+                .forEach(listener -> refusal(
+                        listener.tag() + " " + listener.name(),
+                        "max-post-size",
+                        "Raise it to " + REQUIRED_POST_BYTES + " or more."));
     }
 
     /** Set-up raises WildFly's own limit, and 0 means none. */
@@ -53,43 +50,60 @@ record SetupChecks(ServerFile configuration, Report report) {
         return bytes != 0 && bytes != STOCK_POST_BYTES && bytes < REQUIRED_POST_BYTES;
     }
 
-    private void checkDefaults() {
-        ServerFile.subsystem(configuration.root(), "ee").stream()
-                .flatMap(ee -> ee.all("default-bindings").stream())
-                .filter(bindings ->
-                        !bindings.get("jms-connection-factory").equals("java:jboss/DefaultJMSConnectionFactory"))
-                .forEach(bindings -> refusal(
-                        bindings,
-                        "default-bindings",
-                        "jms-connection-factory",
-                        "Set it to java:jboss/DefaultJMSConnectionFactory."));
-        ServerFile.subsystem(configuration.root(), "ejb3").stream()
-                .flatMap(ejb -> ejb.all("mdb", "resource-adapter-ref").stream())
-                .filter(adapter -> !adapter.get("resource-adapter-name").equals("activemq-ra.rar"))
-                .forEach(adapter -> refusal(
-                        adapter,
-                        "resource-adapter-ref",
-                        "resource-adapter-name",
-                        "Set it to activemq-ra.rar, and let beans name other adapters."));
-        STOCK_FACTORIES.entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(stock -> {
-            boolean intact = configuration.servers().stream()
-                    .filter(server -> server.name().equals("default"))
-                    .flatMap(ServerFile::factories)
-                    .filter(factory -> factory.name().equals(stock.getKey())
-                            && !factory.raw("entries").contains("${"))
-                    .anyMatch(factory -> factory.words("entries").containsAll(stock.getValue()));
-            if (!intact) {
-                refusal(
-                        configuration.root(),
-                        "connection factory " + stock.getKey(),
-                        "entries",
-                        "Give it the entries " + String.join(" and ", stock.getValue()) + ", without expressions.");
-            }
-        });
+    private void checkStockFactories(Xml server) {
+        ServerFile.factories(server)
+                .filter(factory -> STOCK_FACTORIES.contains(factory.name())
+                        && factory.raw("entries").contains("${"))
+                .forEach(factory -> refusal(
+                        "connection factory " + factory.name(), "entries", "Write the names without expressions."));
+        if (pooledFactory()
+                .anyMatch(factory ->
+                        isOutbound(server, factory.words("connectors").get(0)))) {
+            refusal(
+                    "connection factory " + POOLED_FACTORY,
+                    "connectors",
+                    "It connects to another broker, so install with --mode coexist.");
+        }
     }
 
-    private void refusal(Xml place, String element, String setting, String fix) {
+    private boolean isOutbound(Xml server, String connector) {
+        return server.children().stream()
+                .filter(child ->
+                        child.tag().endsWith("connector") && child.name().equals(connector))
+                .anyMatch(child -> configuration.root().all("socket-binding-group", "outbound-socket-binding").stream()
+                        .anyMatch(binding -> binding.name().equals(child.get("socket-binding"))));
+    }
+
+    private void checkDefaultFactory() {
+        ServerFile.subsystem(configuration.root(), "ee").stream()
+                .flatMap(ee -> ee.all("default-bindings").stream())
+                .map(bindings -> bindings.get("jms-connection-factory"))
+                .filter(name -> !name.isEmpty()
+                        && pooledFactory()
+                                .noneMatch(factory -> factory.words("entries").contains(name)))
+                .forEach(
+                        name -> refusal(
+                                "default-bindings",
+                                "jms-connection-factory",
+                                "If " + name
+                                        + " is another broker's, install with --mode coexist. Otherwise set it to a name of activemq-ra."));
+    }
+
+    private Stream<Xml> defaultServer() {
+        return named(configuration.messaging(), "server", "default");
+    }
+
+    private Stream<Xml> pooledFactory() {
+        return defaultServer().flatMap(server -> named(server, "pooled-connection-factory", POOLED_FACTORY));
+    }
+
+    private static Stream<Xml> named(Xml parent, String tag, String name) {
+        return parent.all(tag).stream().filter(child -> child.name().equals(name));
+    }
+
+    private void refusal(String element, String setting, String fix) {
         report.problem(
-                place.file(), new Finding(element, setting, "The set-up script refuses this configuration.", fix));
+                configuration.root().file(),
+                new Finding(element, setting, "The set-up script refuses this configuration.", fix));
     }
 }

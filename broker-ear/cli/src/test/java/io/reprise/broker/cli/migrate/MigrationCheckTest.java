@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.tools.ToolProvider;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,14 +22,24 @@ class MigrationCheckTest {
     private static final String SAFE = """
             <server xmlns="urn:jboss:domain:20.0">
               <system-properties></system-properties>
+              <socket-binding-group><outbound-socket-binding name="far"/></socket-binding-group>
               <profile>
+                <subsystem xmlns="urn:jboss:domain:datasources:7.2"/>
+                <subsystem xmlns="urn:jboss:domain:jaxrs:5.0"/>
+                <subsystem xmlns="urn:jboss:domain:jpa:1.1"/>
+                <subsystem xmlns="urn:jboss:domain:resource-adapters:7.1"/>
+                <subsystem xmlns="urn:jboss:domain:weld:5.0"/>
+                <subsystem xmlns="urn:jboss:domain:ee:6.0">
+                  <default-bindings jms-connection-factory="java:jboss/DefaultJMSConnectionFactory"/>
+                </subsystem>
                 <subsystem xmlns="urn:jboss:domain:ejb3:10.0">
                   <mdb><bean-instance-pool-ref pool-name="mdb-strict-max-pool"/></mdb>
                 </subsystem>
                 <subsystem xmlns="urn:jboss:domain:undertow:14.0">
                   <server name="default-server"><http-listener name="default"/><https-listener name="https"/></server>
+                  <application-security-domains><application-security-domain name="other"/></application-security-domains>
                 </subsystem>
-                <subsystem xmlns="urn:jboss:domain:messaging-activemq:13.0">
+                <subsystem xmlns="urn:jboss:domain:messaging-activemq:17.0">
                   <!--subsystem-->
                   <server name="default">
                     <address-setting name="#" max-delivery-attempts="${attempts:10}"/>
@@ -69,8 +80,11 @@ class MigrationCheckTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            mdb-strict-max-pool | own | mdb: bean-instance-pool-ref
-            <https-listener name="https"/> | <!----> | https-listener https
+            domain:jpa | domain:mail | subsystem jpa
+            name="other" | name="own" | application-security-domain other
+            factory="java:jboss/ | factory="java:/ibm/ | default-bindings: jms-connection-factory
+            java:/JmsXA | ${name:java:/JmsXA} | connection factory activemq-ra: entries
+            <in-vm-connector | <remote-connector socket-binding="far" | connection factory activemq-ra: connectors
             <http-listener | <http-listener max-post-size="20000000" | http-listener default: max-post-size
             value="50" | value="5" | http-acceptor http-acceptor, http-acceptor http-acceptor-throughput
             <!--more--> | <jms-topic name="news.#" entries="java:/all"/> | jms-topic news.#: name
@@ -86,6 +100,75 @@ class MigrationCheckTest {
             """)
     void changeThatDoesNotCarryOverIsAProblem(String text, String replacement, String expected) {
         assertThat(String.join(", ", problems(SAFE.replace(text, replacement)))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            mdb-strict-max-pool | own
+            <https-listener name="https"/> | <!---->
+            InVmConnectionFactory | Other
+            factory="java:jboss/DefaultJMSConnectionFactory" | factory="java:/JmsXA"
+            jms-connection-factory= | datasource=
+            domain:20.0 | domain:community:20.0
+            """)
+    void changeThatTheSetUpAcceptsIsSafe(String text, String replacement) {
+        assertThat(SAFE).contains(text);
+        assertThat(problems(SAFE.replace(text, replacement))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            <mdb> | <mdb><resource-adapter-ref resource-adapter-name="wmq.rar"/> | default resource adapter wmq
+            activemq:17.0 | activemq:14.0 | server version
+            """)
+    void changeThatNeedsNoActionIsANote(String text, String replacement, String expected) {
+        Report report = check(SAFE.replace(text, replacement), Map.of());
+
+        assertThat(report.problems()).isEmpty();
+        assertThat(report.notes()).extracting(note -> note.finding().subject()).contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "19.0, messaging-activemq:13.1, or use a separate Reprise",
+        "10.0, messaging-activemq:7.0, or use a separate Reprise",
+        "10.0, messaging-activemq:6.0, a newer Artemis client",
+        "1.7, messaging:1.4, a newer Artemis client"
+    })
+    void oldServerIsAProblemWithTheWayThatWorksForIt(String schema, String messaging, String fix) {
+        String old = SAFE.replace("20.0", schema).replace("messaging-activemq:17.0", messaging);
+
+        assertThat(problems(old)).containsExactly("server version: urn:jboss:domain:" + schema);
+        assertThat(check(old, Map.of()).problems().get(0).finding().fix()).contains(fix, "older-servers.md");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "WEB-INF/classes/org/jboss/as/quickstarts, shop.war",
+        "WEB-INF/lib/own.jar/com/shop, own.jar",
+        "WEB-INF/lib/spring-jms.jar/org/springframework/jms, spring-jms.jar",
+        "WEB-INF/lib/log4j-core.jar/org/apache/logging,",
+        "WEB-INF/lib/api.jar/javax/jms,"
+    })
+    void useOfJavaxIsReportedOncePerArchiveUnlessItIsOptional(String place, @Nullable String archive)
+            throws IOException {
+        Path classes = Files.createDirectories(folder.resolve("shop.war").resolve(place));
+        Files.writeString(classes.resolve("Sender.class"), "Ljavax/jms/Queue;");
+        Files.writeString(classes.resolve("Listener.class"), "javax/jms/MessageListener");
+
+        assertThat(check(SAFE, Map.of(), folder).problems())
+                .map(problem -> problem.finding().subject() + " in "
+                        + Path.of(problem.file()).getFileName())
+                .isEqualTo(archive == null ? List.of() : List.of("use of javax.jms in " + archive));
+    }
+
+    @Test
+    void javaxTypeInADescriptorIsAProblem() throws IOException {
+        Path descriptor = Files.writeString(
+                folder.resolve("web.xml"),
+                "<web-app><resource-ref><res-type>javax.jms.Queue</res-type></resource-ref></web-app>");
+
+        assertThat(problems(SAFE, descriptor)).containsExactly("use of javax.jms");
     }
 
     @ParameterizedTest
