@@ -59,6 +59,7 @@ class ArchitectureTest {
         "io.reprise.broker.engine.selector..",
         "io.reprise.broker.engine.deliver..",
         "io.reprise.broker.engine.replay..",
+        "io.reprise.broker.engine.erasure..",
         "io.reprise.broker.engine.live..",
         "io.reprise.broker.engine.commit..",
         "io.reprise.broker.engine.change..",

@@ -40,7 +40,9 @@ record RecoveryProgress(Session session, List<Endpoint> endpoints, long total) {
                 throw ExitCode.FAILED.failure("Another replay was started, so the recovery may be incomplete.");
             }
         }
-        states.forEach(RecoveryProgress::requireRedone);
+        // The total leaves out erased messages, which a replay counts as skipped.
+        boolean fellShort = sum(states, "replayedAckedMsgCount") < total;
+        states.forEach(state -> requireRedone(state, fellShort));
         return states;
     }
 
@@ -48,7 +50,7 @@ record RecoveryProgress(Session session, List<Endpoint> endpoints, long total) {
         return Set.of("initializing", "active", "pending-complete").contains(Fields.text(state, "replayState"));
     }
 
-    private static void requireRedone(JsonObject state) {
+    private static void requireRedone(JsonObject state, boolean countsSkipped) {
         String replay = "The replay to " + Endpoint.nameIn(state);
         if (!Fields.text(state, "replayState").equals("complete")) {
             throw ExitCode.FAILED.failure(replay + " failed: " + Fields.text(state, "lastReplayFailureReason")
@@ -56,7 +58,7 @@ record RecoveryProgress(Session session, List<Endpoint> endpoints, long total) {
         }
         long unconsumed = Fields.number(state, "replayDeadLetteredMsgCount")
                 + Fields.number(state, "replayDiscardedMsgCount")
-                + Fields.number(state, "replaySkippedMsgCount");
+                + (countsSkipped ? Fields.number(state, "replaySkippedMsgCount") : 0);
         if (unconsumed > 0) {
             throw ExitCode.FAILED.failure(
                     replay + " has ended without redoing " + unconsumed + " of its messages. See 'reprise dead list'.");

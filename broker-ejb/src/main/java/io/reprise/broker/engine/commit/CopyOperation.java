@@ -127,7 +127,7 @@ public final class CopyOperation extends Operation {
         VpnState state = draft.state();
         long msgId = original.msgId();
         if (sourceId == FROM_REPLAY_LOG) {
-            return msgId > state.log().trimmedThroughMsgId()
+            return msgId > state.log().trimmedThroughMsgId() && !state.keys().isErased(msgId)
                     ? null
                     : new Rejected(
                             ErrorCode.REPLAY_START_MESSAGE_UNAVAILABLE,

@@ -41,6 +41,12 @@ final class CacheMemoryUsage {
         return open;
     }
 
+    /** Empties the cache. */
+    void clear() {
+        shrinkTo.accept(0);
+        update();
+    }
+
     void close() {
         MemoryAccount open = account;
         if (open != null) {

@@ -76,6 +76,15 @@ public final class MessageReader {
         uploads.charge().close();
     }
 
+    /** Forgets all that was read before this call, after waiting for the reads in progress. */
+    public void clear() {
+        loads.awaitRunning();
+        bodyLoads.awaitRunning();
+        scattered.awaitLoads();
+        cache.charge().clear();
+        uploads.clear();
+    }
+
     /** Returns a message's metadata if that needs no database access. */
     @Nullable
     MessageSlot cachedSlot(long msgId) {
@@ -112,7 +121,7 @@ public final class MessageReader {
 
     private @Nullable StoredContent read(long msgId, long commitNo, @Nullable LoadedEntry entry) {
         MessageSlot slot = entry == null ? null : entry.slot(msgId);
-        if (entry == null || slot == null) {
+        if (entry == null || slot == null || slot.isErased()) {
             return null;
         }
         Alias alias = slot.alias();

@@ -3,7 +3,9 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,10 @@ public final class RecentFailures {
     synchronized int httpStatus(long msgId) {
         DeliveryFailure failure = byMsgId.get(msgId);
         return failure == null ? 0 : failure.httpStatus();
+    }
+
+    synchronized void erase(LongPredicate erased) {
+        List.copyOf(byMsgId.keySet()).stream().filter(erased::test).forEach(this::forget);
     }
 
     private void forget(long msgId) {

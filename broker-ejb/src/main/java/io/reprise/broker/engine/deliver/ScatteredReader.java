@@ -63,6 +63,10 @@ final class ScatteredReader {
         return slot == null || content == null ? null : new StoredContent(slot, content);
     }
 
+    void awaitLoads() {
+        loads.awaitRunning();
+    }
+
     private boolean isMissing(long msgId) {
         if (cache.maxReadAheadBytes() == 0 || cache.get(messageKey(msgId)) != null) {
             return false;

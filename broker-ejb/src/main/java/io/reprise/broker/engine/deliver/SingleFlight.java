@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.model.work.Uninterruptibly;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +32,11 @@ final class SingleFlight<K, V extends @Nullable Object> {
         } finally {
             loading.remove(key);
         }
+    }
+
+    /** Waits until the loads that are in progress have ended, successfully or not. */
+    void awaitRunning() {
+        List.copyOf(loading.values()).forEach(load -> Uninterruptibly.awaitDone(load, Long.MAX_VALUE));
     }
 
     private V await(CompletableFuture<V> loading) {

@@ -66,6 +66,12 @@ final class UploadBlocks {
         return charge;
     }
 
+    void clear() {
+        loads.awaitRunning();
+        cache.invalidateAll();
+        charge.clear();
+    }
+
     private long sizeBytes() {
         return cache.policy().eviction().orElseThrow().weightedSize().orElseThrow();
     }

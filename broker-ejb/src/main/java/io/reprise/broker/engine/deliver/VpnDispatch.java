@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -198,6 +199,11 @@ public final class VpnDispatch {
             changeListener.accept(config.id());
             dispatch.end(ErrorCode.ENDPOINT_DELETED, config.label() + " was deleted");
         }
+    }
+
+    /** Forgets the exceptions that erased messages caused. */
+    public void eraseFailures(LongPredicate erased) {
+        endpoints.values().forEach(dispatch -> dispatch.failures().erase(erased));
     }
 
     public DispatchTotals totals() {

@@ -155,7 +155,7 @@ public final class HistoryWriter {
         return to;
     }
 
-    private static final class Block {
+    static final class Block {
         final WireWriter content = new WireWriter(1_024);
         final IdHashes hashes = new IdHashes();
         long lastTimeMillis;

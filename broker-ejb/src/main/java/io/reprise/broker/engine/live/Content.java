@@ -10,6 +10,7 @@ import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.spi.memory.MessageMemory;
 import io.reprise.broker.model.spi.memory.SharedBytes;
 import java.util.Arrays;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -170,5 +171,11 @@ final class Content {
     boolean deletesSnapshot() {
         Message cached = message;
         return cached != null && cached.deletesSnapshot();
+    }
+
+    /** Returns whether this is a direct message that is in memory and meets the condition. */
+    boolean isDirectAnd(Predicate<Message> condition) {
+        Message cached = message;
+        return !guaranteed && cached != null && condition.test(cached);
     }
 }

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +111,13 @@ final class DelayedMessages {
         } else {
             setTimer();
         }
+    }
+
+    synchronized void eraseDirect(Predicate<Message> erased) {
+        direct.removeIf(waiting -> erased.test(waiting.message()));
+        directBytes = direct.stream()
+                .mapToLong(waiting -> MessageMemory.bytes(waiting.message()))
+                .sum();
     }
 
     synchronized long directBytes() {

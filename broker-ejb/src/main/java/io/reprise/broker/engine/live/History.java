@@ -3,6 +3,7 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.HistoryChanges;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,8 +58,8 @@ final class History {
 
     /** Adds a subject's next message if the limits allow it. It must directly follow the subject's existing history. */
     void add(Subject subject, MessageSlot slot, LiveLimits limits, long nowMillis) {
-        boolean hasContent = slot.body().length() > 0;
-        if (!hasContent || limits.isHistoryDisabled() || limits.isTooOldToKeep(slot.spooledTimeMillis(), nowMillis)) {
+        boolean isMissing = slot.body().length() == 0 && !slot.isErased();
+        if (isMissing || limits.isHistoryDisabled() || limits.isTooOldToKeep(slot.spooledTimeMillis(), nowMillis)) {
             skip(subject, slot);
             return;
         }
@@ -69,6 +70,9 @@ final class History {
         }
         int sizeBytes = Math.max(slot.sizeBytes(), slot.body().length() - FREE_HEADER_BYTES);
         buffer.add(slot.msgId(), slot.spooledTimeMillis(), sizeBytes);
+        if (slot.isErased()) {
+            buffer.erase(slot.msgId());
+        }
         append(slot.msgId(), subject);
         changes.add(slot.msgId());
         count++;
@@ -123,6 +127,17 @@ final class History {
             dropFirst(subject);
         }
         compact();
+    }
+
+    /** Hides messages from subscribers, without making a gap. */
+    void erase(LongPredicate erased) {
+        for (int i = 0; i < size; i++) {
+            int position = (first + i) % ids.length;
+            Subject subject = subjects[position];
+            if (subject != null && subject.history != null && erased.test(ids[position])) {
+                subject.history.erase(ids[position]);
+            }
+        }
     }
 
     private void removeFirst(Subject subject) {

@@ -4,6 +4,8 @@ package io.reprise.broker.engine.live;
 final class HistoryBuffer {
     /** The longs per message: id, time received, and size with the lifetime in the upper 32 bits. */
     private static final int COLUMNS = 3;
+    /** In place of a lifetime: the message is erased, and only keeps its place in the sequence. */
+    private static final long ERASED = 0xFFFF_FFFFL;
 
     private long[] cells = new long[COLUMNS];
     private int first;
@@ -46,7 +48,31 @@ final class HistoryBuffer {
 
     boolean isExpired(int index, long nowMillis) {
         long lifetimePlusOne = cells[offsetOf(index) + 2] >>> Integer.SIZE;
-        return lifetimePlusOne != 0 && nowMillis - receivedMillis(index) >= lifetimePlusOne - 1;
+        return lifetimePlusOne == ERASED
+                || (lifetimePlusOne != 0 && nowMillis - receivedMillis(index) >= lifetimePlusOne - 1);
+    }
+
+    /** Makes a message count as expired, if it is here. */
+    void erase(long msgId) {
+        int index = indexOf(msgId);
+        if (index >= 0) {
+            cells[offsetOf(index) + 2] |= ERASED << Integer.SIZE;
+        }
+    }
+
+    /** Returns -1 if the message is not here. */
+    int indexOf(long msgId) {
+        int low = 0;
+        int high = size;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (msgId(middle) < msgId) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low < size && msgId(low) == msgId ? low : -1;
     }
 
     void removeFirst() {

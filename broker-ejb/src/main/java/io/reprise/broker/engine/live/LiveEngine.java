@@ -28,9 +28,12 @@ import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.work.Uninterruptibly;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +61,9 @@ public final class LiveEngine implements LiveFeed {
     private final StreamHost host = new Host();
     private volatile LiveGauges gauges = LiveGauges.EMPTY;
     private volatile @Nullable String endReason;
+    /** The outcome of the last batch of direct snapshots. */
+    private volatile CompletableFuture<CommitOutcome> lastFlush =
+            CompletableFuture.completedFuture(new CommitOutcome.Stored(0, 0));
 
     public LiveEngine(LiveContext context) {
         this(context, Inbox.Bounds.DEFAULT);
@@ -348,20 +354,32 @@ public final class LiveEngine implements LiveFeed {
      * Writes the retained direct messages that are not stored yet. Called every {@code snapshotFlushInterval}. Blocks
      * on the database if large snapshots must first be stored in separate rows.
      */
-    public void flush() {
+    public synchronized void flush() {
         List<DirectSnapshot> unwritten = loop.call(state::takeUnwritten);
         if (unwritten.isEmpty()) {
             return;
         }
         try {
             LiveStore.PreparedSnapshots prepared = context.store().prepare(unwritten);
+            CompletableFuture<CommitOutcome> flushed = new CompletableFuture<>();
             // Submit from within the loop. A concurrent deletion then either comes first and excludes the snapshot, or
             // follows it in the log.
-            loop.call(() -> prepared.store(state::isBeingWritten))
-                    .whenDecided(Runnable::run, outcome -> onFlushCompleted(!isNotStored(outcome)));
+            loop.call(() -> prepared.store(state::isBeingWritten)).whenDecided(Runnable::run, outcome -> {
+                onFlushCompleted(!isNotStored(outcome));
+                flushed.complete(outcome);
+            });
+            lastFlush = flushed;
         } catch (RuntimeException e) {
             onFlushCompleted(false);
             throw e;
+        }
+    }
+
+    /** Writes the retained direct messages received so far, and waits for that. It takes two batches if one is being written. */
+    public void flushAndWait(long timeoutMillis) {
+        for (int batch = 0; batch < 2; batch++) {
+            flush();
+            Uninterruptibly.awaitDone(lastFlush, TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
         }
     }
 
@@ -404,6 +422,10 @@ public final class LiveEngine implements LiveFeed {
                                     .messages()
                             > 0;
         }
+    }
+
+    public LiveEraser eraser() {
+        return new LiveEraser(loop, state, delayed);
     }
 
     public LiveStatistics statistics() {

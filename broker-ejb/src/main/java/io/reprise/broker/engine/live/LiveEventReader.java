@@ -4,6 +4,7 @@ import io.reprise.broker.engine.deliver.MessageReader;
 import io.reprise.broker.engine.live.InitialMessages.HistoryMessage;
 import io.reprise.broker.engine.live.InitialMessages.InitialMessage;
 import io.reprise.broker.engine.live.InitialMessages.Snapshot;
+import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.live.LiveEvent.Received;
@@ -92,6 +93,9 @@ record LiveEventReader(LiveContext context, LiveCounters counters, Supplier<Live
         LiveMessage message;
         try {
             Content content = Content.of(context.reader().read(historyMessage.msgId()));
+            if (content == null && isErased(historyMessage.msgId())) {
+                return null;
+            }
             Message decoded = content == null ? null : content.message(context.reader());
             message = content == null || decoded == null ? null : content.toLiveMessage(decoded, historyMessage.head());
         } catch (RuntimeException e) {
@@ -112,6 +116,11 @@ record LiveEventReader(LiveContext context, LiveCounters counters, Supplier<Live
                 message,
                 0,
                 isRecovered ? OptionalLong.of(historyMessage.msgId()) : OptionalLong.empty());
+    }
+
+    private boolean isErased(long msgId) {
+        MessageSlot slot = context.reader().slot(msgId);
+        return slot != null && slot.isErased();
     }
 
     Received read(Update update, long discardedBefore) {

@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -248,6 +249,10 @@ final class LiveState {
         }
         return initialSelector.select(
                 snapshotFilters, new LiveStart.Snapshot(), lastMsgId, currentLimits.get(), clock.millis());
+    }
+
+    void eraseBuffered(Predicate<Content> erased) {
+        subscriptions.all().forEach(stream -> stream.erase(update -> erased.test(update.content())));
     }
 
     void unsubscribe(Subscriber stream) {

@@ -13,6 +13,7 @@ import io.reprise.broker.model.spi.memory.MemoryHolder;
 import io.reprise.broker.model.spi.memory.MemoryUse;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,6 +122,12 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
             host.scheduleConflationEnd(this, request.conflation().toMillis());
         }
         return result;
+    }
+
+    @Override
+    synchronized void erase(Predicate<Update> erased) {
+        buffer.removeIf(erased);
+        closeChargeIfDrained();
     }
 
     private void countDiscarded(long directMessages) {

@@ -8,7 +8,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,12 +121,14 @@ final class StreamBuffer {
     }
 
     void clear() {
-        Stream.of(guaranteed, direct, conflated.values())
-                .flatMap(Collection::stream)
-                .forEach(update -> onRemoved(update, false));
-        guaranteed.clear();
-        direct.clear();
-        conflated.clear();
+        removeIf(update -> true);
+    }
+
+    void removeIf(Predicate<Update> unwanted) {
+        for (Collection<Update> updates : List.of(guaranteed, direct, conflated.values())) {
+            updates.stream().filter(unwanted).forEach(update -> onRemoved(update, false));
+            updates.removeIf(unwanted);
+        }
     }
 
     /**

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.live;
 
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** A receiver of messages from the {@link LiveLoop}: a {@link LiveStream} or a {@link Tap}. */
 abstract class Subscriber {
@@ -34,6 +35,9 @@ abstract class Subscriber {
     abstract boolean wantsRetransmissions();
 
     abstract OfferResult offer(Update update);
+
+    /** Removes erased messages from the buffer. They do not count as discarded. */
+    abstract void erase(Predicate<Update> erased);
 
     /** Ends the subscription. Returns true if it was alive, in which case it must be signalled. */
     abstract boolean end(String reason);

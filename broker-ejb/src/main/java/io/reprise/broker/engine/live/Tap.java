@@ -21,6 +21,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -145,6 +146,15 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
         bytes += update.sizeBytes();
         lastOrder = update.order();
         return wasEmpty ? OfferResult.SIGNAL : OfferResult.QUIETLY;
+    }
+
+    @Override
+    synchronized void erase(Predicate<Update> erased) {
+        buffer.stream().filter(erased).forEach(update -> {
+            bytes -= update.sizeBytes();
+            charge.remove(update, false);
+        });
+        buffer.removeIf(erased);
     }
 
     private Update removeOldest(boolean taken) {

@@ -20,6 +20,9 @@ public record BodyLocation(
     /** The location of a body that is not stored, because no endpoint or replay log needs it. */
     public static final BodyLocation NOT_STORED = new BodyLocation(null, 0, 0, 0);
 
+    /** The location of an erased body. An empty body would have the checksum 0. Written from format level 2 on. */
+    static final BodyLocation ERASED = new BodyLocation(null, 0, 0, -1);
+
     /** An upload that holds exactly one large body. It never moves [LOG.md L32]. */
     public record Chunks(UploadRef upload, int length) {}
 

@@ -153,7 +153,7 @@ public sealed interface Effect {
             long timeMillis)
             implements Effect {}
 
-    /** A replay passed an unreadable entry, which held this many logged messages between the two ids. */
+    /** A replay passed this many unreadable or erased messages between the two ids. */
     record ReplaySkipped(long endpointId, int generation, long firstMsgId, long lastMsgId, long messages)
             implements Effect {}
 
@@ -213,6 +213,15 @@ public sealed interface Effect {
 
     /** The duplicate ids of the messages up to this one are discarded, so each of them would be accepted again. */
     record DuplicateIdsForgotten(long throughMsgId) implements KeyChange {}
+
+    /**
+     * Messages are being erased, so their duplicate ids and schedule keys are discarded [LOG.md L41].
+     *
+     * @param msgIds in ascending order
+     * @param loggedMsgIds those of them that are in the replay log, from which they can no longer be replayed or copied
+     */
+    @SinceLevel(2)
+    record Erased(long[] msgIds, long[] loggedMsgIds) implements KeyChange {}
 
     /** The reason for removing messages from a backlog. The ordinals are stored, so do not reorder the constants. */
     enum Removal {

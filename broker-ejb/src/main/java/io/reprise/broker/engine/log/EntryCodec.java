@@ -78,6 +78,7 @@ public final class EntryCodec {
     private static final int REPLACEABLE = 61;
     private static final int WITHDRAWN = 62;
     private static final int DUPLICATE_IDS_FORGOTTEN = 63;
+    private static final int ERASED = 64;
     private static final int HISTORY_NOTES = 70;
 
     /** Precedes the work of a prepared batch. It cannot be a count of acknowledgements, with which other work begins. */
@@ -226,6 +227,8 @@ public final class EntryCodec {
             HistoryNoteCodec.write(out.writeByte(HISTORY_NOTES), notes);
         } else if (effect instanceof Effect.AcksRecorded recorded) {
             writeRecorded(out, recorded);
+        } else if (effect instanceof Effect.Erased erased) {
+            writeErased(out, erased);
         } else if (effect instanceof EpochOpened opened) {
             out.writeByte(EPOCH_OPENED).writeVarLong(opened.epoch());
         } else {
@@ -269,6 +272,7 @@ public final class EntryCodec {
             case GROUPED -> KeyCodec.readGrouped(in);
             case REPLACEABLE -> KeyCodec.readReplaceable(in);
             case WITHDRAWN -> new Effect.Withdrawn(in.readVarLong());
+            case ERASED -> new Effect.Erased(readIds(in), readIds(in));
             case HISTORY_NOTES -> HistoryNoteCodec.read(in);
             case DUPLICATE_IDS_FORGOTTEN -> new Effect.DuplicateIdsForgotten(in.readVarLong());
             default -> throw new MalformedWireException("effect " + tag + " is unknown: written by a newer broker");
@@ -290,6 +294,12 @@ public final class EntryCodec {
             roots.put(in.readVarLong(), in.readVarLong());
         }
         return new Effect.AcksRecorded(beginMillis, roots);
+    }
+
+    @SinceLevel(2)
+    private static void writeErased(WireWriter out, Effect.Erased erased) {
+        writeIds(out.writeByte(ERASED), erased.msgIds());
+        writeIds(out, erased.loggedMsgIds());
     }
 
     private static void writeCounted(WireWriter out, AttemptsCounted counted) {
@@ -408,7 +418,7 @@ public final class EntryCodec {
         return new BranchId((int) in.readSigned(), in.readBytes(), in.readBytes());
     }
 
-    static void writeIds(WireWriter out, long[] ascendingIds) {
+    public static void writeIds(WireWriter out, long[] ascendingIds) {
         out.writeVarInt(ascendingIds.length);
         long previous = 0;
         for (long id : ascendingIds) {
@@ -417,7 +427,7 @@ public final class EntryCodec {
         }
     }
 
-    static long[] readIds(WireReader in) {
+    public static long[] readIds(WireReader in) {
         long[] ids = new long[in.readCount()];
         long previous = 0;
         for (int i = 0; i < ids.length; i++) {

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.log;
 
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /**
  * The decoded metadata column of a log entry (the database row of one commit), which {@code VpnState.apply} applies.
@@ -24,5 +25,14 @@ public record EntryHead(
     /** Returns a head with the same totals and different content. */
     public EntryHead with(List<MessageSlot> otherMessages, List<Effect> otherEffects) {
         return new EntryHead(lastMsgId, lastTimeMillis, loggedCount, loggedBytes, otherMessages, otherEffects);
+    }
+
+    /** Returns this head with a {@linkplain MessageSlot#erased hole} for each erased message. */
+    public EntryHead withHoles(LongPredicate erased) {
+        return with(
+                messages.stream()
+                        .map(slot -> erased.test(slot.msgId()) ? slot.erased() : slot)
+                        .toList(),
+                effects);
     }
 }

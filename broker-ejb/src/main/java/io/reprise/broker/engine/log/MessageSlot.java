@@ -101,6 +101,40 @@ public record MessageSlot(
         return with(msgId, subject, placements, body, otherKeys);
     }
 
+    /** Returns the <em>hole</em> that an erasure leaves: this metadata without the body, the keys and a dead letter's exception. */
+    public MessageSlot erased() {
+        Alias link = alias == null
+                ? null
+                : new Alias(
+                        alias.rootMsgId(),
+                        alias.dead(),
+                        alias.sourceId(),
+                        alias.sourceName(),
+                        alias.firstDeath(),
+                        null,
+                        alias.earlierSourceIds());
+        return new MessageSlot(
+                msgId,
+                topic,
+                sizeBytes,
+                priority,
+                persistent,
+                logged,
+                spooledTimeMillis,
+                senderExpirationMillis,
+                subject,
+                placements,
+                BodyLocation.ERASED,
+                dmqEligible,
+                deliveryTimeMillis,
+                direct,
+                link);
+    }
+
+    public boolean isErased() {
+        return body.length() == 0 && body.equals(BodyLocation.ERASED);
+    }
+
     private MessageSlot with(
             long otherId,
             SubjectPosition otherPosition,

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the log entries (one row per commit) with many unneeded bytes, and rewrites them smaller [LOG.md L16]. Thread-safe. */
@@ -109,31 +110,31 @@ public final class Compactor implements BackgroundTask {
     }
 
     /** Implements {@link Scrubber#scrub}. */
-    synchronized void scrub(List<Long> commitNos) {
-        // An unfinished rewrite would otherwise bring the scrubbed bytes back when it is repeated.
+    synchronized void scrub(List<Long> commitNos, LongPredicate erased) {
+        // An unfinished rewrite would otherwise bring the erased bytes back when it is repeated.
         storeBatch();
         for (List<Long> left = commitNos; !left.isEmpty(); ) {
-            left = left.subList(left.indexOf(compact(left, true)) + 1, left.size());
+            left = left.subList(left.indexOf(compact(left, erased)) + 1, left.size());
         }
     }
 
     private long compact(List<Long> commitNos) {
-        return compact(commitNos, false);
+        return compact(commitNos, null);
     }
 
     /**
      * Compacts as many of the entries as fit in a page, and returns the last one's commit number.
      *
-     * @param scrubs whether any unneeded byte is worth a rewrite
+     * @param erased null unless the entries are scrubbed
      */
-    private long compact(List<Long> commitNos, boolean scrubs) {
+    private long compact(List<Long> commitNos, @Nullable LongPredicate erased) {
         Map<Long, LogEntry> rows = new HashMap<>();
         core.store().readHeads(commitNos, PAGE_HEAD_BYTES).forEach(row -> rows.put(row.commitNo(), row));
         long last = rows.keySet().stream().max(Long::compare).orElse(commitNos.get(commitNos.size() - 1));
         List<Long> page =
                 commitNos.stream().filter(commitNo -> commitNo <= last).toList();
 
-        for (EntryMeasurement measured : measure(page, rows, scrubs)) {
+        for (EntryMeasurement measured : measure(page, rows, erased)) {
             if (measured.isScrubbed() ? measured.hasWaste() : measured.usage().isWasteful() && !postpones(measured)) {
                 rewrite(measured);
             }
@@ -142,7 +143,7 @@ public final class Compactor implements BackgroundTask {
         return last;
     }
 
-    private List<EntryMeasurement> measure(List<Long> page, Map<Long, LogEntry> rows, boolean scrubs) {
+    private List<EntryMeasurement> measure(List<Long> page, Map<Long, LogEntry> rows, @Nullable LongPredicate erased) {
         Map<Long, EntryHead> heads = new HashMap<>();
         rows.values().stream()
                 .filter(row -> EntryCodec.isIntact(row.head()))
@@ -154,8 +155,10 @@ public final class Compactor implements BackgroundTask {
         for (Examined entry : examined) {
             LogEntry row = rows.get(entry.commitNo());
             if (row != null && entry.head() != null && entry.needed() != null) {
+                EntryHead needed =
+                        erased == null ? entry.needed() : entry.needed().withHoles(erased);
                 EntryMeasurement measured =
-                        new EntryMeasurement(row, entry.head(), entry.needed(), core.store(), scrubs);
+                        new EntryMeasurement(row, entry.head(), needed, core.store(), erased != null);
                 measurements.add(measured);
                 usages.put(entry.commitNo(), measured.usage());
             }

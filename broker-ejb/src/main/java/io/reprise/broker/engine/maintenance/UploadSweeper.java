@@ -27,7 +27,7 @@ public final class UploadSweeper implements BackgroundTask {
     }
 
     @Override
-    public void runOnce() {
+    public synchronized void runOnce() {
         UnusedUploads uploads = core.uploads();
         List<UploadRef> decided = uploads.decided();
         List<UploadRef> decidedBodies = uploads.open().decided();

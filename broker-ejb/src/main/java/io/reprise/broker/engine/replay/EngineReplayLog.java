@@ -122,6 +122,7 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
     /** Adds a page's messages up to the limit, and returns whether there is room for more. */
     private static boolean addAll(Page page, long originBits, int limit, List<LoggedMessage> messages) {
         page.slots().stream()
+                .filter(slot -> !slot.isErased())
                 .limit(limit - messages.size())
                 .forEach(slot -> messages.add(toLoggedMessage(slot, originBits)));
         return messages.size() < limit;

@@ -121,7 +121,7 @@ final class ReplayDecider {
         return new StartingRoutes(core).refusal(plan, endpoint).orElse(null);
     }
 
-    /** Submits the next batch of copies. The outcome has the number that were added or skipped as withdrawn. */
+    /** Submits the next batch of copies. The outcome has the number that were added or skipped as withdrawn or erased. */
     PendingOutcome feed(ReplayBatch feed) {
         long delayed = feed.messages().stream()
                 .filter(message -> message.deliveryTimeMillis() != 0)
@@ -180,9 +180,10 @@ final class ReplayDecider {
                             entry.firstMsgId(),
                             entry.lastMsgId(),
                             entry.messages())));
+            copies.countErased(cursorMsgId);
             addCopies(endpointState, cursorMsgId, copies, draft);
         }
-        draft.include(operation, new Stored(0, copies.count() + copies.withdrawn));
+        draft.include(operation, new Stored(0, copies.count() + copies.withdrawn + copies.erased.size()));
         return true;
     }
 
@@ -275,6 +276,8 @@ final class ReplayDecider {
 
         /** The number of scheduled messages that were skipped, because their sender has replaced or cancelled them. */
         int withdrawn;
+        /** The ids of the messages that were skipped because they are erased. */
+        final List<Long> erased = new ArrayList<>(0);
 
         Copies(EndpointConfig endpoint, EndpointState endpointState, Draft draft) {
             this.endpoint = endpoint;
@@ -285,6 +288,10 @@ final class ReplayDecider {
 
         /** Adds a copy. Returns false if it does not fit now. */
         boolean add(MessageSlot message) {
+            if (draft.state().keys().isErased(message.msgId())) {
+                erased.add(message.msgId());
+                return true;
+            }
             // A cancellation came too late for a message that this endpoint has consumed.
             if (endpointState.replay().scope().consumed() == null
                     && draft.keys().isWithdrawn(message)) {
@@ -320,6 +327,20 @@ final class ReplayDecider {
 
         int count() {
             return copies.size();
+        }
+
+        /** Counts the erased messages that the cursor passes. A later batch has the others again. */
+        void countErased(long cursorMsgId) {
+            List<Long> passed =
+                    erased.stream().filter(msgId -> msgId <= cursorMsgId).toList();
+            if (!passed.isEmpty()) {
+                draft.addEffect(new ReplaySkipped(
+                        endpointState.id(),
+                        endpointState.replay().generation(),
+                        passed.get(0),
+                        passed.get(passed.size() - 1),
+                        passed.size()));
+            }
         }
 
         void keepLast(int count) {

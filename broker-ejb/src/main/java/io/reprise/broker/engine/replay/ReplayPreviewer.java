@@ -38,7 +38,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
         while (hasMore) {
             LogReader.Page page = log.after(from, lastMsgId);
             Set<Long> waiting = backlog.messages() == 0 ? Set.of() : selection.inBacklog(page.slots());
-            for (MessageSlot slot : withoutWithdrawn(page.slots())) {
+            for (MessageSlot slot : replayable(page.slots())) {
                 int own = waiting.contains(slot.msgId()) ? 1 : 0;
                 // A retried message has a new id, but a replay can deliver its logged original.
                 int retried = backlog.aliasesByRoot().getOrDefault(slot.msgId(), 0);
@@ -68,6 +68,9 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
     ReplayPreview preview(
             EndpointConfig endpoint, ReplayPlan plan, ConsumedMessages consumed, boolean topicFilterEnabled) {
         Roaring64Bitmap wanted = consumed.logged().clone();
+        core.submitToCommitter(state -> state.keys().forEachErased(wanted::removeLong))
+                .await()
+                .orThrow();
         long kept = core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
                 .map(found -> removeWaiting(found, wanted))
                 .orElse(0L));
@@ -106,11 +109,10 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
         return matching;
     }
 
-    private List<MessageSlot> withoutWithdrawn(List<MessageSlot> slots) {
-        return slots.stream().allMatch(slot -> slot.keys().schedule() == null)
-                ? slots
-                : core.callOnCommitter(state -> slots.stream()
-                        .filter(slot -> !state.keys().isWithdrawn(slot.msgId()))
-                        .toList());
+    private List<MessageSlot> replayable(List<MessageSlot> slots) {
+        return core.callOnCommitter(state -> slots.stream()
+                .filter(slot ->
+                        !state.keys().isWithdrawn(slot.msgId()) && !state.keys().isErased(slot.msgId()))
+                .toList());
     }
 }

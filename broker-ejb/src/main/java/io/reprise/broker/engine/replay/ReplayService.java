@@ -6,6 +6,8 @@ import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.ReplayWakeup;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
+import io.reprise.broker.engine.erasure.EngineErasures;
+import io.reprise.broker.engine.erasure.ErasureJobs;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.Feature;
 import io.reprise.broker.engine.feature.VpnEpoch;
@@ -17,6 +19,7 @@ import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.erasure.Erasures;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogAdministration;
@@ -55,6 +58,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
                 epoch.schedule("scrubbing by age", new AgeScrubber(epoch.core(), epoch.state(Scrubber.class))),
                 epoch.schedule("record of acknowledgements", new AckTrimmer(epoch.core(), coverage)),
                 epoch.schedule("restore points", coverage),
+                epoch.schedule("erasures", epoch.state(ErasureJobs.class)),
                 () -> link.setListener(endpointId -> {}));
     }
 
@@ -66,6 +70,11 @@ public class ReplayService extends Feature<Replay> implements Replay {
     @Override
     public RestorePoints restorePoints(Caller caller) {
         return new EngineRestorePoints(requireAdministrator(caller, "using restore points"));
+    }
+
+    @Override
+    public Erasures erasures(Caller caller) {
+        return new EngineErasures(requireAdministrator(caller, "erasing messages"));
     }
 
     /** The objects that one call needs, all from the same opening of the VPN. */

@@ -2,8 +2,6 @@ package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.deliver.MessageReader;
 import io.reprise.broker.engine.log.BodyLocation;
-import io.reprise.broker.engine.log.Effect;
-import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.state.BranchState;
@@ -32,7 +30,7 @@ record PreparedBodies(List<BranchBody> bodies, @Nullable UploadRef upload) {
         }
         List<LogEntry> entries = store.readEntries(branch.prepareCommitNo(), 1, 1);
         byte[] entryBody = entryBody(entries);
-        List<MessageSlot> messages = currentSlots(branch, entries);
+        List<MessageSlot> messages = branch.currentMessages(entries);
         List<byte[]> contents = new ArrayList<>(messages.size());
         long totalBytes = 0;
         for (MessageSlot slot : messages) {
@@ -44,19 +42,6 @@ record PreparedBodies(List<BranchBody> bodies, @Nullable UploadRef upload) {
         return totalBytes > MessageEncoding.UPLOAD_THRESHOLD_BYTES
                 ? uploaded(messages, contents, store)
                 : inline(contents);
-    }
-
-    /** Prefers the locations in the entry, because compaction moves bodies. After a log repair, only the state has the branch. */
-    private static List<MessageSlot> currentSlots(BranchState branch, List<LogEntry> entries) {
-        if (!entries.isEmpty() && EntryCodec.isIntact(entries.get(0).head())) {
-            for (Effect effect : EntryCodec.decode(entries.get(0).head()).effects()) {
-                if (effect instanceof Effect.BranchPrepared prepared
-                        && prepared.branch().equals(branch.branch())) {
-                    return prepared.work().messages();
-                }
-            }
-        }
-        return branch.work().messages();
     }
 
     private static byte[] entryBody(List<LogEntry> entries) {

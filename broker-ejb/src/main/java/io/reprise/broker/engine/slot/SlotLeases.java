@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Leases a VPN's slots during one ownership epoch, and resolves each lease by what its slot holds [LOG.md L34, L35]. One background task
@@ -81,6 +82,11 @@ public final class SlotLeases implements BackgroundTask {
             fold(lease, true);
         }
         core.dispatch().setLeasedAcks(this::unresolvedAcks);
+    }
+
+    /** Returns the units whose outcome the log does not have yet, by slot id. */
+    public synchronized Map<Long, SlotUnit> unresolvedUnits() {
+        return leases.values().stream().collect(Collectors.toMap(lease -> lease.id.slot(), lease -> lease.unit));
     }
 
     private synchronized List<AckRef> unresolvedAcks() {

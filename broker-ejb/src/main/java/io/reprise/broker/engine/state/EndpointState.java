@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
@@ -222,6 +223,12 @@ public final class EndpointState {
     /** Returns whether any backlog contains the message, whatever its role. If so, it must stay stored. */
     public boolean holds(long msgId) {
         return backlogs.containsInAny(msgId);
+    }
+
+    /** Returns the backlogs that contain the message or a replay's copy of it, whatever their role. */
+    public IntStream generationsHolding(long msgId) {
+        return IntStream.of(backlogs.roles().backlogFor(msgId), backlogs.roles().replayed())
+                .filter(number -> backlogs.holding(number, msgId) != null);
     }
 
     /** Returns the generation in which a message is set aside, or 0 if it is not. */

@@ -99,6 +99,25 @@ public final class EntryIndex {
         return OptionalLong.empty();
     }
 
+    /** Returns the first entries of an inclusive range, until they reach {@code max} or store {@code maxBytes}. */
+    public synchronized List<Long> page(long from, long through, int max, long maxBytes) {
+        List<Long> found = new ArrayList<>();
+        long bytes = 0;
+        for (IndexBlock block :
+                byCommit.tailMap(IndexBlock.firstCommitOfBlockWith(from)).values()) {
+            for (int slot = (int) Math.max(0, from - block.firstCommitNo); slot < block.filled; slot++) {
+                if (found.size() == max || bytes >= maxBytes || block.firstCommitNo + slot > through) {
+                    return found;
+                }
+                if (block.has(slot, IndexBlock.EXISTS)) {
+                    found.add(block.firstCommitNo + slot);
+                    bytes += block.storedBytes(slot);
+                }
+            }
+        }
+        return found;
+    }
+
     public synchronized long entries() {
         return entries;
     }

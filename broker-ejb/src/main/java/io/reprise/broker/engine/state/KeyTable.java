@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.collection.PackedTable;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -15,6 +16,7 @@ import java.util.function.Consumer;
 record KeyTable(Kind kind, long endpointId, int generation) {
     static final KeyTable DUPLICATE_IDS = new KeyTable(Kind.DUPLICATE_ID, 0, 0);
     static final KeyTable WITHDRAWN = new KeyTable(Kind.WITHDRAWN, 0, 0);
+    static final KeyTable ERASED = new KeyTable(Kind.ERASED, 0, 0);
     /**
      * The schedule keys of logged messages, whether or not an endpoint still has them. It is named as a backlog that cannot exist, so a
      * broker without this table ignores its effects and deletes its rows.
@@ -32,7 +34,10 @@ record KeyTable(Kind kind, long endpointId, int generation) {
         /** Id, digest (two columns) and time of arrival. */
         DUPLICATE_ID(4, 1024, true),
         /** Id. */
-        WITHDRAWN(1, 4096, false);
+        WITHDRAWN(1, 4096, false),
+        /** Id. */
+        @SinceLevel(2)
+        ERASED(1, 4096, false);
 
         private final int columns;
         private final int idsPerBlock;

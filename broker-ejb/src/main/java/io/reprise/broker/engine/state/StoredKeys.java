@@ -14,11 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The durable message keys of a VPN [LOG.md L31]. A group or a replaceable key lasts as long as its message is in its
- * backlog, a duplicate id until an effect forgets it, and the id of a withdrawn message until the replay log is trimmed
+ * backlog, a duplicate id until an effect forgets it, and the id of a withdrawn or erased message until the replay log is trimmed
  * past it. A logged message also keeps its schedule key until it is acknowledged, withdrawn or trimmed.
  * Changed only by {@link VpnState#apply}, and used only by the committer thread.
  */
@@ -89,6 +90,22 @@ public final class StoredKeys {
         return index.rows(KeyTable.WITHDRAWN).get(msgId) != null;
     }
 
+    /** Returns whether a message in the replay log is erased, or about to be. */
+    public boolean isErased(long msgId) {
+        return !index.isEmpty() && index.rows(KeyTable.ERASED).get(msgId) != null;
+    }
+
+    public void forEachErased(LongConsumer visitor) {
+        index.rows(KeyTable.ERASED).forEach(row -> visitor.accept(row[0]));
+    }
+
+    /** Returns whether a message has a last-value or schedule key in a backlog. */
+    public boolean isReplaceable(AckRef ref) {
+        return index.rows(new KeyTable(Kind.REPLACEABLE, ref.endpointId(), ref.generation()))
+                        .get(ref.msgId())
+                != null;
+    }
+
     void published(MessageSlot slot) {
         KeyDigest id = slot.keys().duplicateId();
         if (id != null) {
@@ -118,6 +135,18 @@ public final class StoredKeys {
             index.remove(KeyTable.LOGGED_SCHEDULES, withdrawn.msgId());
         } else if (change instanceof Effect.DuplicateIdsForgotten forgotten) {
             index.removeThrough(KeyTable.DUPLICATE_IDS, forgotten.throughMsgId());
+        } else if (change instanceof Effect.Erased erased) {
+            erase(erased);
+        }
+    }
+
+    private void erase(Effect.Erased erased) {
+        for (long msgId : erased.msgIds()) {
+            index.remove(KeyTable.DUPLICATE_IDS, msgId);
+            index.remove(KeyTable.LOGGED_SCHEDULES, msgId);
+        }
+        for (long msgId : erased.loggedMsgIds()) {
+            index.put(KeyTable.ERASED, msgId);
         }
     }
 
@@ -161,6 +190,7 @@ public final class StoredKeys {
 
     void trimmed(long throughMsgId) {
         index.removeThrough(KeyTable.WITHDRAWN, throughMsgId);
+        index.removeThrough(KeyTable.ERASED, throughMsgId);
         index.removeThrough(KeyTable.LOGGED_SCHEDULES, throughMsgId);
     }
 

@@ -41,7 +41,7 @@ record DeletedVpnCleaner(SessionRunner sessions, String vpn) {
             "body_chunk");
 
     /** Those that exist only from format level 2 on. */
-    static final List<String> CLEARED_AT_LEVEL_TWO = List.of("ack_block", "restore_point");
+    static final List<String> CLEARED_AT_LEVEL_TWO = List.of("ack_block", "restore_point", "erasure");
 
     /**
      * @throws FencedException if the VPN was recreated meanwhile, or another broker is also cleaning it up

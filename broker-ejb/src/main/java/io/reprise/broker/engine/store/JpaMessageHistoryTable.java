@@ -44,4 +44,16 @@ record JpaMessageHistoryTable(SessionRunner sessions, OwnerWrites writes) implem
                 .setParameter("offset", offset)
                 .executeUpdate());
     }
+
+    @Override
+    public void rewrite(long startOffset, byte[] idHashes, byte[] content) {
+        writes.inTransaction(session -> session.createNativeMutationQuery(
+                        "UPDATE message_history SET id_hashes = :hashes, content = :content"
+                                + " WHERE vpn = :vpn AND start_offset = :offset")
+                .setParameter("hashes", idHashes)
+                .setParameter("content", content)
+                .setParameter("vpn", writes.vpn())
+                .setParameter("offset", startOffset)
+                .executeUpdate());
+    }
 }

@@ -26,6 +26,7 @@ class JpaVpnStore implements VpnStore {
     private final CheckpointStore checkpoints;
     private final MessageHistoryTable messageHistory;
     private final AckTable acks;
+    private final ErasureTable erasures;
     private final SlotStore slots;
     private final LevelTable levels;
 
@@ -38,6 +39,7 @@ class JpaVpnStore implements VpnStore {
             LevelTable levels) {
         this.levels = levels;
         this.acks = new JpaAckTable(sessions, writes);
+        this.erasures = new JpaErasureTable(sessions, writes);
         this.vpn = writes.vpn();
         this.openingEntry = writes.opening();
         this.status = writes.status();
@@ -184,6 +186,11 @@ class JpaVpnStore implements VpnStore {
     @Override
     public AckTable acks() {
         return acks;
+    }
+
+    @Override
+    public ErasureTable erasures() {
+        return erasures;
     }
 
     @Override

@@ -15,6 +15,9 @@ public interface MessageHistoryTable {
     /** Stores a block, and fails if one starts at its offset. Checks the owner's epoch [LOG.md L8]. */
     void insert(MessageHistoryBlock block);
 
+    /** Replaces what a block holds, unless it has been deleted. It keeps its offsets. Checks the owner's epoch. */
+    void rewrite(long startOffset, byte[] idHashes, byte[] content);
+
     /** Deletes the blocks that start before an offset, of which there should be few [LOG.md L18]. Checks the owner's epoch. */
     void deleteBefore(long offset);
 }

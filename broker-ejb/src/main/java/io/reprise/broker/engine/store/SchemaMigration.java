@@ -43,8 +43,8 @@ final class SchemaMigration {
             "V18__commit_slots.sql");
 
     /** These run while messages flow, so they must not copy or rewrite a table. */
-    private static final List<String> LEVEL_TWO =
-            List.of("V19__format_levels.sql", "V20__acknowledgements.sql", "V21__restore_points.sql");
+    private static final List<String> LEVEL_TWO = List.of(
+            "V19__format_levels.sql", "V20__acknowledgements.sql", "V21__restore_points.sql", "V22__erasures.sql");
 
     private SchemaMigration() {}
 

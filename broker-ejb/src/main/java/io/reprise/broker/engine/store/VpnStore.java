@@ -168,6 +168,9 @@ public interface VpnStore extends AutoCloseable {
     /** Returns the stored record of acknowledgements. Any thread; never blocks. */
     AckTable acks();
 
+    /** Any thread; never blocks. */
+    ErasureTable erasures();
+
     /** Returns the database's epoch milliseconds, to confirm jumps of the clock [LOG.md L20]. Any thread. */
     long databaseMillis();
 

@@ -9,6 +9,8 @@ import io.reprise.broker.engine.deliver.DispatchTimer;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.endpoint.EndpointEntities;
+import io.reprise.broker.engine.erasure.ErasureContext;
+import io.reprise.broker.engine.erasure.ErasureJobs;
 import io.reprise.broker.engine.feature.AccessRevoker;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.feature.Instrumentation;
@@ -151,10 +153,13 @@ final class OwnedVpn implements VpnEpoch {
                 "ownership watch", new OwnershipWatch(store, this::ownershipLost, core.dispatch()::resume));
         this.messageHistory = new HistoryWriter(core, recoveredCommitNo - recoveredEntries + 1);
         this.features = context.features();
-        this.scrubber = new Scrubber(core, durableTailFrom, new Compactor(core, durableTailFrom));
+        this.scrubber = new Scrubber(
+                core, durableTailFrom, new Compactor(core, durableTailFrom), new UploadSweeper(core, wallClock));
         this.featureState = Map.of(
                 Scrubber.class,
                 scrubber,
+                ErasureJobs.class,
+                new ErasureJobs(new ErasureContext(core, live, slots, messageHistory, scrubber, background())),
                 RestorePointCatalog.class,
                 new RestorePointCatalog(core),
                 DeliveryPauses.class,
@@ -227,7 +232,7 @@ final class OwnedVpn implements VpnEpoch {
         scheduleEvery(settings.backgroundTaskInterval(), "snapshots", new SnapshotSweeper(core, core.clock()));
         scheduleEvery(settings.snapshotFlushInterval(), "direct snapshots", live::flush);
         scheduleEvery(settings.backgroundTaskInterval(), "history", live::evictExpired);
-        scheduleEvery(settings.backgroundTaskInterval(), "upload sweep", new UploadSweeper(core, wallClock));
+        scheduleEvery(settings.backgroundTaskInterval(), "upload sweep", scrubber.uploads());
         if (settings.maxPublisherIds() > 0) {
             scheduleEvery(
                     settings.backgroundTaskInterval(),

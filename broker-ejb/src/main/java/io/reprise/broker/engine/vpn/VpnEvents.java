@@ -94,7 +94,7 @@ final class VpnEvents implements CommitListener {
                         EventCode.REPLAY_MESSAGES_SKIPPED,
                         skipped.messages(),
                         endpoints.apply(skipped.endpointId()) + ": messages " + skipped.firstMsgId() + " to "
-                                + skipped.lastMsgId() + " are damaged");
+                                + skipped.lastMsgId() + " are damaged, or include erased ones");
             } else if (effect instanceof ReplayEnded ended) {
                 replayEnded(ended, endpoints.apply(ended.endpointId()));
             }

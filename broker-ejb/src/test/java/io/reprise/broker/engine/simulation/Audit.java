@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  */
 final class Audit implements Invariant {
     final AuditedConsumers consumers = new AuditedConsumers();
+    final AuditedErasures erasures = new AuditedErasures();
     final Map<Integer, AuditedWork> branches = new TreeMap<>();
 
     /** An upper bound on the quota that a slot has reserved in this step. Its lease is in no commit. */
@@ -85,6 +86,7 @@ final class Audit implements Invariant {
     @Override
     public void observe(World world) {
         consumers.receive(world);
+        erasures.observe(world);
         leasedBytes = 0;
     }
 
@@ -207,6 +209,11 @@ final class Audit implements Invariant {
             endpoint.replay = null;
         } else if (effect instanceof Effect.EndpointDeleted deleted) {
             endpoints.remove(deleted.endpointId()).checkDeletion();
+        } else if (effect instanceof Effect.Erased erased) {
+            for (long msgId : erased.loggedMsgIds()) {
+                Violation.check(confirmed.get(msgId).erased, "erased without a request", "the id %d", msgId);
+                logged.remove(msgId);
+            }
         } else if (effect instanceof Effect.Trimmed trimmed) {
             logged.headMap(trimmed.throughMsgId(), true).clear();
         } else if (effect instanceof Effect.BranchPrepared prepared) {

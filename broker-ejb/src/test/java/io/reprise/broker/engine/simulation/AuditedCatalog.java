@@ -52,6 +52,9 @@ final class AuditedCatalog {
                     new AuditedOperatorSteps.SetFormatLevel(FormatLevel.LATEST));
             steps.add(0, new AuditedOperatorSteps.SetFormatLevel(FormatLevel.OLDEST));
         }
+        for (int erasures = choices.pick(0, 1, 3); erasures > 0; erasures--) {
+            steps.add(steps.size() - 1 - choices.below(STEPS), AuditedErasures.Erase.draw(choices));
+        }
         return steps;
     }
 

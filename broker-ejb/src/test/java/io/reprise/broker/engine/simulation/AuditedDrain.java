@@ -52,6 +52,7 @@ record AuditedDrain() implements Step {
             }
             world.checkWithinStep.run();
         }
+        audit.erasures.awaitAll(world);
     }
 
     private static List<AuditedEndpoint> owing(Audit audit) {

@@ -90,7 +90,7 @@ final class AuditedReplay {
         List<AuditedMessage> replaced =
                 endpoint.messages.stream().filter(this::hides).toList();
         List<AuditedMessage> discarded = replaced.stream()
-                .filter(message -> !message.sent.withdrawn)
+                .filter(message -> !message.sent.withdrawn && !message.sent.erased)
                 .filter(message -> !added.contains(message.slot.rootMsgId()) && !isSuperseded(message.slot.rootMsgId()))
                 .toList();
         RemovalRules.require(
@@ -103,7 +103,8 @@ final class AuditedReplay {
 
     private List<Long> owed() {
         return selected.keySet().stream()
-                .filter(msgId -> !added.contains(msgId) && !selected.get(msgId).withdrawn)
+                .filter(msgId ->
+                        !added.contains(msgId) && !selected.get(msgId).withdrawn && !selected.get(msgId).erased)
                 .filter(msgId -> !keepsBacklog || setAside.stream().noneMatch(kept -> kept.slot.rootMsgId() == msgId))
                 .toList();
     }

@@ -2,6 +2,8 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.message.MessageCodec;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -15,9 +17,17 @@ final class AuditedSend {
 
     /** Whether its sender has replaced or cancelled it before its delivery time. */
     boolean withdrawn;
+    /** Whether an administrator has asked to erase it. */
+    boolean erased;
+    /** The start of its encoding, which includes its unique number, as a dump shows it. */
+    final String storedPrefix;
 
     AuditedSend(World world, Send send) {
         this.send = send;
+        byte[] withoutBody = MessageCodec.encode(
+                send.message(world.ledger.nowMillis()).bytes(new byte[0]).build());
+        storedPrefix = new String(withoutBody, 0, withoutBody.length - 2, StandardCharsets.ISO_8859_1);
+        world.audit.erasures.sends.add(this);
         deliveryTimeMillis = send.deliveryTimeMillis(world.ledger.nowMillis());
 
         for (EndpointLedger endpoint : world.ledger.endpoints()) {

@@ -12,6 +12,7 @@ public enum RemovalCause {
     WITHDRAWN("Withdrawal"),
     FORBIDDEN("Forbidden topic"),
     MESSAGE_ACTION("Action on messages"),
+    ERASED("Erasure"),
     ENDPOINT_DELETED("Deletion of the endpoint"),
     REPLAY_COMPLETED("Completed replay"),
     REPLAY_FAILED("Failed replay"),

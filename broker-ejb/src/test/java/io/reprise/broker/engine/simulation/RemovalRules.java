@@ -39,7 +39,8 @@ record RemovalRules(EntryHead commit, EndpointDirectory directory, long nowMilli
                 holds(RemovalCause.AGE_LIMIT, endpoint, message) ? RemovalCause.AGE_LIMIT : RemovalCause.EXPIRED;
             case OVERFLOW -> RemovalCause.OVERFLOW;
             case REPLACED -> message.sent.withdrawn ? RemovalCause.WITHDRAWN : RemovalCause.NEWER_VALUE;
-            case PURGED, RETRIED -> RemovalCause.MESSAGE_ACTION;
+            case PURGED -> message.sent.erased ? RemovalCause.ERASED : RemovalCause.MESSAGE_ACTION;
+            case RETRIED -> RemovalCause.MESSAGE_ACTION;
         };
         require(holds(cause, endpoint, message), cause, endpoint, message);
         if (cause.deadLetters()) {
@@ -66,6 +67,7 @@ record RemovalRules(EntryHead commit, EndpointDirectory directory, long nowMilli
             case NEWER_VALUE ->
                 endpoint.messages.stream().anyMatch(other -> other != message && replaces(other, message, settings));
             case FORBIDDEN -> isForbidden(endpoint.config, message);
+            case ERASED -> message.sent.erased;
             case WITHDRAWN -> message.sent.withdrawn;
             case ENDPOINT_DELETED, REPLAY_COMPLETED, REPLAY_FAILED, LOG_REPAIRED ->
                 false; // these remove whole backlogs

@@ -6,6 +6,7 @@ import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.store.AckBlock;
 import io.reprise.broker.model.store.Checkpoint;
 import io.reprise.broker.model.store.EndpointEntity;
+import io.reprise.broker.model.store.ErasureRow;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.store.MessageHistoryBlock;
 import io.reprise.broker.model.store.ReplayLogEntity;
@@ -524,6 +525,22 @@ public final class InMemoryVpnStore implements VpnStore {
             }
 
             @Override
+            public void rewrite(long startOffset, byte[] idHashes, byte[] content) {
+                writeIfOwner(
+                        Call.WRITE_HISTORY,
+                        () -> rows.messageHistory.computeIfPresent(
+                                startOffset,
+                                (start, old) -> new MessageHistoryBlock(
+                                                vpn,
+                                                start,
+                                                old.endOffset(),
+                                                old.lastCommitNo(),
+                                                old.lastTime(),
+                                                idHashes)
+                                        .withContent(content)));
+            }
+
+            @Override
             public void insert(MessageHistoryBlock block) {
                 writeIfOwner(Call.WRITE_HISTORY, () -> {
                     if (rows.messageHistory.putIfAbsent(block.startOffset(), block) != null) {
@@ -539,6 +556,33 @@ public final class InMemoryVpnStore implements VpnStore {
                         () -> rows.messageHistory.headMap(offset).clear());
             }
         };
+    }
+
+    @Override
+    public ErasureTable erasures() {
+        return new ErasureTable() {
+            @Override
+            public List<ErasureRow> all() {
+                return read(() -> List.copyOf(rows.erasures.values()));
+            }
+
+            @Override
+            public void save(ErasureRow row) {
+                writeIfOwner(Call.WRITE_CHECKPOINT, () -> rows.erasures.put(row.jobId(), row));
+            }
+
+            @Override
+            public void delete(String jobId) {
+                writeIfOwner(Call.WRITE_CHECKPOINT, () -> rows.erasures.remove(jobId));
+            }
+        };
+    }
+
+    /** Returns all stored bytes that can come from a message, one character for each. */
+    public String dump() {
+        synchronized (rows) {
+            return rows.dump();
+        }
     }
 
     @Override

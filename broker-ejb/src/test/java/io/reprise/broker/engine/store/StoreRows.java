@@ -11,6 +11,7 @@ import io.reprise.broker.model.store.DeliveryNote;
 import io.reprise.broker.model.store.EndpointEntity;
 import io.reprise.broker.model.store.EndpointTotal;
 import io.reprise.broker.model.store.EntryBlock;
+import io.reprise.broker.model.store.ErasureRow;
 import io.reprise.broker.model.store.KeyBlock;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.store.MessageHistoryBlock;
@@ -22,14 +23,17 @@ import io.reprise.broker.model.store.RestorePointRow;
 import io.reprise.broker.model.store.SubscriptionEntity;
 import io.reprise.broker.model.store.Vpn;
 import io.reprise.broker.model.store.VpnObjectEntity;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +48,7 @@ final class StoreRows {
     final Map<UploadRef, Upload> uploads = new HashMap<>();
     final TreeMap<Long, MessageHistoryBlock> messageHistory = new TreeMap<>();
     final TreeMap<Long, AckBlock> acks = new TreeMap<>();
+    final Map<String, ErasureRow> erasures = new HashMap<>();
     final Map<Object, Object> configuration = new LinkedHashMap<>();
     final InMemorySlots slots = new InMemorySlots();
     InMemoryLevelTable levels = new InMemoryLevelTable();
@@ -97,6 +102,24 @@ final class StoreRows {
             return row.getClass();
         }
         throw new IllegalArgumentException("row of " + row.getClass().getName());
+    }
+
+    String dump() {
+        List<byte[]> values = new ArrayList<>();
+        log.values()
+                .forEach(entry ->
+                        values.addAll(List.of(entry.head(), Objects.requireNonNullElse(entry.body(), new byte[0]))));
+        uploads.values().forEach(upload -> values.add(upload.content()));
+        messageHistory.values().forEach(block -> values.add(block.content()));
+        erasures.values().forEach(job -> values.add(job.content()));
+        for (Object row : checkpointRows.values()) {
+            if (row instanceof ClientSessionRow session) {
+                values.add(session.content());
+            }
+        }
+        return values.stream()
+                .map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1))
+                .collect(Collectors.joining("\n"));
     }
 
     long tailCommitNo() {

@@ -53,6 +53,7 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Replay;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -186,6 +187,10 @@ public final class TestVpn implements AutoCloseable {
 
     public RoutingAdapter routing() {
         return new RoutingAdapter(features);
+    }
+
+    public Replay replay() {
+        return features.replay();
     }
 
     public VpnSpi spi() {

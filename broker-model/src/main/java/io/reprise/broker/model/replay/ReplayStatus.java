@@ -24,7 +24,7 @@ import io.reprise.broker.model.forwarding.SinceLevel;
  * @param estimatedEndMillis the estimated end time at the rate so far; 0 if unknown
  * @param heldBackMsgs newly published messages waiting behind the replay
  * @param setAsideMsgs messages of the previous backlog, which are restored if the replay fails
- * @param skippedMsgs logged messages that the last replay could not read, whatever their topic
+ * @param skippedMsgs logged messages that the last replay could not read, whatever their topic, and erased ones of its topics
  * @param deadLetteredMsgs those of {@code replayedAckedMsgs} that were dead-lettered
  * @param discardedMsgs those that were deleted, replaced or moved by an administrator
  */

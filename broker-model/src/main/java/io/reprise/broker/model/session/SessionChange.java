@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sets or removes one key-value record of a client's durable session, such as an MQTT session. A session exists while
- * it has records. The engine does not read their values.
+ * it has records. The engine does not read their values, except to erase messages.
  *
  * @param key the record's name; empty, with no value, removes all records of the session
  * @param value null removes the record; the array must not be modified

@@ -6,6 +6,7 @@ import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
 import static io.reprise.broker.model.forwarding.Forwarded.Kind.STATUS;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.erasure.Erasures;
 import io.reprise.broker.model.forwarding.Forwarded;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.management.ReplayLogAdministration;
@@ -68,5 +69,12 @@ public interface Replay {
     @SinceLevel(2)
     default RestorePoints restorePoints(Caller caller) {
         throw new UnsupportedOperationException("restorePoints");
+    }
+
+    /** Returns the jobs that erase messages from the replay log and every other place. Needs an administrator. */
+    @Forwarded(HANDLE)
+    @SinceLevel(2)
+    default Erasures erasures(Caller caller) {
+        throw new UnsupportedOperationException("erasures");
     }
 }

@@ -4,6 +4,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.session.SessionChange;
+import io.reprise.broker.model.spi.mqtt.MessageRecords;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -63,7 +64,7 @@ final class ExpiryHolds {
 
     private String key(MessageRef message) {
         return message.isRetained()
-                ? SessionChange.EXPIRY_HOLD + "retained/" + message.id() + "/" + message.retainedTopic()
+                ? MessageRecords.RETAINED_COPY + message.id() + "/" + message.retainedTopic()
                 : SessionChange.expiryHoldKey(SessionQueues.nameOf(store.id().clientId()), message.id());
     }
 }

@@ -4,6 +4,7 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.session.SessionChange;
 import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.mqtt.MessageRecords;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.Optional;
 /** The durable records of one session. Commits block. Every write to them must be {@link #fenced}: tied to the session's lock. */
 record SessionStore(BrokerSpi broker, SessionId id, SessionLock lock) {
     static final String HEADER = "session";
-    static final String WILL = "will";
+    static final String WILL = MessageRecords.WILL;
 
     /** Key prefix of a subscription, followed by its filter. */
     static final String SUBSCRIPTION = "sub/";

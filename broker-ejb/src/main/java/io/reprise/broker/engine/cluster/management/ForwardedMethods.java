@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.cluster.management;
 
 import io.reprise.broker.engine.change.VpnDefinitions;
+import io.reprise.broker.model.erasure.Erasures;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointMessages;
@@ -34,6 +35,7 @@ public final class ForwardedMethods {
             SessionRecords.class,
             Replay.class,
             RestorePoints.class,
+            Erasures.class,
             ReplayLogAdministration.class,
             ReplayLog.class);
 

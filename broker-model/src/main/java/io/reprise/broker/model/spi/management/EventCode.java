@@ -16,7 +16,7 @@ public enum EventCode {
     ACTIVATION_PAUSED("An activation paused, after failures or by an administrator."),
     ACTIVATION_RESUMED("A paused activation resumed."),
     BRANCH_RESOLVED("An administrator committed or rolled back an XA branch that was in doubt."),
-    REPLAY_MESSAGES_SKIPPED("A replay skipped the messages of a damaged log entry.");
+    REPLAY_MESSAGES_SKIPPED("A replay skipped erased messages, or those of a damaged log entry.");
 
     private final String text;
 
