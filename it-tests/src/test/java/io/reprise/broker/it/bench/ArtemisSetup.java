@@ -1,6 +1,8 @@
 package io.reprise.broker.it.bench;
 
+import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.server.ServerManagement;
+import io.reprise.broker.it.server.ServerSettings;
 import java.util.List;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
@@ -53,6 +55,21 @@ final class ArtemisSetup {
         acceptor.get("socket-binding").set("remote");
         acceptor.get("params", "protocols").set("AMQP,CORE");
         management.call(acceptor);
+    }
+
+    /** Replaces the file journal with Artemis's JDBC store, in a schema of its own. */
+    void storeIn(EmbeddedMariaDb database) {
+        ModelNode add = Operations.createAddOperation(
+                Operations.createAddress("subsystem", "datasources", "data-source", "Artemis"));
+        add.get("jndi-name").set("java:jboss/datasources/Artemis");
+        add.get("driver-name").set("reprise-mariadb-driver.jar");
+        add.get("connection-url")
+                .set(database.jdbcUrl("artemis") + "?createDatabaseIfNotExist=true&" + ServerSettings.JDBC_OPTIONS);
+        add.get("user-name").set(database.user());
+        add.get("password").set(database.password());
+        add.get("jta").set(false);
+        management.call(add);
+        write(server(), "journal-datasource", new ModelNode("Artemis"));
     }
 
     private void addFanOut() {

@@ -48,6 +48,9 @@ enum BenchBean {
         if (this == SHARED && peer == Peer.REPRISE) {
             properties.put("sharedDataSource", "java:jboss/datasources/" + InsertingBean.DATASOURCE);
         }
+        if (this == SHARED && peer == Peer.BROKERLESS) {
+            properties.put("enlists", "false");
+        }
         if (this == DUPS_OK) {
             properties.put("acknowledgeMode", "Dups-ok-acknowledge");
         }

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param replayed {@code bench.replayed}: the number of messages in the log that is replayed
  * @param streams {@code bench.streams}: the number of live subscribers that use server-sent events, at least one
  * @param binlog {@code bench.binlog}: whether the database writes a durable binary log
+ * @param artemisJdbc {@code bench.artemisJdbc}: whether Artemis keeps its messages in the database
  * @param binlogRows {@code bench.binlogRows}: the rows that are measured again after the binary log is switched on
  * @param profiled {@code bench.profile}: the rows that get a {@link Profile}
  */
@@ -36,6 +37,7 @@ record BenchOptions(
         int replayed,
         int streams,
         boolean binlog,
+        boolean artemisJdbc,
         List<String> binlogRows,
         List<String> profiled) {
     private static final String ENGINE_PROPERTY_PREFIX = "reprise.engine.";
@@ -55,6 +57,7 @@ record BenchOptions(
                 Integer.getInteger("bench.replayed", 200_000),
                 Math.max(1, Integer.getInteger("bench.streams", 5_000)),
                 Boolean.getBoolean("bench.binlog"),
+                Boolean.getBoolean("bench.artemisJdbc"),
                 list("bench.binlogRows"),
                 list("bench.profile"));
     }

@@ -176,7 +176,8 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                                 workloads -> workloads.postToIdleServlet(16)),
                         brokerless("15", BenchBean.STANDARD),
                         brokerless("45", BenchBean.WIDE),
-                        brokerless("15-xa", BenchBean.XA)));
+                        brokerless("15-xa", BenchBean.XA),
+                        brokerless("15-insert", BenchBean.SHARED)));
     }
 
     private static BenchRow publish(int senders, String queue) {

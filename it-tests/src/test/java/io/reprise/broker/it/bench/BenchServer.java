@@ -111,6 +111,9 @@ final class BenchServer implements AutoCloseable {
         artemis().run();
         artemis().listenOn(artemisPort);
         tuneTransactions();
+        if (options.artemisJdbc()) {
+            artemis().storeIn(database);
+        }
         server.stop();
         server.start();
         server.management().deploy(BrokerEar.file());
@@ -217,6 +220,12 @@ final class BenchServer implements AutoCloseable {
         return database.jdbcUrl() + "?" + ServerSettings.JDBC_OPTIONS;
     }
 
+    String databaseLatency() throws SQLException {
+        try (Connection connection = database.connect()) {
+            return Networked.probe(connection);
+        }
+    }
+
     String databaseVersion() throws SQLException {
         try (Connection connection = database.connect()) {
             return connection.getMetaData().getDatabaseProductVersion();
@@ -317,6 +326,7 @@ final class BenchServer implements AutoCloseable {
         return new ArtemisSetup(server.management());
     }
 
+    /** Returns the kind of file journal that Artemis chose at its first start. */
     String artemisJournal() throws IOException {
         return ArtemisSetup.journal(Files.readAllLines(server.log()));
     }

@@ -38,6 +38,10 @@ public final class BrokerBenchmark {
     }
 
     public static void main(String[] arguments) throws Exception {
+        if (Networked.needsRestart()) {
+            Networked.restart(BrokerBenchmark.class, FOLDER);
+            return;
+        }
         NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         BenchOptions options = BenchOptions.fromSystem();
         requireSelected(options, options.profiled(), "bench.profile");
@@ -154,9 +158,10 @@ public final class BrokerBenchmark {
                 Runtime.version(),
                 server.databaseVersion(),
                 options.binlog() ? "on" : "off",
-                server.artemisJournal(),
+                options.artemisJdbc() ? "JDBC" : server.artemisJournal(),
                 options.rounds(),
                 options.window().toSeconds());
+        out.println(server.databaseLatency());
     }
 
     /** A row that fails is left out of the later rounds. */

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 public final class BrokerlessActivationSpec implements ActivationSpec {
     private @Nullable ResourceAdapter adapter;
     private int sessions = 1;
+    private boolean enlists = true;
 
     public int getSessions() {
         return sessions;
@@ -16,6 +17,15 @@ public final class BrokerlessActivationSpec implements ActivationSpec {
     /** Sets the number of delivery threads. */
     public void setSessions(int sessions) {
         this.sessions = sessions;
+    }
+
+    public boolean getEnlists() {
+        return enlists;
+    }
+
+    /** Sets whether each transaction has a resource that stands for the broker. */
+    public void setEnlists(boolean enlists) {
+        this.enlists = enlists;
     }
 
     @Override

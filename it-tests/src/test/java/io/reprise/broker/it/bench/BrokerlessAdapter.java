@@ -34,8 +34,9 @@ public final class BrokerlessAdapter implements ResourceAdapter {
     public void endpointActivation(MessageEndpointFactory factory, ActivationSpec spec) throws ResourceException {
         List<BrokerlessSession> sessions = new ArrayList<>();
         running.put(factory, sessions);
-        for (int i = 0; i < ((BrokerlessActivationSpec) spec).getSessions(); i++) {
-            BrokerlessSession session = new BrokerlessSession(factory);
+        BrokerlessActivationSpec activation = (BrokerlessActivationSpec) spec;
+        for (int i = 0; i < activation.getSessions(); i++) {
+            BrokerlessSession session = new BrokerlessSession(factory, activation.getEnlists());
             sessions.add(session);
             Objects.requireNonNull(workManager).scheduleWork(session);
         }

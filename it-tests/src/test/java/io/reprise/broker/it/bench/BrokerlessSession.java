@@ -12,17 +12,19 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thread of {@link BrokerlessAdapter}. It repeatedly begins a transaction, calls the bean and commits a no-op
- * resource.
+ * One thread of {@link BrokerlessAdapter}. It repeatedly begins a transaction, calls the bean and commits, with or
+ * without a no-op resource.
  */
 final class BrokerlessSession implements Work {
     private static final long RETRY_DELAY_NANOS = 10_000_000;
 
     private final MessageEndpointFactory factory;
+    private final boolean enlists;
     private volatile boolean ended;
 
-    BrokerlessSession(MessageEndpointFactory factory) {
+    BrokerlessSession(MessageEndpointFactory factory, boolean enlists) {
         this.factory = factory;
+        this.enlists = enlists;
     }
 
     @Override
@@ -49,7 +51,7 @@ final class BrokerlessSession implements Work {
     private @Nullable MessageEndpoint createEndpoint() {
         while (!ended) {
             try {
-                return factory.createEndpoint(new NoOpXaResource());
+                return factory.createEndpoint(enlists ? new NoOpXaResource() : null);
             } catch (UnavailableException unavailable) {
                 LockSupport.parkNanos(RETRY_DELAY_NANOS);
             }

@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
  * @param server the time of the broker processes that this JVM started
  * @param idle includes waiting for the disk
  * @param elapsed wall-clock time
+ * @param delays the time that threads were made to sleep
  */
-record CpuTime(long own, long server, long database, long idle, long elapsed) {
+record CpuTime(long own, long server, long database, long idle, long elapsed, Delays delays) {
     private static final long NANOS_PER_TICK = 10_000_000;
 
     static CpuTime now() {
@@ -33,7 +34,8 @@ record CpuTime(long own, long server, long database, long idle, long elapsed) {
                 byIsDatabase.getOrDefault(false, 0L),
                 byIsDatabase.getOrDefault(true, 0L),
                 idleNanos(),
-                System.nanoTime());
+                System.nanoTime(),
+                Delays.now());
     }
 
     /** Completes at the end of the window. */
@@ -47,7 +49,8 @@ record CpuTime(long own, long server, long database, long idle, long elapsed) {
                 server - before.server,
                 database - before.database,
                 idle - before.idle,
-                elapsed - before.elapsed);
+                elapsed - before.elapsed,
+                delays.since(before.delays));
     }
 
     /** Returns the time as a percentage of the capacity of all processors. */

@@ -53,6 +53,10 @@ public final class EngineBenchmark {
     }
 
     public static void main(String[] arguments) throws Exception {
+        if (Networked.needsRestart()) {
+            Networked.restart(EngineBenchmark.class, Files.createTempDirectory("reprise-delays"));
+            return;
+        }
         BenchOptions options = BenchOptions.fromSystem();
         EmbeddedMariaDb database =
                 EmbeddedMariaDb.start(options.database(Files.createTempDirectory("reprise-engine-bench")));

@@ -95,7 +95,8 @@ final class Report {
 
     private static String cpu(Series series) {
         return series.medianSample()
-                .map(sample -> String.format(Locale.ROOT, "%,.0f µs; %s", sample.cpuPerMessage(), sample.shares()))
+                .map(sample -> String.format(
+                        Locale.ROOT, "%,.0f µs; %s%s", sample.cpuPerMessage(), sample.shares(), sample.delays()))
                 .orElse("");
     }
 
