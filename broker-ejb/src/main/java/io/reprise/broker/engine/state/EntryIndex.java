@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
  * The in-memory index of the log: which entries (one row per commit) exist, which entry holds each message, and which
@@ -31,6 +32,10 @@ public final class EntryIndex {
     private IndexBlock foundBlock = new IndexBlock(0);
     private int foundSlot;
     private boolean recounting;
+
+    /** Single ids that a recount adds at its end, in order. Each of many interleaved backlogs would otherwise visit every block. */
+    private final Roaring64NavigableMap deferred = new Roaring64NavigableMap();
+
     private long entries;
     private long appendedBytes;
     private long unsavedBytes;
@@ -196,6 +201,14 @@ public final class EntryIndex {
 
     /** Adds a reference for each message of an inclusive range, in one step per entry. */
     synchronized void retain(long firstMsgId, long lastMsgId) {
+        if (recounting && firstMsgId == lastMsgId && !deferred.contains(firstMsgId)) {
+            deferred.addLong(firstMsgId);
+        } else {
+            addReferences(firstMsgId, lastMsgId);
+        }
+    }
+
+    private void addReferences(long firstMsgId, long lastMsgId) {
         long first = firstMsgId;
         while (first <= lastMsgId) {
             long last = first;
@@ -312,6 +325,10 @@ public final class EntryIndex {
     }
 
     synchronized void endRecount() {
+        IdRanges ranges = new IdRanges((lane, first, last) -> addReferences(first, last));
+        deferred.forEach(msgId -> ranges.visit(0, msgId));
+        ranges.flush();
+        deferred.clear();
         recounting = false;
         for (IndexBlock block : byCommit.values()) {
             for (int slot = 0; slot < block.filled; slot++) {
