@@ -6,6 +6,7 @@ import io.reprise.broker.engine.state.CheckpointKey.NoteKey;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,15 +23,15 @@ final class Backlog {
     final long endpointId;
     private final TreeMap<Integer, Lane> lanes = new TreeMap<>();
     private final Notes notes;
-    private final Consumer<CheckpointKey> markDirty;
+    private final RowMarker dirty;
     private @Nullable LaneBounds bounds;
     private long messages;
 
-    Backlog(long endpointId, int number, Consumer<CheckpointKey> markDirty) {
+    Backlog(long endpointId, int number, RowMarker dirty) {
         this.endpointId = endpointId;
         this.number = number;
-        this.markDirty = markDirty;
-        this.notes = new Notes(msgId -> markDirty.accept(new NoteKey(endpointId, number, msgId)));
+        this.dirty = dirty;
+        this.notes = new Notes(msgId -> dirty.mark(new NoteKey(endpointId, number, msgId)));
     }
 
     long messages() {
@@ -107,14 +108,14 @@ final class Backlog {
     long add(int lane, long msgId, long commitNo) {
         Lane target = lane(lane);
         long before = target.size();
-        target.add(msgId, commitNo, base -> dirtyChunk(lane, base));
+        target.add(msgId, commitNo, chunkMarker(lane));
         resized(lane, target.size() - before);
         return target.size() - before;
     }
 
     boolean remove(long msgId, long commitNo) {
         int lane = laneOf(msgId);
-        boolean removed = lane != LaneBounds.NONE && lane(lane).remove(msgId, commitNo, base -> dirtyChunk(lane, base));
+        boolean removed = lane != LaneBounds.NONE && lane(lane).remove(msgId, commitNo, chunkMarker(lane));
         if (removed) {
             resized(lane, -1);
         }
@@ -137,8 +138,8 @@ final class Backlog {
         return found == null ? null : found.chunk(base);
     }
 
-    private void dirtyChunk(int lane, long base) {
-        markDirty.accept(new ChunkKey(endpointId, number, lane, base));
+    private ObjLongConsumer<RowMarker.Change> chunkMarker(int lane) {
+        return (change, base) -> dirty.mark(new ChunkKey(endpointId, number, lane, base), change);
     }
 
     private Lane lane(int lane) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
@@ -22,11 +21,11 @@ final class Backlogs {
     private final long endpointId;
     private final TreeMap<Integer, Backlog> backlogs = new TreeMap<>();
     private final BacklogRoles roles = new BacklogRoles();
-    private final Consumer<CheckpointKey> markDirty;
+    private final RowMarker dirty;
 
-    Backlogs(long endpointId, Consumer<CheckpointKey> markDirty) {
+    Backlogs(long endpointId, RowMarker dirty) {
         this.endpointId = endpointId;
-        this.markDirty = markDirty;
+        this.dirty = dirty;
     }
 
     BacklogRoles roles() {
@@ -34,7 +33,7 @@ final class Backlogs {
     }
 
     Backlog getOrCreate(int number) {
-        return backlogs.computeIfAbsent(number, key -> new Backlog(endpointId, key, markDirty));
+        return backlogs.computeIfAbsent(number, key -> new Backlog(endpointId, key, dirty));
     }
 
     /** Returns the backlog with this number, or null if it has no role. */
@@ -56,8 +55,8 @@ final class Backlogs {
 
     Backlog drop(int number) {
         Backlog removed = backlogs.remove(number);
-        markDirty.accept(new DroppedBacklogKey(endpointId, number));
-        return removed == null ? new Backlog(endpointId, number, markDirty) : removed;
+        dirty.mark(new DroppedBacklogKey(endpointId, number));
+        return removed == null ? new Backlog(endpointId, number, dirty) : removed;
     }
 
     /** Drops the backlogs that have no role. */

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +34,7 @@ public final class EndpointState {
     private final SpoolBytes bytes = new SpoolBytes();
     private final StoredHorizons horizons = new StoredHorizons();
     private final SpoolTotals totals;
-    private final Consumer<CheckpointKey> markDirty;
+    private final RowMarker dirty;
     private EndpointReplay replay = EndpointReplay.NONE;
     private long replaySkippedMessages;
     private UnconsumedCopies unconsumed = UnconsumedCopies.NONE;
@@ -45,11 +44,11 @@ public final class EndpointState {
     /** Whether the endpoint has changed since {@link #takeSummary} was last called. */
     private boolean changed;
 
-    EndpointState(long id, SpoolTotals totals, Consumer<CheckpointKey> markDirty) {
+    EndpointState(long id, SpoolTotals totals, RowMarker dirty) {
         this.id = id;
-        this.backlogs = new Backlogs(id, markDirty);
+        this.backlogs = new Backlogs(id, dirty);
         this.totals = totals;
-        this.markDirty = markDirty;
+        this.dirty = dirty;
     }
 
     public long id() {
@@ -415,7 +414,7 @@ public final class EndpointState {
             bytes.add(role, isReplayed(generation), added);
             totals.addBytes(role == Role.SET_ASIDE ? 0 : added);
         }
-        markDirty.accept(new TotalKey(id));
+        dirty.mark(new TotalKey(id));
     }
 
     void setAttempts(int generation, long msgId, int attempts, long delayedUntilMillis, long commitNo) {
@@ -453,7 +452,7 @@ public final class EndpointState {
     void reserveHorizon(int priority, long msgId, long commitNo) {
         if (commitNo > totalAsOf) {
             horizons.reserve(priority, msgId);
-            markDirty.accept(new TotalKey(id));
+            dirty.mark(new TotalKey(id));
         }
     }
 
@@ -463,19 +462,19 @@ public final class EndpointState {
             return;
         }
         if (horizons.markReservedSuspect()) {
-            markDirty.accept(new TotalKey(id));
+            dirty.mark(new TotalKey(id));
         }
         if (replay.state().isRunning() && replay.suspectMsgId() != replay.cursorMsgId()) {
             replay = replay.suspected();
             markChanged();
-            markDirty.accept(new TotalKey(id));
+            dirty.mark(new TotalKey(id));
         }
     }
 
     /** Handles a clean stop, at which no delivery was in flight. */
     void resetHorizons(long commitNo) {
         if (commitNo > totalAsOf && horizons.resetReserved()) {
-            markDirty.accept(new TotalKey(id));
+            dirty.mark(new TotalKey(id));
         }
     }
 
@@ -502,14 +501,14 @@ public final class EndpointState {
         replaySkippedMessages = 0;
         unconsumed = UnconsumedCopies.NONE;
         setReplay(replay.started(start));
-        markDirty.accept(new TotalKey(id));
+        dirty.mark(new TotalKey(id));
     }
 
     void addSkipped(long messages, long commitNo) {
         if (commitNo > totalAsOf) {
             replaySkippedMessages += messages;
             markChanged();
-            markDirty.accept(new TotalKey(id));
+            dirty.mark(new TotalKey(id));
         }
     }
 
@@ -517,7 +516,7 @@ public final class EndpointState {
         if (commitNo > totalAsOf) {
             unconsumed = unconsumed.plus(counts);
             markChanged();
-            markDirty.accept(new TotalKey(id));
+            dirty.mark(new TotalKey(id));
         }
     }
 
@@ -553,7 +552,7 @@ public final class EndpointState {
         backlogs.roles().join();
         bytes.join();
         setReplay(replay.joined());
-        markDirty.accept(new TotalKey(id));
+        dirty.mark(new TotalKey(id));
     }
 
     /** Ends the replay, and returns the dropped backlogs, whose references the caller must release. */
@@ -576,7 +575,7 @@ public final class EndpointState {
             totals.addBytes(bytes.fail());
         }
         setReplay(replay.ended(end));
-        markDirty.accept(new TotalKey(id));
+        dirty.mark(new TotalKey(id));
         return dropped;
     }
 

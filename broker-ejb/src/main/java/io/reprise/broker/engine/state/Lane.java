@@ -1,8 +1,9 @@
 package io.reprise.broker.engine.state;
 
+import io.reprise.broker.engine.state.RowMarker.Change;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,7 @@ final class Lane {
     }
 
     /** Adds an id. {@code markDirty} receives the base of each chunk whose checkpoint row is now stale. */
-    void add(long id, long commitNo, LongConsumer markDirty) {
+    void add(long id, long commitNo, ObjLongConsumer<Change> markDirty) {
         Map.Entry<Long, Chunk> floor = chunks.floorEntry(id);
         Chunk chunk = floor == null ? null : floor.getValue();
         if (chunk != null && chunk.covers(id)) {
@@ -30,19 +31,20 @@ final class Lane {
             }
             if (chunk.isFullFor(id)) {
                 chunk.closeAt(id);
-                markDirty.accept(chunk.base);
+                markDirty.accept(Change.UPDATED, chunk.base);
                 chunk = null;
             }
         } else {
             chunk = null;
         }
+        Change change = chunk == null ? Change.CREATED : Change.UPDATED;
         if (chunk == null) {
             chunk = open(id);
         }
         if (chunk.add(id)) {
             size++;
         }
-        markDirty.accept(chunk.base);
+        markDirty.accept(change, chunk.base);
     }
 
     private Chunk open(long id) {
@@ -53,7 +55,7 @@ final class Lane {
     }
 
     /** Removes an id, and returns true unless it is absent or the chunk already reflects this commit. */
-    boolean remove(long id, long commitNo, LongConsumer markDirty) {
+    boolean remove(long id, long commitNo, ObjLongConsumer<Change> markDirty) {
         Chunk chunk = chunkOf(id);
         if (chunk == null || commitNo <= chunk.asOf || !chunk.remove(id)) {
             return false;
@@ -62,7 +64,7 @@ final class Lane {
         if (chunk.isEmpty()) {
             chunks.remove(chunk.base);
         }
-        markDirty.accept(chunk.base);
+        markDirty.accept(chunk.isEmpty() ? Change.DELETED : Change.UPDATED, chunk.base);
         return true;
     }
 

@@ -68,8 +68,7 @@ public final class VpnState {
     private final DirtyRows dirty = new DirtyRows();
     private final StoredKeys keys = new StoredKeys(endpoints, key -> dirty.mark(key, lastCommitNo()));
     /** Has its own totals, so that retained messages count against no quota. */
-    private final EndpointState snapshots =
-            new EndpointState(SNAPSHOTS, new SpoolTotals(), key -> dirty.mark(key, lastCommitNo()));
+    private final EndpointState snapshots = new EndpointState(SNAPSHOTS, new SpoolTotals(), this::markDirty);
 
     private long lastCommitNo;
     private long lastMsgId;
@@ -146,11 +145,7 @@ public final class VpnState {
             BranchState existing = branches.get(prepared.branch());
             if (existing == null || commitNo > existing.asOf()) {
                 addBranch(new BranchState(prepared.branch(), commitNo, prepared.work(), 0));
-                if (countsReferences) {
-                    dirty.markCreated(new BranchKey(prepared.branch()), commitNo);
-                } else {
-                    dirty.mark(new BranchKey(prepared.branch()), commitNo);
-                }
+                markDirty(new BranchKey(prepared.branch()), RowMarker.Change.CREATED);
             }
         } else if (effect instanceof BranchDecided decided) {
             completeBranch(decided.branch(), head, commitNo);
@@ -249,8 +244,7 @@ public final class VpnState {
     }
 
     EndpointState endpointForLoad(long endpointId) {
-        return endpoints.computeIfAbsent(
-                endpointId, none -> new EndpointState(endpointId, totals, key -> dirty.mark(key, lastCommitNo)));
+        return endpoints.computeIfAbsent(endpointId, none -> new EndpointState(endpointId, totals, this::markDirty));
     }
 
     private void deleteEndpoint(long endpointId, long commitNo) {
@@ -271,6 +265,17 @@ public final class VpnState {
     void beginRecovery() {
         countsReferences = false;
         references.beginRecovery();
+    }
+
+    /** A row that recovery creates may be stored already. */
+    private void markDirty(CheckpointKey key, RowMarker.Change change) {
+        if (change == RowMarker.Change.CREATED && countsReferences) {
+            dirty.markCreated(key, lastCommitNo);
+        } else if (change == RowMarker.Change.DELETED) {
+            dirty.markDeleted(key, lastCommitNo);
+        } else {
+            dirty.mark(key, lastCommitNo);
+        }
     }
 
     /** Recounts all references from the recovered state, so that they are exact whatever the checkpoint contained. */

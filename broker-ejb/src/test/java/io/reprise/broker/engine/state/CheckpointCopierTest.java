@@ -46,6 +46,24 @@ class CheckpointCopierTest {
         assertThat(fixture.checkpointCopier().copy().deletes()).hasSize(1);
     }
 
+    /** A queue that keeps running empty opens a chunk for each message. */
+    @Test
+    void aChunkIsDeletedOnlyIfItsRowMayHaveBeenWritten() {
+        fixture.commit(new EndpointCreated(QUEUE));
+        for (long msgId = 1; msgId <= 3; msgId++) {
+            fixture.publish(QUEUE, 1);
+            fixture.commit(removed(QUEUE, msgId));
+        }
+        assertThat(fixture.checkpointCopier().copy().deletes()).isEmpty();
+        fixture.checkpointCopier().batchWritten();
+
+        fixture.publish(QUEUE, 1);
+        fixture.checkpointCopier().copy();
+        fixture.checkpointCopier().batchFailed();
+        fixture.commit(removed(QUEUE, 4));
+        assertThat(fixture.checkpointCopier().copy().deletes()).hasSize(1);
+    }
+
     @Test
     void recoveryStartsAtTheFirstEntryUntilAnIndexBlockIsWritten() {
         fixture.commitEmpty(IndexBlock.ENTRIES - 3);

@@ -41,7 +41,7 @@ class StoredRowsFormat2Test {
 
     @Test
     void readsAndWritesTheCountsOfUnconsumedCopies() {
-        EndpointState written = new EndpointState(2, new SpoolTotals(), key -> {});
+        EndpointState written = new EndpointState(2, new SpoolTotals(), (key, change) -> {});
         written.startReplay(
                 new Effect.ReplayStarted(
                         2, 2, 3, 901, List.of(), "", 7, 900, 0, List.of("b"), TIME, ReplayScope.REPLACE),
@@ -49,7 +49,7 @@ class StoredRowsFormat2Test {
         written.addUnconsumed(new Effect.ReplayUnconsumed(2, 2, 300, 1), 2);
         assertThat(HEX.formatHex(written.serializeReplay())).isEqualTo(REPLAY);
 
-        EndpointState read = new EndpointState(2, new SpoolTotals(), key -> {});
+        EndpointState read = new EndpointState(2, new SpoolTotals(), (key, change) -> {});
         read.loadTotal(0, new byte[0], HEX.parseHex(REPLAY), 2);
         assertThat(read.unconsumed()).isEqualTo(new UnconsumedCopies(300, 1));
     }
