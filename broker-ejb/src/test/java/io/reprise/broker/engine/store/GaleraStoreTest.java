@@ -13,6 +13,7 @@ import io.reprise.broker.it.database.GaleraCluster;
 import io.reprise.broker.it.database.GaleraMember;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.ThreadPools;
@@ -181,6 +182,33 @@ class GaleraStoreTest {
                         .hasMessageContaining("is owned by 'node1'");
             } finally {
                 broker.close(Duration.ZERO);
+            }
+        }
+    }
+
+    @Test
+    void anUpgradeIsFinalizedOnAnotherMemberWhileTheOwnerAppends() {
+        DatabaseOptions held = OPTIONS.withUpgrade(UpgradePolicy.HOLD);
+        try (Database owner = Database.connect(member(0).jdbcUrl(schema), GALERA.user(), GALERA.password(), held);
+                Database other = Database.connect(member(1).jdbcUrl(schema), GALERA.user(), GALERA.password(), held);
+                VpnStore store = takeOver(owner)) {
+            assertThat(store.formatLevel()).isEqualTo(FormatLevel.ONE);
+            CompletableFuture<Void> finalizing = CompletableFuture.runAsync(
+                    () -> {
+                        other.levels().excludeOlderBrokers();
+                        other.levels().raise();
+                    },
+                    threads);
+            long last = store.openingCommitNo();
+            do {
+                assertThat(append(store, ++last)).isEqualTo(AppendResult.Kind.COMMITTED);
+            } while (!finalizing.isDone());
+            finalizing.join();
+
+            assertThat(owner.levels().refresh()).isEqualTo(FormatLevel.TWO);
+            try (Database third = connect(member(2));
+                    VpnStore next = takeOver(third)) {
+                assertThat(next.openingCommitNo()).isEqualTo(last + 1);
             }
         }
     }
