@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -79,7 +80,13 @@ abstract class BrokerExtension<A extends Annotation>
         List<String> files = AnnotationSupport.findAnnotation(testClass, annotation)
                 .map(found -> List.of(definitions.apply(found)))
                 .orElse(List.of());
+        SharedDataSource datasource = AnnotationSupport.findAnnotation(testClass, SharedDataSource.class)
+                .orElse(null);
         if (outermostClass != null) {
+            if (testClass != outermostClass && datasource != null) {
+                throw new ExtensionConfigurationException(
+                        testClass.getName() + " shares the database of its outer class. Move @SharedDataSource there");
+            }
             if (testClass != outermostClass && !files.isEmpty()) {
                 throw new ExtensionConfigurationException(
                         testClass.getName()
@@ -99,12 +106,16 @@ abstract class BrokerExtension<A extends Annotation>
             environment.driver().beginClass();
             files.forEach(broker::loadDefinitions);
         }
+        TestDatabase database = environment.databases().prepare(datasource);
+        if (database != null) {
+            injectable.put(TestDatabase.class, database);
+        }
     }
 
     @Override
     public void postProcessTestInstance(Object test, ExtensionContext context) throws IllegalAccessException {
         for (Field field : AnnotationSupport.findAnnotatedFields(test.getClass(), Injected.class)) {
-            Object value = injectable.get(field.getType());
+            Object value = find(field.getType());
             if (value == null || Modifier.isStatic(field.getModifiers())) {
                 throw new ExtensionConfigurationException("Cannot inject " + field
                         + ". Allowed: instance fields of the types "
@@ -115,11 +126,18 @@ abstract class BrokerExtension<A extends Annotation>
         }
     }
 
+    private @Nullable Object find(Class<?> type) {
+        if (type == TestDatabase.class && !injectable.containsKey(type)) {
+            throw new ExtensionConfigurationException("A TestDatabase needs @SharedDataSource on the test class");
+        }
+        return injectable.get(type);
+    }
+
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         // An annotated parameter belongs to another extension, such as a mock.
-        return injectable.containsKey(parameter.getParameter().getType())
-                && parameter.getParameter().getAnnotations().length == 0;
+        return parameter.getParameter().getAnnotations().length == 0
+                && find(parameter.getParameter().getType()) != null;
     }
 
     @Override
@@ -134,6 +152,10 @@ abstract class BrokerExtension<A extends Annotation>
         }
         constructedForTest = false;
         environment().driver().beginTest();
+        // The broker is empty now, so no bean is still writing.
+        if (injectable.get(TestDatabase.class) instanceof TestDatabase database) {
+            database.beginTest();
+        }
     }
 
     @Override
@@ -184,16 +206,22 @@ abstract class BrokerExtension<A extends Annotation>
                     DriverCall.remoteDriver(
                             Integer.getInteger("jboss.http.port"), System.getProperty(DriverCall.SECRET)),
                     new TestFiles(System.getProperty(TestFiles.PROPERTY)),
-                    OnServer::lookUpFactory,
-                    Map.of());
+                    () -> lookUp("java:/ConnectionFactory"),
+                    Map.of(),
+                    wanted -> wanted == null ? null : databaseInServer());
         }
 
-        @SuppressWarnings("BanJNDI") // a constant name in the server's local JNDI tree
-        private static Object lookUpFactory() {
+        private static TestDatabase databaseInServer() {
+            DataSource datasource = (DataSource) lookUp(TestDatabase.JNDI_NAME);
+            return new TestDatabase(datasource::getConnection, System.getProperty(TestDatabase.COPIES_PROPERTY));
+        }
+
+        @SuppressWarnings("BanJNDI") // constant names in the server's local JNDI tree
+        private static Object lookUp(String name) {
             try {
-                return InitialContext.doLookup("java:/ConnectionFactory");
+                return InitialContext.doLookup(name);
             } catch (NamingException e) {
-                throw new IllegalStateException("The server has no connection factory", e);
+                throw new IllegalStateException("The server has no " + name, e);
             }
         }
 

@@ -10,6 +10,7 @@ import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.vpn.Broker;
 import jakarta.jms.ConnectionFactory;
 import java.util.Map;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /** Starts the embedded broker of this JVM. */
 final class EmbeddedEnvironment {
@@ -26,6 +27,13 @@ final class EmbeddedEnvironment {
                 DriverCall.driver(call -> call.run(driver)),
                 TestFiles.ofThisJvm(),
                 () -> factory,
-                Map.of(Broker.class, broker));
+                Map.of(Broker.class, broker),
+                wanted -> {
+                    if (wanted != null) {
+                        throw new ExtensionConfigurationException(
+                                "@SharedDataSource needs @RepriseArquillianTest, because an embedded broker has no JTA");
+                    }
+                    return null;
+                });
     }
 }

@@ -50,6 +50,7 @@ public class InContainerSupport implements LoadableExtension {
                     .addPackage(BrokerDriver.class.getPackage())
                     .addClasses(RepriseArquillianTest.class, Injected.class, TestBroker.class, MessageAssert.class)
                     .addClasses(BrokerExtension.class, TestEnvironment.class, TestFiles.class, OpenConnections.class)
+                    .addClasses(SharedDataSource.class, TestDatabase.class, RowCopy.class)
                     .addClass(DeathReason.class);
         }
     }

@@ -53,12 +53,15 @@ final class ServerEnvironment {
         ApplicationUser user = ApplicationUser.withGeneratedPassword(
                 "suite", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
         String secret = UUID.randomUUID().toString();
-        WildFlyServer server = WildFlyServer.create(settings()
+        ApplicationSchema schema = new ApplicationSchema();
+        WildFlyServer server = WildFlyServer.create(settings(schema)
                 .withUser(user)
                 .withProperty(DriverCall.SECRET, secret)
                 .withProperty(TestFiles.PROPERTY, files.searchPath()));
         server.start();
         booted.accept(server);
+        DataSourceSharing sharing = new DataSourceSharing(server.management(), System.getProperty(JAVA_OPTIONS, ""));
+        sharing.shareWithSenders();
         server.management().deploy(ear);
         RepriseClient client = new RepriseClient(server.httpUri(), user.name(), user.password());
         client.awaitReady(READY_TIMEOUT);
@@ -68,17 +71,28 @@ final class ServerEnvironment {
                 DriverCall.remoteDriver(port, secret),
                 files,
                 TestEnvironment.once(() -> RemoteFactory.create(home, port, user)),
-                Map.of(RepriseClient.class, client));
+                Map.of(RepriseClient.class, client),
+                wanted -> {
+                    sharing.revert();
+                    if (wanted == null) {
+                        return null;
+                    }
+                    sharing.shareAs(wanted.name().strip());
+                    return schema.recreate(files, List.of(wanted.sql()));
+                });
     }
 
-    private static ServerSettings settings() {
+    private static ServerSettings settings(ApplicationSchema schema) {
         BrokerDatabase database = BrokerDatabase.embedded(SharedDatabase.newSchema());
         Path folder =
                 Path.of("target", "reprise-server-" + ProcessHandle.current().pid());
         String javaOptions = "-Xms512m -Xmx1g -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "
                 + TestControl.JVM_OPTION + " " + System.getProperty(JAVA_OPTIONS, "");
         return ServerSettings.in(folder)
-                .withConfiguration(ServerConfiguration.replacingArtemis().withAllSubsystems())
+                .withConfiguration(ServerConfiguration.replacingArtemis()
+                        .withAllSubsystems()
+                        .with(schema.datasource()))
+                .withProperty(TestDatabase.COPIES_PROPERTY, schema.copies())
                 .withDatabase(database.url(), database.user(), database.password())
                 .withJavaOptions(javaOptions.strip().split("\\s+"))
                 .withProperty("jboss.https.port", "0")

@@ -11,7 +11,19 @@ import org.jspecify.annotations.Nullable;
  * @param factory creates the connection factory, when a test first opens a connection
  * @param services further objects to inject, by type
  */
-record TestEnvironment(BrokerDriver driver, TestFiles files, Supplier<Object> factory, Map<Class<?>, Object> services) {
+record TestEnvironment(
+        BrokerDriver driver,
+        TestFiles files,
+        Supplier<Object> factory,
+        Map<Class<?>, Object> services,
+        Databases databases) {
+
+    /** Prepares the application's database at the start of each class. */
+    interface Databases {
+        /** Returns null if the class asks for none. */
+        @Nullable
+        TestDatabase prepare(@Nullable SharedDataSource wanted);
+    }
 
     /** Returns a supplier that creates its value once. A failure is repeated, so that a broken start is not tried for every class. */
     static <T> Supplier<T> once(Supplier<T> creation) {

@@ -1,0 +1,4 @@
+CREATE TABLE item (name VARCHAR(40) PRIMARY KEY);
+CREATE TABLE invoice (id VARCHAR(100) PRIMARY KEY, item VARCHAR(40) NOT NULL REFERENCES item (name));
+
+INSERT INTO item VALUES ('tea'), ('coffee');
