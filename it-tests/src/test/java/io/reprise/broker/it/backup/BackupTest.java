@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.it.EmbeddedBroker;
 import io.reprise.broker.it.database.DatabaseDump;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.manual.ManualPage;
+import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
@@ -17,6 +19,7 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.topic.TopicFilter;
 import jakarta.jms.Connection;
+import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
@@ -24,7 +27,6 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.TextMessage;
 import java.nio.file.Path;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -45,11 +47,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @Tag("system")
 class BackupTest {
-    /** This statement and the next are the ones in docs/backup.md. */
-    static final String NEW_ORIGIN_SQL = "UPDATE vpn SET origin_mark = NULL";
-
-    static final String KEEP_ORIGIN_SQL = "UPDATE vpn SET origin_mark ="
-            + " (SELECT CAST(UNIX_TIMESTAMP(ROW_START) * 1000000 AS SIGNED) FROM database_mark)";
+    static final ManualPage PAGE = ManualPage.named("backup.md");
+    static final String REPORT_RESTORE = PAGE.commands("-e 'UPDATE vpn SET origin_mark = NULL");
 
     private static final String RESTORED = "restored";
 
@@ -73,7 +72,6 @@ class BackupTest {
 
     @Test
     void dumpUnderLoadHasAllConfirmedWorkAndNoPartialTransaction() throws Exception {
-        Path dump = folder.resolve("backup.sql");
         BackupLedger ledger = new BackupLedger();
         BackupLedger.LedgerSnapshot before;
         BackupLedger.LedgerSnapshot after;
@@ -82,13 +80,14 @@ class BackupTest {
             try (BackupLoad load = new BackupLoad(original, ledger)) {
                 awaitMore(ledger, 200);
                 before = ledger.snapshot();
-                DatabaseDump.write(server, EmbeddedMariaDb.DATABASE, dump);
+                run(server, EmbeddedMariaDb.DATABASE, PAGE.commands("mariadb-dump"));
                 after = ledger.snapshot();
                 awaitMore(ledger, 50);
             }
         }
 
-        DatabaseDump.load(otherServer, EmbeddedMariaDb.DATABASE, dump);
+        start(otherServer, EmbeddedMariaDb.DATABASE).close(); // leaves tables that the restore must replace
+        run(otherServer, EmbeddedMariaDb.DATABASE, PAGE.commands("< reprise.sql"));
 
         try (EmbeddedBroker restored = start(otherServer, EmbeddedMariaDb.DATABASE)) {
             BackupContent.assertConsistentSnapshot(restored, before, after);
@@ -145,7 +144,7 @@ class BackupTest {
             origin = original.administration().vpn().origin();
         }
 
-        execute("copied", NEW_ORIGIN_SQL);
+        run(server, "copied", REPORT_RESTORE);
 
         try (EmbeddedBroker restarted = start(server, "copied")) {
             assertThat(restarted.administration().vpn().origin()).isNotEqualTo(origin);
@@ -155,19 +154,23 @@ class BackupTest {
     /** This is how to move a database by a dump: the broker is stopped, and the old database is not used again. */
     @Test
     void updatingOriginMarkKeepsOriginOfMovedDatabase() throws Exception {
-        Path dump = folder.resolve("moved.sql");
         execute("CREATE DATABASE moved_from");
-        execute("CREATE DATABASE moved_to");
         long origin;
         try (EmbeddedBroker original = start(server, "moved_from")) {
+            configure(original);
+            publish(original, "waiting");
             origin = original.administration().vpn().origin();
         }
-        DatabaseDump.write(server, "moved_from", dump);
-        DatabaseDump.load(server, "moved_to", dump);
+        run(server, "moved_from", PAGE.commands("mariadb-dump"));
+        run(server, "moved_to", PAGE.commands("< reprise.sql"));
 
-        execute("moved_to", KEEP_ORIGIN_SQL);
+        run(server, "moved_to", PAGE.commands("database_mark"));
 
-        try (EmbeddedBroker moved = start(server, "moved_to")) {
+        try (EmbeddedBroker moved = start(server, "moved_to");
+                JMSContext context = moved.connectionFactory().createContext()) {
+            assertThat(context.createConsumer(context.createQueue(BackupLoad.WORK))
+                            .receiveBody(String.class, 20_000))
+                    .isEqualTo("waiting");
             assertThat(moved.administration().vpn().origin()).isEqualTo(origin);
         }
     }
@@ -207,13 +210,13 @@ class BackupTest {
         return EmbeddedBroker.start(server.jdbcUrl(database), server.user(), server.password());
     }
 
-    private static void execute(String sql) throws SQLException {
-        execute(EmbeddedMariaDb.DATABASE, sql);
+    /** Runs commands of the page on a schema of any name. */
+    private void run(EmbeddedMariaDb target, String schema, String commands) throws Exception {
+        new PageShell(folder).withDatabase(target).run(commands.replaceAll(" reprise(?=\\s)", " " + schema));
     }
 
-    private static void execute(String database, String sql) throws SQLException {
-        try (java.sql.Connection connection =
-                        DriverManager.getConnection(server.jdbcUrl(database), server.user(), server.password());
+    private static void execute(String sql) throws SQLException {
+        try (java.sql.Connection connection = server.connect();
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }

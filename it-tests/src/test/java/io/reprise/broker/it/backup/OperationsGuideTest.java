@@ -28,9 +28,6 @@ class OperationsGuideTest {
         String backup = Files.readString(DOCS.resolve("backup.md"));
 
         assertThat(backup).contains(String.join(" ", DatabaseDump.OPTIONS));
-        assertThat(backup).contains(BackupTest.NEW_ORIGIN_SQL + ";").contains(BackupTest.KEEP_ORIGIN_SQL + ";");
-        assertThat(backup)
-                .contains(ReplicaPromotionTest.RELAY_LOG_APPLIED)
-                .containsIgnoringWhitespaces(String.join(";", ReplicaPromotionTest.PROMOTION_SQL));
+        assertThat(backup).contains(ReplicaPromotionTest.RELAY_LOG_APPLIED);
     }
 }

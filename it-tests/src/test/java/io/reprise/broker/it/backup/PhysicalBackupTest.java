@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.it.EmbeddedBroker;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.database.MariaDbSettings;
+import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.process.FileTree;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.Statement;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -52,18 +51,11 @@ class PhysicalBackupTest {
 
         try (EmbeddedMariaDb server =
                 EmbeddedMariaDb.start(MariaDbSettings.kept(copy).with(SMALL_REDO_LOG))) {
-            requestNewOrigin(server);
+            new PageShell(folder).withDatabase(server).run(BackupTest.REPORT_RESTORE);
             try (EmbeddedBroker restored = BackupTest.start(server, EmbeddedMariaDb.DATABASE)) {
                 assertThat(restored.administration().vpn().origin()).isNotEqualTo(origin);
                 BackupContent.assertConsistentSnapshot(restored, before, after);
             }
-        }
-    }
-
-    private static void requestNewOrigin(EmbeddedMariaDb server) throws Exception {
-        try (Connection connection = server.connect();
-                Statement statement = connection.createStatement()) {
-            statement.execute(BackupTest.NEW_ORIGIN_SQL);
         }
     }
 }

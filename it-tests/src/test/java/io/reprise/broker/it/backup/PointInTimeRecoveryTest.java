@@ -6,17 +6,16 @@ import static org.awaitility.Awaitility.await;
 import io.reprise.broker.it.EmbeddedBroker;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.database.MariaDbSettings;
+import io.reprise.broker.it.manual.ManualPage;
+import io.reprise.broker.it.manual.PageShell;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -31,12 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @Tag("system")
 class PointInTimeRecoveryTest {
-    private static final Path PAGE = Path.of("..", "docs", "point-in-time-recovery.md");
+    private static final ManualPage PAGE = ManualPage.named("point-in-time-recovery.md");
     private static final String TIME_ON_PAGE = "2026-03-14 10:29:00";
 
     /** Points the tools at the test's server, as the option files do on a database host. */
     private static final String TOOLS = """
-            set -euo pipefail
             login="--no-defaults --host=127.0.0.1 --port=$PORT --user=$LOGIN --password=$PASSWORD"
             mariadb() { command mariadb $login "$@"; }
             mariadb-dump() { command mariadb-dump $login "$@"; }
@@ -80,7 +78,7 @@ class PointInTimeRecoveryTest {
         try (BackupLoad load = new BackupLoad(broker, ledger)) {
             BackupTest.awaitMore(ledger, 50);
             String nextFile = "mariadb -e 'FLUSH BINARY LOGS'\n";
-            run(original, "original", nextFile + block("mariadb-dump") + block("--backup") + nextFile);
+            run(original, "original", nextFile + PAGE.commands("mariadb-dump") + PAGE.commands("--backup") + nextFile);
             BackupTest.awaitMore(ledger, 50);
             before = ledger.snapshot();
             stopTime = LocalDateTime.now(ZoneOffset.UTC).withNano(0).plusSeconds(1);
@@ -100,7 +98,7 @@ class PointInTimeRecoveryTest {
         useServerFolder("new-wildfly");
 
         try (EmbeddedMariaDb server = EmbeddedMariaDb.start(settings("loaded"))) {
-            run(server, "loaded", block("< reprise.sql") + rollForward());
+            run(server, "loaded", PAGE.commands("< reprise.sql") + rollForward());
 
             assertRecovered(server);
         }
@@ -111,7 +109,7 @@ class PointInTimeRecoveryTest {
         useServerFolder("wildfly");
         Files.createDirectories(folder.resolve("copied/data"));
 
-        run(original, "copied", block("--copy-back"));
+        run(original, "copied", PAGE.commands("--copy-back"));
         try (EmbeddedMariaDb server = EmbeddedMariaDb.start(settings("copied"))) {
             run(server, "copied", rollForward());
 
@@ -136,36 +134,19 @@ class PointInTimeRecoveryTest {
         return MariaDbSettings.kept(folder.resolve(name)).with("--innodb-log-file-size=32M");
     }
 
-    private static String rollForward() throws IOException {
-        return block(TIME_ON_PAGE)
+    private static String rollForward() {
+        return PAGE.commands(TIME_ON_PAGE)
                 .replace(TIME_ON_PAGE, stopTime.format(DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss")));
     }
 
-    /** Returns the page's only shell block with this text. */
-    private static String block(String text) throws IOException {
-        List<String> blocks = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(PAGE))
-                .results()
-                .map(block -> block.group(1))
-                .filter(block -> block.contains(text))
-                .toList();
-        assertThat(blocks).as(text).hasSize(1);
-        return blocks.get(0);
-    }
-
     private static void run(EmbeddedMariaDb server, String serverFolder, String script) throws Exception {
-        ProcessBuilder shell = new ProcessBuilder("bash", "-c", TOOLS + script)
-                .directory(folder.toFile())
-                .redirectErrorStream(true);
-        shell.environment()
-                .putAll(Map.of(
+        new PageShell(folder)
+                .with(Map.of(
                         "TZ", "UTC",
                         "PORT", Integer.toString(server.port()),
                         "LOGIN", server.user(),
                         "PASSWORD", server.password(),
-                        "DATA", folder.resolve(serverFolder).resolve("data").toString()));
-        Process process = shell.start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as("%s%n%s", script, output).isZero();
+                        "DATA", folder.resolve(serverFolder).resolve("data").toString()))
+                .run(TOOLS + script);
     }
 }

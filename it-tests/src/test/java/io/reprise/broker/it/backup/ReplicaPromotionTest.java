@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.reprise.broker.it.EmbeddedBroker;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.database.MariaDbSettings;
+import io.reprise.broker.it.manual.PageShell;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Queue;
 import java.nio.file.Path;
@@ -25,8 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class ReplicaPromotionTest {
     static final String RELAY_LOG_APPLIED = "has read all relay log";
-    static final List<String> PROMOTION_SQL =
-            List.of("STOP SLAVE", "RESET SLAVE ALL", "SET GLOBAL read_only = OFF", BackupTest.NEW_ORIGIN_SQL);
 
     @TempDir
     private Path folder;
@@ -60,7 +59,7 @@ class ReplicaPromotionTest {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> query(replica, "SHOW SLAVE STATUS", "Slave_SQL_Running_State")
                             .contains(RELAY_LOG_APPLIED));
-            execute(replica, PROMOTION_SQL);
+            new PageShell(folder).withDatabase(replica).run(BackupTest.PAGE.commands("STOP SLAVE"));
 
             try (EmbeddedBroker promoted = BackupTest.start(replica, EmbeddedMariaDb.DATABASE)) {
                 assertThat(promoted.administration().vpn().origin()).isNotEqualTo(origin);

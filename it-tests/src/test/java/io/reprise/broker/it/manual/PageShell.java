@@ -1,0 +1,96 @@
+package io.reprise.broker.it.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.it.database.EmbeddedMariaDb;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Runs the manual's commands in Bash, in one folder. It stops at the first command that fails. */
+public final class PageShell {
+    private final Path folder;
+    private final Map<String, String> environment = new HashMap<>(Map.of("PATH", System.getenv("PATH")));
+
+    public PageShell(Path folder) {
+        this.folder = folder;
+    }
+
+    public PageShell with(Map<String, String> variables) {
+        environment.putAll(variables);
+        return this;
+    }
+
+    public PageShell withPrograms(Path programs) {
+        return with(Map.of("PATH", programs.toAbsolutePath() + ":" + environment.get("PATH")));
+    }
+
+    /** Points the system's MariaDB clients at a server, as the option files do on a database host. */
+    public PageShell withDatabase(EmbeddedMariaDb server) throws IOException {
+        Path tools = Files.createTempDirectory(folder, "tools");
+        wrapDatabaseClients(tools, server);
+        return withPrograms(tools);
+    }
+
+    /** Writes a script for each client into a folder. */
+    public static void wrapDatabaseClients(Path tools, EmbeddedMariaDb server) throws IOException {
+        for (String name : List.of("mariadb", "mariadb-dump")) {
+            Path script = Files.writeString(
+                    tools.resolve(name), """
+                    #!/bin/sh
+                    exec /usr/bin/%s --no-defaults --skip-ssl --host=127.0.0.1 --port=%d --user=%s --password=%s "$@"
+                    """.formatted(name, server.port(), server.user(), server.password()));
+            assertThat(script.toFile().setExecutable(true)).isTrue();
+        }
+    }
+
+    /** Asserts that the script succeeds, and returns its output and errors. */
+    public String run(String script) throws InterruptedException {
+        try (Running shell = start(script)) {
+            assertThat(shell.process().waitFor())
+                    .as(() -> script + "\n" + shell.output())
+                    .isZero();
+            return shell.output();
+        }
+    }
+
+    public Running start(String script) {
+        try {
+            Path log = Files.createTempFile(folder, "shell", ".log");
+            ProcessBuilder shell = new ProcessBuilder("bash", "-euo", "pipefail", "-c", script)
+                    .directory(folder.toFile())
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile());
+            shell.environment().putAll(environment);
+            Process process = shell.start();
+            process.getOutputStream().close();
+            return new Running(process, log);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A started script. Closing it kills its processes. */
+    public record Running(Process process, Path log) implements AutoCloseable {
+        public String output() {
+            try {
+                return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        @Override
+        public void close() {
+            if (process.isAlive()) {
+                process.descendants().forEach(ProcessHandle::destroyForcibly);
+                process.destroyForcibly().onExit().join();
+            }
+        }
+    }
+}
