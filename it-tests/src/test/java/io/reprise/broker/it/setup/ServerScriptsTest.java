@@ -39,7 +39,10 @@ class ServerScriptsTest {
         changed.add("/system-property=reprise.upgrade.hold");
         // One loop removes the properties that a server may lack.
         assertThat(undone.remove("/system-property=$reprise_property")).isTrue();
-        changed.removeIf(resource -> resource.matches("/system-property=reprise.(factory..*|artemis.redirectBeans)"));
+        changed.removeIf(resource -> resource.matches(
+                "/system-property=reprise.(factory..*|setup..*|jndi..*managed|artemis.redirectBeans)"));
+        // The setup script reaches the stock factories through its loops.
+        undone.removeIf(resource -> resource.matches(".*factory=(activemq-ra|InVmConnectionFactory)"));
         assertThat(undone).isNotEmpty().isEqualTo(changed);
     }
 

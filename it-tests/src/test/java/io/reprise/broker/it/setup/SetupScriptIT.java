@@ -223,9 +223,50 @@ class SetupScriptIT {
     }
 
     @Test
-    void refusesAConfigurationThatUndoCouldNotRestore() throws Exception {
-        editConfiguration("entries=\"java:/JmsXA ", "entries=\"java:/OwnName ");
-        assertRefused("reprise-setup.cli", "Refused: replace mode needs the stock JNDI names");
+    void changedDefaultsAndMissingPartsAreAcceptedAndRestored() throws Exception {
+        ShippedServer.removeFromConfiguration("<https-listener [^>]*>|<connection-factory name=\"InVm[^>]*>");
+        editConfiguration("java:/JmsXA java:jboss/DefaultJMSConnectionFactory", "java:/Own");
+        editConfiguration("java:jboss/DefaultJMSConnectionFactory", "java:/Own");
+        editConfiguration("${ejb.resource-adapter-name:activemq-ra.rar}", "activemq-ra");
+        editConfiguration("mdb-strict-max-pool", "own-pool");
+
+        assertThat(setUpAndUndo("keeps its own default-mdb-instance-pool"))
+                .contains(
+                        "jms-connection-factory=\"java:jboss/DefaultJMSConnectionFactory\"",
+                        "resource-adapter-name=\"broker-ear.ear#")
+                .doesNotContain("reprise.jndi.managed", "reprise.jndi.unmanaged", "reprise-mdb-pool");
+    }
+
+    @Test
+    @Tag("campaign")
+    void serverWithoutArtemisGetsTheStandardNamesAndKeepsItsOwnAdapter() throws Exception {
+        ShippedServer.removeFromConfiguration(
+                "(?s)\\s*<server name=\"default\">.*?</server>\\s*| jms-connection-factory=\"[^\"]*\"");
+        editConfiguration("></subsystem>", "/>");
+        editConfiguration("${ejb.resource-adapter-name:activemq-ra.rar}", "wmq.jmsra.rar");
+
+        assertThat(setUpAndUndo("keeps its own default resource adapter"))
+                .contains("reprise.jndi.managed", "reprise.jndi.unmanaged", "jms-connection-factory=", "wmq.jmsra.rar")
+                .doesNotContain("broker-rar.rar");
+    }
+
+    /** Returns the configuration as it was between the two scripts. */
+    private String setUpAndUndo(String warning) throws IOException {
+        List<String> before = server.configuration();
+        ProgramResult result = installation.offline("reprise-setup.cli");
+        result.assertSuccess();
+        assertThat(result.output()).contains(warning);
+        String installed = String.join("\n", server.configuration());
+        installation.offline("reprise-undo.cli").assertSuccess();
+        assertThat(server.configuration()).containsExactlyInAnyOrderElementsOf(before);
+        return installed;
+    }
+
+    @Test
+    void refusesARemoteArtemisAndASmallRequestLimit() throws Exception {
+        editConfiguration("connectors=\"in-vm\" transaction", "connectors=\"http-connector\" transaction");
+        editConfiguration("socket-binding=\"http\" endpoint", "socket-binding=\"mail-smtp\" endpoint");
+        assertRefused("reprise-setup.cli", "Refused: activemq-ra connects to a remote Artemis");
 
         editConfiguration("<http-listener ", "<http-listener max-post-size=\"9000000\" ");
         assertRefused("reprise-setup.cli", "Refused: the listener 'default' of HTTP has a max-post-size of its own");

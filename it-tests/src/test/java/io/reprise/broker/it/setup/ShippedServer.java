@@ -71,6 +71,7 @@ public final class ShippedServer implements AutoCloseable {
                 }
             }
         }
+        new WildFlyHome(shipped).copyFullProfileTo(HOME.resolve("standalone"));
         return new ShippedServer(HOME, javaHome);
     }
 
@@ -87,6 +88,7 @@ public final class ShippedServer implements AutoCloseable {
         Files.copy(shipped.resolve("jboss-modules.jar"), home.resolve("jboss-modules.jar"));
         Files.createSymbolicLink(
                 home.resolve("modules"), shipped.resolve("modules").toAbsolutePath());
+        WildFlyHome.fromBuild().copyFullProfileTo(home.resolve("standalone"));
         return new ShippedServer(home, Path.of(System.getProperty("java.home")));
     }
 
@@ -106,6 +108,12 @@ public final class ShippedServer implements AutoCloseable {
         Path file = HOME.resolve("standalone/configuration/standalone-full.xml");
         assertThat(file).content().contains(text);
         Files.writeString(file, Files.readString(file).replace(text, replacement));
+    }
+
+    static void removeFromConfiguration(String regex) throws IOException {
+        Path file = HOME.resolve("standalone/configuration/standalone-full.xml");
+        assertThat(file).content().containsPattern(regex);
+        Files.writeString(file, Files.readString(file).replaceAll(regex, ""));
     }
 
     /** Opens a management connection, which the caller closes. */

@@ -34,7 +34,7 @@ class SupportedServersIT {
                     installation.online("reprise-cluster.cli", "-Dreprise.cluster.members=127.0.0.1[7900]");
 
             assertThat(cluster.status()).isNotZero();
-            assertThat(cluster.output()).contains("Refused: a Reprise cluster needs WildFly 39");
+            assertThat(cluster.output()).contains("Refused: a Reprise cluster needs the protocol NAKACK4");
         }
     }
 

@@ -69,6 +69,7 @@ public final class BaseDirectoryCache {
         Path unfinished = folder.resolveSibling(folder.getFileName() + ".unfinished");
         FileTree.delete(unfinished);
         FileTree.copy(home.standalone(), unfinished);
+        home.copyFullProfileTo(unfinished);
         Path scriptFile = Files.writeString(unfinished.resolve("configure.cli"), script);
         ChildProcess cli = ChildProcess.start(new ProcessSpec(
                 "jboss-cli",

@@ -18,16 +18,39 @@ public final class SetupScript {
 
     private static final Pattern ARGUMENT = Pattern.compile("([a-z-]+)=(?:\"([^\"]*)\"|([^,]*))(?:, |$)");
 
+    /** The conditional commands that apply to a stock server: in both modes, and in replace mode. */
+    private static final String STOCK_SETTINGS = "max-post-size|reprise-mdb-pool|=ejb.resource-adapter-name";
+
+    private static final String STOCK_NAMES = "reprise.jndi.(un)?managed|http-acceptor";
+
     private final List<String> commands;
     private final List<String> replaceCommands;
 
     private SetupScript(List<String> lines) {
-        Stream<String> limits = lines.stream().filter(line -> line.contains(":write-attribute(name=max-post-size"));
         List<String> common = lines.subList(lines.lastIndexOf("batch reprise") + 1, lines.indexOf("run-batch"));
-        this.commands = Stream.concat(limits, common.stream()).toList();
+        this.commands = Stream.concat(operations(lines, STOCK_SETTINGS), common.stream())
+                .toList();
         List<String> local = lines.subList(lines.indexOf("batch") + 1, lines.indexOf("holdback-batch reprise"));
-        Stream<String> remote = lines.stream().filter(line -> line.startsWith("/") && line.contains("http-acceptor"));
-        this.replaceCommands = Stream.concat(local.stream(), remote).toList();
+        this.replaceCommands = Stream.of(
+                        renaming(lines, "pooled-connection-factory", "activemq-ra", "java:/ArtemisXA"),
+                        renaming(
+                                lines, "connection-factory", "InVmConnectionFactory", "java:/ArtemisConnectionFactory"),
+                        local.stream(),
+                        operations(lines, STOCK_NAMES))
+                .flatMap(part -> part)
+                .toList();
+    }
+
+    private static Stream<String> operations(List<String> lines, String regex) {
+        return lines.stream()
+                .filter(line -> line.startsWith("/"))
+                .filter(Pattern.compile(regex).asPredicate());
+    }
+
+    /** Returns the command with which the script's loop gives one factory another JNDI name. */
+    private static Stream<String> renaming(List<String> lines, String type, String factory, String jndiName) {
+        return operations(lines, "/" + type + "=\\$reprise_name")
+                .map(line -> line.replace("$reprise_name", factory).replace("$reprise_moved", '"' + jndiName + '"'));
     }
 
     /** Reads the script from the class path. */
@@ -47,7 +70,7 @@ public final class SetupScript {
 
     /** Returns the script's batch without the deployment of the driver, which the kit installs as a module. */
     List<String> commands() {
-        return commands.stream().filter(line -> !line.startsWith("deploy ")).toList();
+        return commands;
     }
 
     /**

@@ -1,7 +1,9 @@
 package io.reprise.broker.it.server;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,16 @@ public record WildFlyHome(Path folder) {
             throw new ServerFailure("WildFly's location is not set. Give its folder with -D" + PROPERTY + "=…");
         }
         return new WildFlyHome(Path.of(location));
+    }
+
+    /** Gives a base directory the full profile with an embedded Artemis, which WildFly Preview ships only as an example. */
+    public void copyFullProfileTo(Path baseDirectory) throws IOException {
+        Path example = folder.resolve("docs/examples/configs/standalone-activemq-embedded.xml");
+        Path profile = Path.of("configuration", ServerConfiguration.FILE);
+        Files.copy(
+                Files.exists(example) ? example : standalone().resolve(profile),
+                baseDirectory.resolve(profile),
+                StandardCopyOption.REPLACE_EXISTING);
     }
 
     Path standalone() {
