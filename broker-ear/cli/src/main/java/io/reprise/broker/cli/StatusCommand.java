@@ -99,5 +99,24 @@ record StatusCommand(Session session) implements Callable<Integer> {
                     .column("Link", "subjectUri")
                     .describe(alarm, terminal);
         }
+        describeAcceptors(Fields.text(status, "artemisAcceptors"), terminal);
+    }
+
+    private static void describeAcceptors(String addresses, Terminal terminal) {
+        if (addresses.isEmpty()) {
+            return;
+        }
+        terminal.line("");
+        if (addresses.equals("unknown")) {
+            terminal.line("Artemis's acceptors cannot be read. See the security checklist in docs/installation.md.");
+            return;
+        }
+        terminal.line("Artemis still accepts network connections on this server. Its version 2.44, in WildFly 39, has");
+        terminal.line("vulnerabilities that need no login (CVE-2026-57967, CVE-2026-27446). If no client or cluster");
+        terminal.line("needs these acceptors, close them in jboss-cli.sh:");
+        for (String address : addresses.split(",", -1)) {
+            terminal.line("  " + address + ":remove");
+        }
+        terminal.line("  reload");
     }
 }

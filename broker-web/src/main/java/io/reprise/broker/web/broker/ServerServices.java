@@ -58,6 +58,12 @@ public final class ServerServices implements ServiceActivator {
         return service == null ? null : service.getValue();
     }
 
+    /** Returns the names of all services; none outside WildFly. */
+    public static List<ServiceName> names() {
+        ServiceRegistry services = registry;
+        return services == null ? List.of() : services.getServiceNames();
+    }
+
     /** Returns the object that implements a running service, or null. */
     @SuppressWarnings("deprecation")
     static @Nullable Object implementation(String name) {

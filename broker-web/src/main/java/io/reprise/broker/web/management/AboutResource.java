@@ -1,6 +1,7 @@
 package io.reprise.broker.web.management;
 
 import io.reprise.broker.model.build.BuildInfo;
+import io.reprise.broker.web.artemis.ArtemisAcceptors;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
@@ -34,9 +35,10 @@ public final class AboutResource extends EngineResource {
             "commit",
             BuildInfo.current().commit()));
 
+    private static final String ACCEPTORS = "artemisAcceptors";
     private static final String ABOUT = "{api:config|monitor|action}/about";
 
-    static final Columns BUILD_COLUMNS = Columns.none().andTypesOf(BUILD);
+    static final Columns BUILD_COLUMNS = Columns.none().andTypesOf(BUILD).and(ACCEPTORS, String.class);
     static final Columns API_COLUMNS = Columns.none().andTypesOf(API);
     static final Columns USER_COLUMNS =
             Columns.none().and("username", String.class).and("globalAccessLevel", String.class);
@@ -55,7 +57,9 @@ public final class AboutResource extends EngineResource {
     @Path(ABOUT)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response index(@BeanParam VpnCall call, @PathParam("api") String api) {
-        return respond(call, BUILD_COLUMNS, BUILD, call.semp().links(List.of("api", "user"), api, "about"));
+        Map<String, Object> about = new TreeMap<>(BUILD);
+        about.put(ACCEPTORS, ArtemisAcceptors.describe());
+        return respond(call, BUILD_COLUMNS, about, call.semp().links(List.of("api", "user"), api, "about"));
     }
 
     @GET

@@ -7,6 +7,7 @@ import io.reprise.broker.it.adapter.probe.ArtemisApplication;
 import io.reprise.broker.it.adapter.probe.LegacyInvalid;
 import io.reprise.broker.it.adapter.probe.LegacyReader;
 import io.reprise.broker.it.adapter.probe.LegacyWorker;
+import io.reprise.broker.it.cli.Cli;
 import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.RepriseClient;
@@ -49,6 +50,19 @@ class BesideArtemisIT {
     @AfterAll
     static void stop() {
         server.close();
+    }
+
+    @Test
+    void statusNamesTheOpenAcceptorsOfArtemis() {
+        Cli cli = new Cli()
+                .with("REPRISE_URL", server.httpUri().toString())
+                .with("REPRISE_USER", SuiteUsers.SUITE.name())
+                .with("REPRISE_PASSWORD", SuiteUsers.SUITE.password());
+
+        assertThat(cli.run("status").out().lines().filter(line -> line.endsWith(":remove")))
+                .containsExactly(
+                        "  /subsystem=messaging-activemq/server=default/http-acceptor=http-acceptor:remove",
+                        "  /subsystem=messaging-activemq/server=default/http-acceptor=http-acceptor-throughput:remove");
     }
 
     @Test

@@ -1,0 +1,58 @@
+package io.reprise.broker.web.artemis;
+
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.web.broker.ServerServices;
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jboss.msc.service.ServiceName;
+
+/**
+ * Finds the network acceptors of the Artemis in this server. It asks the running Artemis, because an acceptor that was removed from the
+ * management model stays open until the next reload.
+ */
+public final class ArtemisAcceptors {
+    private static final System.Logger LOG = SafeLogger.of(ArtemisAcceptors.class);
+
+    private ArtemisAcceptors() {}
+
+    /** Returns their management addresses, separated by commas, or {@code unknown} if Artemis's classes are not as expected. */
+    public static String describe() {
+        Set<String> addresses = new TreeSet<>();
+        try {
+            for (ServiceName name : ServerServices.names()) {
+                if (name.getSimpleName().equals("manager")
+                        && name.getCanonicalName().matches(".*activemq.*[.]jms[.]manager")) {
+                    collect(name.getParent().getParent(), addresses);
+                }
+            }
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            LOG.log(System.Logger.Level.DEBUG, "Cannot read Artemis's acceptors", e);
+            return "unknown";
+        }
+        return String.join(",", addresses);
+    }
+
+    private static void collect(ServiceName service, Set<String> addresses) throws ReflectiveOperationException {
+        Object value = ServerServices.find(service.getCanonicalName());
+        if (value == null) {
+            return;
+        }
+        Object server = value.getClass().getName().startsWith("org.wildfly.") ? get(value, "getDelegate") : value;
+        for (Object acceptor : (Collection<?>) get(get(server, "getConfiguration"), "getAcceptorConfigurations")) {
+            if (!get(acceptor, "getFactoryClassName").toString().endsWith("InVMAcceptorFactory")) {
+                boolean http = ((Map<?, ?>) get(acceptor, "getParams")).containsKey("httpUpgradeEnabled");
+                addresses.add("/subsystem=messaging-activemq/server=" + service.getSimpleName()
+                        + (http ? "/http-acceptor=" : "/remote-acceptor=") + get(acceptor, "getName"));
+            }
+        }
+    }
+
+    private static Object get(Object owner, String getter) throws ReflectiveOperationException {
+        Method method = owner.getClass().getMethod(getter);
+        method.trySetAccessible();
+        return method.invoke(owner);
+    }
+}
