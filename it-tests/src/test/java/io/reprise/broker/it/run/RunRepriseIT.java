@@ -8,6 +8,7 @@ import io.reprise.broker.it.portable.RemoteProgram;
 import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.process.JavaProcess;
+import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.suite.TestSchema;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -22,6 +23,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,7 +53,8 @@ class RunRepriseIT {
         assertQuiet(first.outputLines());
         assertThat(first.outputLines()).noneMatch(line -> line.contains("earlier runs"));
 
-        JavaProcess second = start(DATA.resolve("twice"), "-Drun.verbose");
+        int managementPort = FreePort.any();
+        JavaProcess second = start(DATA.resolve("twice"), "-Drun.verbose", "-Drun.management.port=" + managementPort);
         String mosquittoSub = second.awaitLine("  prices      ");
         second.awaitLine("Press Ctrl-C to stop.");
         Process prices = new ProcessBuilder("sh", "-c", mosquittoSub + " -C 5 -W 60")
@@ -59,6 +64,7 @@ class RunRepriseIT {
         try {
             assertAcceptsUnescapedUrls(second.outputLines());
             assertServesARemoteClient(second.outputLines());
+            assertDeploysPlainPersistenceUnit(managementPort);
         } finally {
             interrupt(second);
         }
@@ -114,6 +120,19 @@ class RunRepriseIT {
         String hint = output.get(output.size() - 1);
         assertThat(Path.of(hint.replaceFirst(".*PATH=\"\\$PATH:(.*)\"", "$1"), "reprise"))
                 .isExecutable();
+    }
+
+    /** The unit uses the default datasource and WildFly's default second-level cache. */
+    private static void assertDeploysPlainPersistenceUnit(int managementPort) {
+        try (ServerManagement management = ServerManagement.connect(managementPort)) {
+            management.deploy(ShrinkWrap.create(WebArchive.class, "plain.war")
+                    .addAsResource(new StringAsset("""
+                    <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+                      <persistence-unit name="plain"/>
+                    </persistence>
+                    """), "META-INF/persistence.xml"));
+            assertThat(management.isDeployed("plain.war")).isTrue();
+        }
     }
 
     private static void assertServesARemoteClient(List<String> output) throws Exception {

@@ -207,7 +207,9 @@ final class DemonstrationStack {
                 access.user(),
                 access.password());
         return ServerSettings.in(options.data().resolve(folder))
-                .withConfiguration(ServerConfiguration.replacingArtemis().with(earthquakes))
+                .withConfiguration(ServerConfiguration.replacingArtemis()
+                        .withAllSubsystems()
+                        .with(earthquakes))
                 .withData(options.data().resolve(folder + "-data"), transactionNodeId)
                 .withJavaOptions(options.serverOptions())
                 .withDatabase(access.url(), access.user(), access.password())
