@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * takes the password on its command line.
  */
 record Administrator(WildFly wildFly, String name, String password) {
+    static final String DEFAULT_NAME = "admin";
     static final List<String> ROLES = List.of("reprise-admin", "reprise-client");
     private static final String USERS_FILE = "application-users.properties";
     private static final String ROLES_FILE = "application-roles.properties";
@@ -25,6 +26,15 @@ record Administrator(WildFly wildFly, String name, String password) {
         if (!name.matches("[\\w.@-]+")) {
             throw ExitCode.USAGE.failure("The user's name may contain only A-Z, a-z, 0-9 and _.@-");
         }
+    }
+
+    /** Returns the user for an upgrade that names none: the only administrator, so that it adds no second one, or else {@code admin}. */
+    static String existingName(WildFly wildFly) throws IOException {
+        Properties roles = load(wildFly, ROLES_FILE);
+        List<String> names = roles.stringPropertyNames().stream()
+                .filter(user -> roles.getProperty(user).contains(ROLES.get(0)))
+                .toList();
+        return names.size() == 1 ? names.get(0) : DEFAULT_NAME;
     }
 
     /** Returns whether the user exists with the roles. An existing user's password is never replaced. */
@@ -60,9 +70,13 @@ record Administrator(WildFly wildFly, String name, String password) {
     }
 
     private String read(String file) throws IOException {
+        return load(wildFly, file).getProperty(name, "").strip();
+    }
+
+    private static Properties load(WildFly wildFly, String file) throws IOException {
         Properties values = new Properties();
         values.load(new StringReader(Files.readString(wildFly.configuration(file))));
-        return values.getProperty(name, "").strip();
+        return values;
     }
 
     private void write(String file, String value) throws IOException {

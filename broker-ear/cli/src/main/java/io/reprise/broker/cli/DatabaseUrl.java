@@ -39,6 +39,15 @@ record DatabaseUrl(String server, String database, List<String> given) {
         return new DatabaseUrl("jdbc:mariadb:" + url.group(1) + "/", url.group(2), split(url.group(3)));
     }
 
+    /** Parses the URL of an existing datasource; empty if it has a form that {@code --db-url} would refuse. */
+    static Optional<DatabaseUrl> stored(String text) {
+        try {
+            return Optional.of(parse(text));
+        } catch (CommandFailure otherForm) {
+            return Optional.empty();
+        }
+    }
+
     private static List<String> split(@Nullable String options) {
         return Stream.of(Objects.toString(options, "").split("&", -1))
                 .filter(option -> !option.isEmpty())

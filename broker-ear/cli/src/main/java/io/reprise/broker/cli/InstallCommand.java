@@ -2,7 +2,9 @@ package io.reprise.broker.cli;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,29 +20,12 @@ import picocli.CommandLine.Option;
 final class InstallCommand implements Runnable {
     static final String PASSWORD_VARIABLE = "REPRISE_DB_PASSWORD";
     private static final String END_OF_CHECKS = "# A dry run ends here.";
-    private static final String DRIVER = "mariadb-java-client.jar";
 
     @Mixin
     private final ServerTarget target;
 
-    @Option(
-            names = "--db-url",
-            required = true,
-            paramLabel = "URL",
-            description = "Such as jdbc:mariadb://localhost:3306/reprise. A missing database is created.")
-    private String databaseUrl = "";
-
-    @Option(
-            names = "--db-user",
-            paramLabel = "NAME",
-            description = "Default: reprise. The password comes from " + PASSWORD_VARIABLE + " or a prompt.")
-    private String databaseUser = "reprise";
-
-    @Option(
-            names = "--db-password-from-env",
-            description =
-                    "Keep the password out of the configuration. The server then needs " + PASSWORD_VARIABLE + ".")
-    private boolean passwordFromEnvironment;
+    @Mixin
+    private final DatasourceOptions datasource;
 
     @Option(
             names = "--mode",
@@ -48,8 +33,8 @@ final class InstallCommand implements Runnable {
             description = "replace (the default) takes Artemis's place; coexist leaves it its connection factories.")
     private @Nullable String mode;
 
-    @Option(names = "--driver", paramLabel = "JAR", description = "MariaDB Connector/J. Default: the bundled one.")
-    private @Nullable Path driver;
+    @Option(names = "--keep-on-failure", description = "Do not remove a first installation that fails its check.")
+    private boolean keepOnFailure;
 
     @Option(
             names = "--hold-format-level",
@@ -61,6 +46,7 @@ final class InstallCommand implements Runnable {
     InstallCommand(Session session) {
         this.session = session;
         this.target = new ServerTarget(session);
+        this.datasource = new DatasourceOptions(session, target);
     }
 
     @Override
@@ -68,116 +54,95 @@ final class InstallCommand implements Runnable {
         if (mode != null && !mode.matches("replace|coexist")) {
             throw ExitCode.USAGE.failure("--mode must be replace or coexist.");
         }
-        DatabaseUrl url = DatabaseUrl.parse(databaseUrl);
-        WildFly wildFly = target.wildFly();
-        Path jar = driver == null ? Distribution.file("lib/" + DRIVER) : driver;
-        var database = new DatabaseSetup(target, url, databaseUser, databasePassword(), jar);
-        String name = session.namedUser().orElse("admin");
-        var administrator =
-                new Administrator(wildFly, name, session.password("REPRISE_PASSWORD", "Password of the user " + name));
-        target.inspectAnd(state -> install(state, database, administrator));
+        target.inspectAnd(this::install);
     }
 
-    private String databasePassword() {
-        String password = session.password(PASSWORD_VARIABLE, "Password of the database user " + databaseUser);
-        if (password.contains("${") && !passwordFromEnvironment) {
-            throw ExitCode.USAGE.failure("WildFly would expand ${ in the password. Add --db-password-from-env.");
-        }
-        return password;
-    }
-
-    private void install(ServerState state, DatabaseSetup database, Administrator administrator)
-            throws IOException, InterruptedException {
-        requireCompatible(state, database);
+    private void install(ServerState state) throws IOException, InterruptedException {
+        requireCompatible(state);
+        Optional<DatabaseSetup> database = datasource.resolve(state);
+        Administrator administrator = administrator(state);
         Path ear = Distribution.file(ServerState.EAR);
         boolean deployed = state.brokerDigest().equals(Distribution.digest(ear));
+        String change = deployed ? "" : describeDeployment(state, ear);
         boolean hasUser = administrator.isComplete();
-        boolean hasDatabase = database.check();
-        confirm(state, deployed);
-
-        if (!hasDatabase && target.begin("Database", "create " + database.url().database())) {
-            database.create();
+        if (database.isEmpty()) {
+            target.report("Database", "is not checked, because only the server can resolve the datasource's values");
         }
-        configure(state, database, deployed, ear);
+        boolean lacksDatabase = database.isPresent() && !database.get().check();
+        confirm(state, change);
+
+        if (lacksDatabase
+                && target.begin("Database", "create " + database.get().url().database())) {
+            database.get().create();
+        }
+        try {
+            configure(state, database, change, ear);
+            addUser(administrator, hasUser);
+            check(state, database, administrator);
+        } catch (CommandFailure failure) {
+            throw state.isSetUp() || state.hasBroker() ? failure : undoFirstInstallation(failure);
+        }
+    }
+
+    private void requireCompatible(ServerState state) {
+        if (!state.hasMessaging()) {
+            throw ExitCode.USAGE.failure(
+                    target.configurationFile()
+                            + " has no messaging subsystem. Use standalone-full.xml, or provision the Galleon layer embedded-activemq.");
+        }
+        if (state.isSetUp()) {
+            DatasourceOptions.requireSame("mode", state.mode(), mode);
+        }
+    }
+
+    private Administrator administrator(ServerState state) throws IOException {
+        String name = session.namedUser()
+                .orElse(state.isSetUp() ? Administrator.existingName(target.wildFly()) : Administrator.DEFAULT_NAME);
+        return new Administrator(
+                target.wildFly(), name, session.password("REPRISE_PASSWORD", "Password of the user " + name));
+    }
+
+    private static String describeDeployment(ServerState state, Path ear) throws IOException {
+        String version = new DeployedContent(ServerState.EAR, ear, true).brokerVersion();
+        return state.hasBroker()
+                ? "upgrade from " + state.broker().brokerVersion() + " to " + version
+                : "deploy " + version;
+    }
+
+    private void addUser(Administrator administrator, boolean hasUser) throws IOException {
         String roles = " with the roles " + String.join(" and ", Administrator.ROLES);
         if (hasUser) {
             target.report("User", administrator.name() + " exists" + roles);
         } else if (target.begin("User", "add " + administrator.name() + roles)) {
             administrator.add();
         }
-        if (state.isClusterNode() && target.runningAt().isEmpty()) {
-            // A node starts only with its own transaction node identifier, which is on its usual command line.
-            target.report("Check", "skipped on a stopped cluster node. Start it as usual, and run this command again");
-        } else {
-            check(database, administrator);
-        }
     }
 
-    private void requireCompatible(ServerState state, DatabaseSetup database) throws IOException {
-        if (!state.hasMessaging()) {
-            throw ExitCode.USAGE.failure(
-                    target.configurationFile() + " has no messaging subsystem. Use standalone-full.xml.");
+    /** In replace mode no application starts without the broker, so one that does not work must not stay. */
+    private CommandFailure undoFirstInstallation(CommandFailure failure) throws IOException, InterruptedException {
+        ServerState state = target.readState();
+        if (keepOnFailure || !state.isSetUp() || RoundTrip.showsWorkingBroker(failure)) {
+            return failure;
         }
-        if (state.isSetUp()) {
-            requireSame("mode", state.mode(), mode == null ? state.mode() : mode);
-            requireSameDatasource(state, database);
-            compareDriver(state, database);
+        try {
+            new Removal(target, state).run(Dependents.find(state));
+        } catch (CommandFailure second) {
+            return failure.followedBy("Run 'reprise server uninstall', because the installation could not be undone: "
+                    + second.getMessage());
         }
+        return failure.followedBy("The installation was undone; --keep-on-failure leaves it in place.");
     }
 
-    /** A second run does not change the datasource, so it must not seem to apply an option such as {@code sslMode}. */
-    private void requireSameDatasource(ServerState state, DatabaseSetup database) {
-        String url = state.databaseUrl();
-        requireSame("database", url.split("\\?", 2)[0], database.url().withoutOptions());
-        database.url()
-                .optionMissingFrom(url)
-                .filter(option -> !url.contains("${"))
-                .ifPresent(option -> {
-                    throw conflict("another value of the URL's option " + option);
-                });
-        requireSame("database user", state.credential("user-name"), databaseUser);
-        String stored = state.credential("password");
-        if (!stored.isEmpty() && !stored.contains("${") && !stored.equals(storedPassword(database))) {
-            throw conflict(
-                    passwordFromEnvironment
-                            ? "the database password in its configuration"
-                            : "another database password");
-        }
-    }
-
-    private void compareDriver(ServerState state, DatabaseSetup database) throws IOException {
-        if (state.driverDigest().equals(Distribution.digest(database.driverJar()))) {
-            return;
-        }
-        if (driver != null) {
-            throw conflict("another driver than " + driver);
-        }
-        target.report("Warning", "the server keeps its driver, which is not the bundled one");
-    }
-
-    /** An expression cannot be compared here. */
-    private static void requireSame(String setting, String installed, String requested) {
-        if (!installed.isEmpty() && !installed.contains("${") && !installed.equals(requested)) {
-            throw conflict("the " + setting + " " + installed + ", not " + requested);
-        }
-    }
-
-    private static CommandFailure conflict(String difference) {
-        return ExitCode.FAILED.failure(
-                "The server is set up with " + difference + ". To change that, run 'reprise server uninstall' first.");
-    }
-
-    private String storedPassword(DatabaseSetup database) {
-        return passwordFromEnvironment ? "${env." + PASSWORD_VARIABLE + "}" : database.password();
-    }
-
-    private void confirm(ServerState state, boolean deployed) {
+    /** @param change the deployment or upgrade of the broker; empty if this build is deployed */
+    private void confirm(ServerState state, String change) {
+        boolean deployed = change.isEmpty();
         if (target.isDryRun()) {
             return;
         }
         if (state.hasBroker() && !deployed) {
             boolean held = holdFormatLevel || state.isClusterNode() || Boolean.parseBoolean(state.hold());
-            session.confirm("The deployed broker will be replaced, and may migrate its database. Take a backup first."
+            session.confirm("The deployed broker will be replaced. The " + change
+                    + " may migrate its database. Take a backup first."
                     + (held ? "" : " To keep a way back, add --hold-format-level."));
         } else if (state.hasApplications() && target.runningAt().isEmpty()) {
             if (!state.isClusterNode()) {
@@ -189,7 +154,7 @@ final class InstallCommand implements Runnable {
     }
 
     /** Uses one run of WildFly's CLI, which stops at the first command that fails. A dry run has only the script's checks. */
-    private void configure(ServerState state, DatabaseSetup database, boolean deployed, Path ear)
+    private void configure(ServerState state, Optional<DatabaseSetup> database, String change, Path ear)
             throws IOException, InterruptedException {
         StringBuilder commands = new StringBuilder();
         String chosenMode = mode == null ? "replace" : mode;
@@ -206,21 +171,18 @@ final class InstallCommand implements Runnable {
         if (needsReload && target.begin("Server", "reload")) {
             commands.append("reload\n");
         }
-        if (deployed) {
+        if (change.isEmpty()) {
             target.report("Broker", "is deployed");
-        } else if (target.begin("Broker", (state.hasBroker() ? "upgrade to " : "deploy ") + ear)) {
+        } else if (target.begin("Broker", change)) {
             commands.append("deploy " + ServerState.EAR + (state.hasBroker() ? " --force --enabled\n" : "\n"));
         }
         if (!commands.isEmpty()) {
+            Map<String, String> values = new HashMap<>(Map.of("reprise.mode", chosenMode));
+            database.map(datasource::scriptValues).ifPresent(values::putAll);
             target.execute(
                     commands.toString(),
-                    Map.of(
-                            "reprise.mode", chosenMode,
-                            "reprise.db.url", database.url().complete(),
-                            "reprise.db.user", databaseUser,
-                            "reprise.db.password", storedPassword(database),
-                            "reprise.db.driver", DRIVER),
-                    Map.of(DRIVER, database.driverJar(), ServerState.EAR, ear));
+                    values,
+                    Map.of(DatasourceOptions.DRIVER, datasource.driverJar(), ServerState.EAR, ear));
         }
     }
 
@@ -235,8 +197,18 @@ final class InstallCommand implements Runnable {
         return "";
     }
 
-    private void check(DatabaseSetup database, Administrator administrator) throws IOException, InterruptedException {
+    private void check(ServerState state, Optional<DatabaseSetup> database, Administrator administrator)
+            throws IOException, InterruptedException {
         String address = target.runningAt().orElse(null);
+        if (state.isClusterNode() && address == null) {
+            // A node starts only with its own transaction node identifier, which is on its usual command line.
+            target.report("Check", "skipped on a stopped cluster node. Start it as usual, and run this command again");
+            return;
+        }
+        if (!state.hasHttpListener()) {
+            target.report("Check", "skipped on a server without an HTTP listener. Run 'reprise status' over HTTPS");
+            return;
+        }
         if (!target.begin(
                 "Check", address == null ? "start the server, send a message, and stop it" : "send a message")) {
             return;
@@ -246,7 +218,8 @@ final class InstallCommand implements Runnable {
             target.report("Installed", "the console is at http://" + address + "/reprise/console/");
             return;
         }
-        try (var server = new TrialStart(target.wildFly(), target.configurationFile(), database.password())) {
+        try (var server =
+                new TrialStart(target.wildFly(), target.configurationFile(), database.map(DatabaseSetup::password))) {
             roundTrip(server.awaitAddress(), administrator);
         }
         target.report(

@@ -22,6 +22,12 @@ record RoundTrip(BrokerHttp http, String vpn) {
         }
     }
 
+    /** Whether the check failed although the broker works: it rejected the login, or stands by for another server. */
+    static boolean showsWorkingBroker(CommandFailure failure) {
+        return failure.exitCode() == ExitCode.DENIED
+                || String.valueOf(failure.getMessage()).contains("is owned by");
+    }
+
     /** A replay log would keep the message, and its export could not be published once the queue is gone. */
     private void useOwnVpn() {
         Semp own =

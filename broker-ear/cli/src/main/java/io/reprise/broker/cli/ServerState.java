@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -16,10 +18,10 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /** What a server's configuration file says about Reprise. A running server keeps the file up to date. */
-record ServerState(Document file, List<String> scannedDeployments) {
+record ServerState(WildFly wildFly, Document file, List<String> scannedDeployments) {
     static final String EAR = "broker-ear.ear";
     static final String HOLD = "reprise.upgrade.hold";
-    private static final String DRIVER = "reprise-mariadb-driver.jar";
+    static final String DRIVER = "reprise-mariadb-driver.jar";
     private static final String DATASOURCE = "//datasource[@pool-name='RepriseDS']";
     private static final String DEPLOYMENT = "/server/deployments/deployment";
 
@@ -33,7 +35,7 @@ record ServerState(Document file, List<String> scannedDeployments) {
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
             DocumentBuilder parser = factory.newDocumentBuilder();
             parser.setErrorHandler(new DefaultHandler());
-            return new ServerState(parser.parse(path.toFile()), scanned(wildFly));
+            return new ServerState(wildFly, parser.parse(path.toFile()), scanned(wildFly));
         } catch (SAXException | ParserConfigurationException malformed) {
             throw ExitCode.FAILED.failure(path + " is not valid XML: " + malformed.getMessage());
         }
@@ -43,7 +45,7 @@ record ServerState(Document file, List<String> scannedDeployments) {
         List<String> names = new ArrayList<>();
         Path folder = wildFly.home().resolve("standalone/deployments");
         if (Files.isDirectory(folder)) {
-            try (DirectoryStream<Path> archives = Files.newDirectoryStream(folder, "*.{war,ear,jar,rar}")) {
+            try (DirectoryStream<Path> archives = Files.newDirectoryStream(folder, "*.{war,ear,jar,rar,xml}")) {
                 archives.forEach(archive -> names.add(String.valueOf(archive.getFileName())));
             }
         }
@@ -99,7 +101,62 @@ record ServerState(Document file, List<String> scannedDeployments) {
     }
 
     boolean hasApplications() {
-        return !scannedDeployments.isEmpty() || has(DEPLOYMENT + "[@name!='" + EAR + "' and @name!='" + DRIVER + "']");
+        return !applications().isEmpty();
+    }
+
+    boolean isProvisioned() {
+        return has("//system-properties/property[@name='reprise.provisioned']");
+    }
+
+    boolean hasHttpListener() {
+        return has("//http-listener");
+    }
+
+    /** Returns the datasources of the configuration, other than the broker's, that use the broker's driver. */
+    List<String> otherDatasourcesOfDriver() {
+        return each("(//datasource | //xa-datasource)[normalize-space(driver)='" + DRIVER
+                        + "' and @pool-name!='RepriseDS']")
+                .map(datasource -> text(datasource + "/@pool-name"))
+                .toList();
+    }
+
+    /** Whether the configuration refers to the broker's datasource, as a default binding or a JDBC realm may. */
+    boolean sharesDatasource() {
+        return has("//*[not(@pool-name='RepriseDS')]/@*[.='RepriseDS' or .='java:jboss/datasources/RepriseDS']");
+    }
+
+    DeployedContent broker() {
+        return content(DEPLOYMENT + "[@name='" + EAR + "']");
+    }
+
+    List<DeployedContent> applications() {
+        Path folder = wildFly.home().resolve("standalone/deployments");
+        return Stream.concat(
+                        each(DEPLOYMENT + "[@name!='" + EAR + "' and @name!='" + DRIVER + "']")
+                                .map(this::content),
+                        scannedDeployments.stream()
+                                .map(name -> new DeployedContent(
+                                        name,
+                                        folder.resolve(name),
+                                        !Files.exists(folder.resolve(name + ".undeployed")))))
+                .toList();
+    }
+
+    /** WildFly keeps managed content under its digest. Unmanaged content stays at its own path. */
+    private DeployedContent content(String deployment) {
+        String unmanaged = text(deployment + "/*/@path");
+        String base = text(deployment + "/*/@relative-to").equals("jboss.home.dir") ? "" : "standalone";
+        String managed = "data/content/" + text(deployment + "/content/@sha1").replaceFirst("..", "$0/") + "/content";
+        return new DeployedContent(
+                text(deployment + "/@name"),
+                wildFly.home().resolve(base).resolve(unmanaged.isEmpty() ? managed : unmanaged),
+                !has(deployment + "[@enabled='false']"));
+    }
+
+    /** Returns a path for each element that the given one selects. */
+    private Stream<String> each(String path) {
+        return IntStream.rangeClosed(1, Integer.parseInt(text("count(" + path + ")")))
+                .mapToObj(index -> "(" + path + ")[" + index + "]");
     }
 
     private boolean has(String path) {

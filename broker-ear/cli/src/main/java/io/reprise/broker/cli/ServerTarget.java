@@ -18,13 +18,17 @@ import picocli.CommandLine.Option;
 /** The WildFly server that {@code server install} and {@code uninstall} change, whether it is running or stopped. */
 final class ServerTarget {
     private static final Pattern RESULT = Pattern.compile("(?m)^\\s*\"result\" => \"?(.*?)\"?,?$");
+    private static final Pattern WARNING = Pattern.compile("\"Warning: (.*)\"");
     private static final String HTTP = "/socket-binding-group=standard-sockets/socket-binding=http";
 
     @Option(names = "--wildfly", paramLabel = "FOLDER", description = "WildFly's folder. Default: JBOSS_HOME")
     private @Nullable String home;
 
-    @Option(names = "--server-config", paramLabel = "FILE", description = "Default: standalone-full.xml")
-    private String configurationFile = "standalone-full.xml";
+    @Option(
+            names = "--server-config",
+            paramLabel = "FILE",
+            description = "Default: standalone-full.xml, or standalone.xml on a server that has only that")
+    private @Nullable String configurationFile;
 
     @Option(
             names = "--controller",
@@ -52,7 +56,10 @@ final class ServerTarget {
     }
 
     String configurationFile() {
-        return configurationFile;
+        if (configurationFile != null) {
+            return configurationFile;
+        }
+        return Files.exists(wildFly().configuration("standalone-full.xml")) ? "standalone-full.xml" : "standalone.xml";
     }
 
     boolean isDryRun() {
@@ -64,9 +71,17 @@ final class ServerTarget {
         return Optional.ofNullable(runningAt);
     }
 
+    ServerState readState() throws IOException {
+        return ServerState.read(wildFly(), configurationFile());
+    }
+
     void inspectAnd(Steps steps) {
         try {
-            ServerState state = ServerState.read(wildFly(), configurationFile);
+            ServerState state = readState();
+            if (state.isProvisioned()) {
+                throw ExitCode.FAILED.failure(
+                        "This server was provisioned with the layer reprise. Change its build, and provision it again.");
+            }
             if (state.scannedDeployments().contains(ServerState.EAR)) {
                 throw ExitCode.FAILED.failure("Remove " + ServerState.EAR + " from standalone/deployments first.");
             }
@@ -75,7 +90,7 @@ final class ServerTarget {
             }
             report(
                     "WildFly",
-                    wildFly().configuration(configurationFile) + (runningAt == null ? ", stopped" : ", running"));
+                    wildFly().configuration(configurationFile()) + (runningAt == null ? ", stopped" : ", running"));
             steps.run(state);
         } catch (IOException failure) {
             throw ExitCode.FAILED.failure("Cannot access a file or program: " + failure);
@@ -106,16 +121,16 @@ final class ServerTarget {
             throw ExitCode.FAILED.failure("Unexpected output of WildFly's CLI: " + output);
         }
         Path used = Path.of(results.get(0).replace("\\\\", "\\"));
-        if (!Files.exists(used) || !Files.isSameFile(used, wildFly().configuration(configurationFile))) {
+        if (!Files.exists(used) || !Files.isSameFile(used, wildFly().configuration(configurationFile()))) {
             throw ExitCode.USAGE.failure("The server at " + controller + " uses " + used + ", not "
-                    + wildFly().configuration(configurationFile) + ". Check --controller and --server-config.");
+                    + wildFly().configuration(configurationFile()) + ". Check --controller and --server-config.");
         }
         String address = results.get(1).matches("[0.:]+") ? "localhost" : results.get(1);
         return (address.contains(":") ? "[" + address + "]" : address) + ":" + results.get(2);
     }
 
     /**
-     * Runs commands of WildFly's CLI on the server.
+     * Runs commands of WildFly's CLI on the server, and reports their warnings.
      *
      * @param files files that the commands refer to, by a name that needs no quoting
      */
@@ -131,7 +146,7 @@ final class ServerTarget {
             for (Map.Entry<String, Path> file : files.entrySet()) {
                 Files.copy(file.getValue(), folder.resolve(file.getKey()));
             }
-            String embed = "embed-server --server-config=" + configurationFile + "\n";
+            String embed = "embed-server --server-config=" + configurationFile() + "\n";
             Files.writeString(
                     folder.resolve("run.cli"), connect ? commands : embed + commands + "stop-embedded-server\n");
             List<String> arguments = new ArrayList<>(List.of("--file=run.cli", "--resolve-parameter-values"));
@@ -150,6 +165,7 @@ final class ServerTarget {
             cli.environment().remove(InstallCommand.PASSWORD_VARIABLE);
             int status = WildFly.run(cli, values);
             String output = new String(Files.readAllBytes(folder.resolve("output")), UTF_8);
+            WARNING.matcher(output).results().forEach(warning -> report("Warning", warning.group(1)));
             if (status != 0) {
                 throw ExitCode.FAILED.failure(reason(output, values.getOrDefault("reprise.db.password", "")));
             }
@@ -178,7 +194,7 @@ final class ServerTarget {
         String text = (secret.isEmpty() ? output : output.replace(secret, "***")).strip();
         return text.lines()
                 .filter(line -> line.contains("Refused:"))
-                .findFirst()
+                .reduce((first, second) -> first + " " + second)
                 .map(line -> line.replace("\"", ""))
                 .orElse("WildFly's CLI failed: "
                         + text.substring(Math.max(0, text.length() - 1_000)).replaceAll("\\s+", " "));

@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +27,7 @@ final class TrialStart implements AutoCloseable {
     private final Path output;
     private final Process process;
 
-    TrialStart(WildFly wildFly, String configurationFile, String databasePassword) throws IOException {
+    TrialStart(WildFly wildFly, String configurationFile, Optional<String> databasePassword) throws IOException {
         output = Files.createDirectories(wildFly.home().resolve("standalone/log"))
                 .resolve("reprise-install.log");
         ProcessBuilder server = wildFly.program(
@@ -38,7 +39,7 @@ final class TrialStart implements AutoCloseable {
                                 "-Djboss.socket.binding.port-offset=" + freeOffset()))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
-        server.environment().put(InstallCommand.PASSWORD_VARIABLE, databasePassword);
+        databasePassword.ifPresent(password -> server.environment().put(InstallCommand.PASSWORD_VARIABLE, password));
         process = server.start();
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
     }

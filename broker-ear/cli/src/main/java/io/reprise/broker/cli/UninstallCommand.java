@@ -1,6 +1,9 @@
 package io.reprise.broker.cli;
 
+import io.reprise.broker.model.spi.management.BacklogFile;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,34 +37,40 @@ final class UninstallCommand implements Runnable {
                     + (state.hasBridge() ? "reprise-bridge-undo.cli for each bridge" : "reprise-cluster-undo.cli")
                     + " first, with 'reprise configure'.");
         }
-        boolean running = target.runningAt().isPresent();
-        if (running && !target.isDryRun()) {
-            session.confirm("The broker will stop, and the server will be reloaded.");
+        Dependents dependents = Dependents.find(state);
+        if (!dependents.ofDatasource().isEmpty()) {
+            throw ExitCode.FAILED.failure(
+                    "The broker's datasource RepriseDS is also used by " + String.join(", ", dependents.ofDatasource())
+                            + ". Add another datasource for that use, or disable the application, and run this command again.");
         }
-        // The undo script comes first: if it refuses, the server is still complete.
-        StringBuilder commands = new StringBuilder();
-        if (state.isSetUp() && target.begin("Server", "run reprise-undo.cli")) {
-            commands.append(Distribution.script("reprise-undo.cli"));
+        dependents
+                .ofBroker()
+                .forEach(name -> target.report(
+                        "Warning",
+                        name + " names Reprise's adapter or factories, and may not start without the broker"));
+        if (target.runningAt().isPresent() && !target.isDryRun()) {
+            session.confirm(() -> {
+                reportBacklog();
+                return "The broker will stop, and the server will be reloaded.";
+            });
         }
-        if (state.hasBroker() && target.begin("Broker", "undeploy " + ServerState.EAR)) {
-            commands.append("undeploy " + ServerState.EAR + "\n");
-        }
-        if (running && target.begin("Server", "reload")) {
-            executeWithoutApplications(commands.toString());
-        } else if (!target.isDryRun()) {
-            target.execute(commands.toString(), Map.of(), Map.of());
-        }
+        new Removal(target, state).run(dependents);
+        reportBacklog();
         target.report(target.isDryRun() ? "Data" : "Uninstalled", "the users and the database with its messages stay");
     }
 
-    /** Applications depend on the broker, so it can be removed only while none of them runs. */
-    private void executeWithoutApplications(String commands) throws IOException, InterruptedException {
-        String resume = "reload --start-mode=normal\n";
+    private void reportBacklog() {
+        BacklogFile file = BacklogFile.in(target.wildFly().home().resolve("standalone/data"));
         try {
-            target.execute("reload --start-mode=admin-only\n" + commands + resume, Map.of(), Map.of());
-        } catch (CommandFailure failure) {
-            target.execute(resume, Map.of(), Map.of());
-            throw failure;
+            Map<String, String> backlogs = file.read();
+            String noted = "as the broker noted at "
+                    + Files.getLastModifiedTime(file.path()).toInstant().truncatedTo(ChronoUnit.SECONDS);
+            backlogs.forEach((endpoint, backlog) -> target.report("Waiting", endpoint + ": " + backlog));
+            target.report(
+                    "Messages",
+                    backlogs.isEmpty() ? "none wait, " + noted : "wait " + noted + ". Only Reprise can deliver them");
+        } catch (IOException unreadable) {
+            target.report("Warning", "messages may still wait in the database: cannot read " + file.path());
         }
     }
 }

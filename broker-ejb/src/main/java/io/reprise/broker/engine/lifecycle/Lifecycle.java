@@ -19,6 +19,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.model.spi.ThreadPools;
+import io.reprise.broker.model.spi.management.BacklogFile;
 import io.reprise.broker.model.spi.testing.TestControl;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.BrokerLocator;
@@ -69,6 +70,7 @@ public class Lifecycle implements EngineLocator, BrokerLocator {
         Configuration configuration = Configuration.read(System.getProperties());
         EngineBroker engine = open(configuration);
         broker = engine.forClients();
+        engine.recordBacklog(BacklogFile.in(Path.of(System.getProperty("jboss.server.data.dir", "."))));
         String definitions = configuration.text(EngineKeys.DEFINITIONS_FILE);
         if (!definitions.isEmpty()) {
             engine.applyAtBoot(

@@ -48,6 +48,7 @@ import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.VpnEndListeners;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.model.spi.management.BacklogFile;
 import io.reprise.broker.model.spi.management.DatabaseSettings;
 import io.reprise.broker.model.spi.management.Events;
 import io.reprise.broker.model.spi.management.PushCountersRegistry;
@@ -89,6 +90,7 @@ public final class EngineBroker implements BrokerSpi {
     private static final long RETRY_MILLIS = 1_000;
     private static final long HISTORY_CHECK_INTERVAL_SECONDS = 10;
     private static final long RESTORE_CHECK_INTERVAL_SECONDS = 5;
+    private static final long BACKLOG_INTERVAL_SECONDS = 5;
     private static final Duration LAST_RESTORE_CHECK_WAIT = Duration.ofSeconds(2);
     /** How long the VPNs' commit threads may take at shutdown to finish their current commits. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
@@ -116,6 +118,8 @@ public final class EngineBroker implements BrokerSpi {
     private volatile @Nullable ScheduledFuture<?> historyCheckTask;
     private volatile @Nullable ScheduledFuture<?> restoreCheckTask;
     private volatile @Nullable ScheduledFuture<?> upgradeCheckTask;
+    private volatile @Nullable ScheduledFuture<?> backlogTask;
+    private volatile Runnable lastBacklogRecord = () -> {};
     private volatile @Nullable ClusterRoutes routes;
     private volatile BrokerSpi forClients = this;
     private volatile @Nullable VpnCatalog database;
@@ -314,6 +318,19 @@ public final class EngineBroker implements BrokerSpi {
                 .background()
                 .scheduleWithFixedDelay(
                         new FaultTolerantTask("definitions at boot", boot::run), 0, millis, TimeUnit.MILLISECONDS);
+    }
+
+    /** Notes the endpoints that hold messages in a file: every few seconds, and when the broker stops. */
+    public void recordBacklog(BacklogFile file) {
+        BacklogRecorder recorder = new BacklogRecorder(file, vpns::supervisors);
+        lastBacklogRecord = new FaultTolerantTask("last backlog record", recorder::runLast);
+        backlogTask = context.threads()
+                .background()
+                .scheduleWithFixedDelay(
+                        new FaultTolerantTask("backlog record", recorder::runOnce),
+                        BACKLOG_INTERVAL_SECONDS,
+                        BACKLOG_INTERVAL_SECONDS,
+                        TimeUnit.SECONDS);
     }
 
     /** Returns a connector that opens the database through the server's datasource. */
@@ -650,9 +667,14 @@ public final class EngineBroker implements BrokerSpi {
         cancel(restoreCheckTask);
         cancel(upgradeCheckTask);
         cancel(bootDefinitionsTask);
+        cancel(backlogTask);
         Optional<ClusterRoutes> cluster = Optional.ofNullable(routes);
         cluster.ifPresent(ClusterRoutes::beginStop);
-        vpns.close(drain, () -> cluster.ifPresent(node -> node.closeLinks(STOP_TIMEOUT)), STOP_TIMEOUT);
+        Runnable drained = () -> {
+            cluster.ifPresent(node -> node.closeLinks(STOP_TIMEOUT));
+            lastBacklogRecord.run();
+        };
+        vpns.close(drain, drained, STOP_TIMEOUT);
         cluster.ifPresent(ClusterRoutes::leave);
         shared(VpnEndListeners.class, VpnEndListeners::new).brokerStopped();
         VpnCatalog catalog = database;

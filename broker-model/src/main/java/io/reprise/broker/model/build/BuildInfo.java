@@ -25,14 +25,17 @@ public record BuildInfo(String version, String commit) {
 
     /** Maven writes the file; see the pom.xml of broker-model. */
     private static BuildInfo load() {
-        Properties values = new Properties();
         try (InputStream file = BuildInfo.class.getResourceAsStream("build.properties")) {
-            if (file != null) {
-                values.load(file);
-            }
+            return read(file == null ? InputStream.nullInputStream() : file);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    /** Reads the {@code build.properties} of any build, and leaves the stream open. */
+    public static BuildInfo read(InputStream file) throws IOException {
+        Properties values = new Properties();
+        values.load(file);
         return of(values);
     }
 

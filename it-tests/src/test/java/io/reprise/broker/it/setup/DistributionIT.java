@@ -40,10 +40,11 @@ class DistributionIT {
 
             Path file = wildFly().resolve("standalone/configuration/standalone-full.xml");
             Files.writeString(
-                    file.resolveSibling("own.xml"), Files.readString(file).replace("java:/JmsXA ", ""));
+                    file.resolveSibling("own.xml"),
+                    Files.readString(file).replace(" java:jboss/DefaultJMSConnectionFactory", ""));
             assertThat(archive.install(server, missing, "--dry-run", "--server-config=own.xml")
                             .output())
-                    .contains("reprise: Refused: replace mode needs the stock JNDI names");
+                    .contains("reprise: Refused: the default JMS connection factory is not activemq-ra");
 
             assertThat(succeeded(archive.install(server, missing, "--hold-format-level")))
                     .contains("a message was stored");
@@ -62,7 +63,8 @@ class DistributionIT {
                     .with("REPRISE_USER", Installation.USER)
                     .with("REPRISE_PASSWORD", Installation.PASSWORD);
             assertThat(cli.run("status").ok())
-                    .contains("Format level 1 (the upgrade is not finalized)", "upgrade-unfinished");
+                    .contains("Format level 1 (the upgrade is not finalized)", "upgrade-unfinished")
+                    .doesNotContain("Artemis");
             assertThat(cli.run("upgrade finalize").failed(2)).contains("Add --yes");
             assertThat(cli.run("upgrade finalize --yes").ok()).contains("The upgrade is finalized");
             assertThat(cli.run("upgrade finalize").ok()).contains("already at format level 2");
@@ -84,6 +86,32 @@ class DistributionIT {
             assertThat(server.configuration()).containsExactlyInAnyOrderElementsOf(stock);
             assertThat(succeeded(archive.uninstall(server))).contains("not installed");
             assertThat(missing.column("SHOW TABLES")).contains("log_entry");
+        }
+    }
+
+    /** The broker refuses to start with a setting that it does not know. */
+    @Test
+    @Tag("campaign")
+    void firstInstallationThatFailsIsUndone() throws Exception {
+        UnpackedArchive archive = new UnpackedArchive(folder);
+        try (ShippedServer server = ShippedServer.unpack()) {
+            ShippedServer.editConfiguration("</extensions>", """
+                    </extensions>
+                    <system-properties>
+                    <property name="reprise.engine.unknown" value="1"/>
+                    </system-properties>""");
+            List<String> before = server.configuration();
+            ProgramResult stopped = archive.install(server, TestSchema.create());
+            assertThat(stopped.output()).contains("The installation was undone");
+            assertThat(server.configuration()).containsExactlyInAnyOrderElementsOf(before);
+            server.start("");
+            SetupScriptIT.manage(management -> management.deploy(Archives.annotations()));
+
+            ProgramResult running = archive.install(server, TestSchema.create(), "--yes");
+
+            assertThat(running.status()).isNotZero();
+            assertThat(running.output()).contains("reprise.engine.unknown", "The installation was undone");
+            SetupScriptIT.greet();
         }
     }
 

@@ -5,17 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.it.cli.Cli;
 import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.TestSchema;
+import io.reprise.broker.model.build.BuildInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import org.jboss.shrinkwrap.api.Archive;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.exporter.ZipExporter;
+import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
+import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@code server install} on the configuration files of a cluster node that is set up. The folder has no server to start. */
+/** Runs {@code server install} and {@code uninstall} on the configuration files of a cluster node that is set up. The folder has no server to start. */
 class SecondInstallIT {
     private final TestSchema schema = TestSchema.create();
 
@@ -64,11 +71,87 @@ class SecondInstallIT {
         assertThat(install("", "--db-password-from-env").failed(1)).contains("password in its configuration");
     }
 
+    @Test
+    void upgradeNeedsNoDatabaseOptionsAndNamesBothVersions() throws IOException {
+        edit("sha1=\"\\w{40}\"", "sha1=\"ab12\"");
+        store(
+                ShrinkWrap.create(EnterpriseArchive.class)
+                        .addAsLibrary(ShrinkWrap.create(JavaArchive.class, "model.jar")
+                                .add(
+                                        new StringAsset("version=0.0.7\ncommit.given=abcdef"),
+                                        "io/reprise/broker/model/build/build.properties")),
+                "data/content/ab/12/content");
+        Files.writeString(
+                wildFly.resolve("standalone/configuration/application-roles.properties"), "alice=reprise-admin");
+        String upgrade =
+                "upgrade from 0.0.7 (commit abcdef) to " + BuildInfo.current().version();
+
+        assertThat(cli().run("server install --dry-run").ok()).contains(upgrade, "is safe for messages", "alice");
+        assertThat(cli().run("server install").failed(2)).contains(upgrade, "--yes");
+
+        edit("jdbc:[^<]*", "\\${env.DATABASE}");
+        assertThat(cli().run("server install --dry-run").ok()).contains(upgrade, "is not checked");
+    }
+
+    @Test
+    void firstInstallationNeedsTheUrl() throws IOException {
+        edit("RepriseDS", "OtherDS");
+
+        assertThat(cli().run("server install").failed(2)).contains("--db-url");
+    }
+
+    @Test
+    void provisionedServerIsLeftToItsBuild() throws IOException {
+        edit("reprise.cluster.channelFactory", "reprise.provisioned");
+
+        assertThat(cli().run("server uninstall").failed(1)).contains("provision it again");
+    }
+
+    @Test
+    void uninstallFindsWhatApplicationsUse() throws IOException {
+        edit("reprise.cluster.channelFactory", "other");
+        store(
+                ShrinkWrap.create(EnterpriseArchive.class)
+                        .addAsModule(ShrinkWrap.create(JavaArchive.class, "beans.jar")
+                                .addAsManifestResource(
+                                        new StringAsset(
+                                                "Dependencies: deployment.broker-ear.ear, deployment.reprise-mar\r\n iadb-driver.jar"),
+                                        "MANIFEST.MF")),
+                "deployments/nested.ear");
+        Path deployments = wildFly.resolve("standalone/deployments");
+        Files.writeString(deployments.resolve("own-ds.xml"), "<driver>reprise-mariadb-driver.jar</driver>");
+        Path exploded = Files.createDirectory(deployments.resolve("exploded.war"));
+
+        assertThat(cli().run("server uninstall --dry-run").ok())
+                .containsPattern("stays for .*nested.ear")
+                .contains(
+                        "own-ds.xml",
+                        "shop.war (which cannot be read)",
+                        "nested.ear names Reprise's",
+                        "messages may still wait")
+                .doesNotContain("exploded.war");
+
+        Files.writeString(exploded.resolve("persistence.xml"), "java:jboss/datasources/RepriseDS");
+        assertThat(cli().run("server uninstall --yes").failed(1)).contains("RepriseDS is also used by exploded.war");
+    }
+
+    private void store(Archive<?> archive, String path) throws IOException {
+        Path file = wildFly.resolve("standalone").resolve(path);
+        Files.createDirectories(file.getParent());
+        archive.as(ZipExporter.class).exportTo(file.toFile());
+    }
+
+    private void edit(String regex, String replacement) throws IOException {
+        Path file = wildFly.resolve("standalone/configuration/standalone-full.xml");
+        Files.writeString(file, Files.readString(file).replaceAll(regex, replacement));
+    }
+
+    private Cli cli() {
+        return new Cli().with("JBOSS_HOME", wildFly.toString()).with("REPRISE_PASSWORD", "secret");
+    }
+
     private Cli.Result install(String urlOptions, String... options) {
-        return new Cli()
-                .with("JBOSS_HOME", wildFly.toString())
-                .with("REPRISE_PASSWORD", "secret")
-                .with("REPRISE_DB_PASSWORD", schema.password())
+        return cli().with("REPRISE_DB_PASSWORD", schema.password())
                 .run(
                         "server install --db-user " + schema.user() + " --db-url " + schema.jdbcUrl() + urlOptions,
                         options);
