@@ -27,9 +27,13 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 /**
  * Measures the engine through its SPI in a plain JVM, without a server, client library or transaction manager. Use it
@@ -69,7 +73,11 @@ public final class EngineBenchmark {
                     EngineSettings.from(Configuration.read(System.getProperties()), "bench"),
                     InstantSource.system());
             try {
-                new EngineBenchmark(options, new BrokerAdapter(broker)).run();
+                EngineBenchmark benchmark = new EngineBenchmark(options, new BrokerAdapter(broker));
+                benchmark.run();
+                if (options.rows().contains("erase")) {
+                    benchmark.erase(new ErasureBenchmark(broker));
+                }
             } finally {
                 broker.close(Duration.ofSeconds(5));
             }
@@ -151,6 +159,40 @@ public final class EngineBenchmark {
             receiver.join();
         }
         broker.administration(Broker.DEFAULT_VPN).purge(EndpointKind.QUEUE, QUEUE);
+    }
+
+    /** Runs the traffic of {@code mdb-15} without a break, for as long as the erasures take. */
+    private void erase(ErasureBenchmark erasure) throws Exception {
+        erasure.fillLog();
+        erasure.eraseIdle();
+        ReceiveCounter received = new ReceiveCounter();
+        received.begin(Window.after(Duration.ZERO, Duration.ofDays(1)), options.ahead());
+        ExecutorService clients = Executors.newCachedThreadPool();
+        try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, QUEUE, "bench"))) {
+            Stream.generate(flow::openSession)
+                    .limit(15)
+                    .forEach(session -> clients.execute(() -> {
+                        while (!clients.isShutdown()) {
+                            receive(session, received);
+                        }
+                    }));
+            Callable<Boolean> sender = () -> {
+                while (!clients.isShutdown()) {
+                    received.beforeSend();
+                    publish(1);
+                }
+                return true;
+            };
+            List<Future<Boolean>> senders =
+                    Stream.generate(() -> clients.submit(sender)).limit(20).toList();
+            erasure.eraseBeside(received, options);
+            clients.shutdown();
+            for (Future<Boolean> each : senders) {
+                each.get();
+            }
+        } finally {
+            clients.shutdownNow();
+        }
     }
 
     private void receive(DeliverySession session, ReceiveCounter received) {
