@@ -14,6 +14,8 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.store.Vpn;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -38,6 +40,7 @@ public final class ConfigurationDraft {
     private final RoutingTable routing;
     private final VpnState state;
     private final long nowMillis;
+    private final FormatLevel level;
     private final Map<EndpointKey, Difference<EndpointConfig>> endpoints = new LinkedHashMap<>();
     private final DraftObjects objects;
     private final List<Runnable> checks = new ArrayList<>();
@@ -48,7 +51,13 @@ public final class ConfigurationDraft {
     private record EndpointKey(EndpointKind kind, String name) {}
 
     private ConfigurationDraft(
-            String vpn, EndpointDirectory directory, RoutingTable routing, VpnState state, long nowMillis) {
+            String vpn,
+            EndpointDirectory directory,
+            RoutingTable routing,
+            VpnState state,
+            long nowMillis,
+            FormatLevel level) {
+        this.level = level;
         this.vpn = vpn;
         this.directory = directory;
         this.routing = routing;
@@ -64,7 +73,8 @@ public final class ConfigurationDraft {
                 core.directory(),
                 core.routing(),
                 state,
-                core.clock().millis());
+                core.clock().millis(),
+                core.formatLevel());
     }
 
     /** Creates a draft for a VPN that does not exist yet. It only validates, and may be used on any thread. */
@@ -81,7 +91,7 @@ public final class ConfigurationDraft {
                 now,
                 List.of()));
         ObjectReferences.builtInObjects(now).forEach(directory.objects()::put);
-        return new ConfigurationDraft(vpn, directory, new RoutingTable(), new VpnState(), now);
+        return new ConfigurationDraft(vpn, directory, new RoutingTable(), new VpnState(), now, FormatLevel.TWO);
     }
 
     /** Runs a step on the committer, and waits until its change is on disk. Throws if the change is rejected. */
@@ -159,7 +169,12 @@ public final class ConfigurationDraft {
         return nextEndpointId++;
     }
 
+    void requireStorable(String selector) {
+        SelectorParser.requireStorable(selector, level);
+    }
+
     void put(EndpointConfig after) {
+        requireStorable(after.settings().selector());
         EndpointKey key = new EndpointKey(after.kind(), after.name());
         endpoints.merge(
                 key, new Difference<>(directory.byId(after.id()), after), (old, changed) -> old.withAfter(after));

@@ -52,6 +52,7 @@ public record ObjectSteps(ConfigurationDraft draft) {
      */
     private ObjectView checkAndDate(ObjectView divert) {
         DivertAttributes.check(divert.name().label(), divert.values());
+        draft.requireStorable(divert.values().get(DivertAttributes.SELECTOR));
         ObjectView before = draft.objects().find(divert.name());
         boolean declared = divert.values().get(DivertAttributes.DECLARED);
         long createdMillis = before != null

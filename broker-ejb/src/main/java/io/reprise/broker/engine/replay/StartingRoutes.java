@@ -5,9 +5,11 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.RouteFinder;
 import io.reprise.broker.engine.log.ReplayRoutes;
 import io.reprise.broker.engine.log.ReplayScope;
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
+import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 import java.util.Optional;
@@ -29,8 +31,13 @@ record StartingRoutes(VpnCore core) {
         return scope.routes() == null ? finder().unstoredRoutesTo(endpoint, filters) : scope.routes();
     }
 
-    /** Level 1 cannot store that a client started a replay, so it is refused if that would make a difference. */
+    /** Level 1 cannot store that a client started a replay, so it is refused if that would make a difference. So is a selector prefix. */
     Optional<Rejected> refusal(ReplayPlan plan, EndpointConfig endpoint) {
+        try {
+            SelectorParser.requireStorable(plan.scope().selector(), core.formatLevel());
+        } catch (BrokerException e) {
+            return Optional.of(new Rejected(e.code(), String.valueOf(e.getMessage())));
+        }
         if (!plan.byClient() || core.formatLevel().allows(FormatLevel.TWO)) {
             return Optional.empty();
         }

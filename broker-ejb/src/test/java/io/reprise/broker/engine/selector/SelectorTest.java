@@ -41,6 +41,14 @@ class SelectorTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            # prefixes
+            convert_string_expressions:n = '5' AND '5.5' = d AND f = '2.5' AND b = 'true' | true
+            convert_string_expressions:n BETWEEN '4' AND '10' AND s > 'ab' | true
+            convert_string_expressions:s = 5 OR s <> 5 OR n = '6' | false
+            convert_string_expressions:no_convert_string_expressions:n = '5' | false
+            hyphenated_props:n-l IS NULL AND n - l = 0 AND "n" = 5 | true
+            no_hyphenated_props:n-l = 0 | true
+            (b) AND (hyphenated_props: convert_string_expressions:not-set IS NULL AND n = '5') | true
             # comparison of numbers
             n = 5 | true
             n <> 5 | false
@@ -230,7 +238,7 @@ class SelectorTest {
             n IN (5) | column 7
             XPATH '//a' | column 1: XPATH
             n = 1 AND JMSDestination = 'q' | column 11: a selector may not name JMSDestination
-            convert_string_expressions:n = 5 | column 27
+            convert_strings:n = 5 | column 16
             s > 'a' | cannot be compared
             n = NULL | cannot be compared
             TRUE = 0 | cannot be compared

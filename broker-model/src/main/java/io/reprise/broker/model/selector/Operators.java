@@ -50,6 +50,38 @@ final class Operators {
         };
     }
 
+    /** Like {@link #comparison}, but a string is converted if the other side is a number or a boolean, and two strings have an order. */
+    static Expression convertingComparison(String operator, Expression left, Expression right) {
+        return fields -> {
+            Object a = left.evaluate(fields);
+            Object b = right.evaluate(fields);
+            if (a instanceof String first && b instanceof String second) {
+                return compareDoubles(operator, first.compareTo(second), 0);
+            }
+            return (a == null || b == null) ? null : compare(operator, convert(a, b), convert(b, a));
+        };
+    }
+
+    private static Object convert(Object value, Object other) {
+        if (!(value instanceof String text)) {
+            return value;
+        }
+        try {
+            if (other instanceof Boolean) {
+                return Boolean.valueOf(text);
+            }
+            if (other instanceof Float) {
+                return Float.valueOf(text);
+            }
+            if (other instanceof Double) {
+                return Double.valueOf(text);
+            }
+            return Long.valueOf(text);
+        } catch (NumberFormatException notANumber) {
+            return text;
+        }
+    }
+
     static Expression arithmetic(char operator, Expression left, Expression right) {
         return fields -> calculate(operator, left.evaluate(fields), right.evaluate(fields));
     }

@@ -2,6 +2,7 @@ package io.reprise.broker.model.selector;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.selector.Tokens.Kind;
 import io.reprise.broker.model.selector.Tokens.Token;
 import java.util.HashSet;
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compiles a selector by recursive descent, with one method per level of precedence [JMS 3.1 §3.8.1.1]. It also accepts the extensions
- * of Artemis that stored selectors may contain: {@code %}, {@code +} on strings, names in double quotes, and comments.
+ * of Artemis that stored selectors may contain: {@code %}, {@code +} on strings, names in double quotes, comments, and the
+ * prefixes {@code hyphenated_props:} and {@code convert_string_expressions:}.
  */
 public final class SelectorParser {
     /** The maximum length of a selector, in characters. It bounds the stack depth of evaluation. */
@@ -60,11 +62,27 @@ public final class SelectorParser {
      * @throws BrokerException {@code INVALID_SELECTOR} with the position and the reason
      */
     public static Expression parse(String text) {
+        return parse(text, FormatLevel.TWO);
+    }
+
+    /** Throws {@code NOT_ALLOWED} if a node of this level could not read the selector, which may be blank. */
+    public static void requireStorable(String text, FormatLevel level) {
+        if (!level.allows(FormatLevel.TWO) && text.contains(":")) {
+            parse(text, level);
+        }
+    }
+
+    private static Expression parse(String text, FormatLevel level) {
         if (text.length() > MAX_LENGTH) {
             throw new BrokerException(ErrorCode.INVALID_SELECTOR, text.length() + " characters, allowed " + MAX_LENGTH);
         }
         try {
-            return new SelectorParser(text).selector();
+            SelectorParser parser = new SelectorParser(text);
+            Expression selector = parser.selector();
+            if (parser.tokens.isPrefixed()) {
+                level.require(FormatLevel.TWO, "A stored selector with a prefix");
+            }
+            return selector;
         } catch (IllegalArgumentException e) {
             throw new BrokerException(ErrorCode.INVALID_SELECTOR, String.valueOf(e.getMessage()), e);
         } catch (StackOverflowError e) {
@@ -111,7 +129,11 @@ public final class SelectorParser {
         if (literals && left.type() == Type.BOOLEAN && right.type() != Type.BOOLEAN) {
             throw tokens.error(operator, "TRUE and FALSE cannot be compared with a literal of another type");
         }
-        Expression test = Operators.comparison(operator.text(), equatable(left), equatable(right));
+        Expression test = compare(operator.text(), equatable(left), equatable(right));
+        if (tokens.convertsStrings()) {
+            // An index would miss the values of other types.
+            return test;
+        }
         Operand field = left.type() == Type.FIELD ? left : right;
         Operand other = left.type() == Type.FIELD ? right : left;
         Object value = other.expression() instanceof Literal literal ? literal.value() : null;
@@ -119,6 +141,12 @@ public final class SelectorParser {
         return operator.text().equals("=") && field.type() == Type.FIELD && value != null && !(value instanceof Float)
                 ? Indexable.oneOf(test, field.start().unquoted(), Set.of(value))
                 : test;
+    }
+
+    private Expression compare(String operator, Expression left, Expression right) {
+        return tokens.convertsStrings()
+                ? Operators.convertingComparison(operator, left, right)
+                : Operators.comparison(operator, left, right);
     }
 
     private Expression isNull(Expression operand) {
@@ -130,7 +158,7 @@ public final class SelectorParser {
     private Operand comparison() {
         Operand left = sum();
         if (tokens.nextIs("<", "<=", ">", ">=")) {
-            return left.toCondition(Operators.comparison(tokens.next().text(), ordered(left), ordered(sum())));
+            return left.toCondition(compare(tokens.next().text(), ordered(left), ordered(sum())));
         }
         boolean negated = tokens.accept("NOT");
         if (tokens.accept("BETWEEN")) {
@@ -150,8 +178,8 @@ public final class SelectorParser {
         tokens.expect("AND");
         Expression high = ordered(sum());
         return negated
-                ? Operators.or(Operators.comparison("<", value, low), Operators.comparison(">", value, high))
-                : Operators.and(Operators.comparison(">=", value, low), Operators.comparison("<=", value, high));
+                ? Operators.or(compare("<", value, low), compare(">", value, high))
+                : Operators.and(compare(">=", value, low), compare("<=", value, high));
     }
 
     private Expression stringTest(Operand left, boolean negated) {
@@ -284,7 +312,7 @@ public final class SelectorParser {
     }
 
     private Expression ordered(Operand operand) {
-        if (operand.type() == Type.BOOLEAN || operand.type() == Type.STRING) {
+        if (operand.type() == Type.BOOLEAN || (operand.type() == Type.STRING && !tokens.convertsStrings())) {
             throw tokens.error(operand.start(), "strings and booleans cannot be compared except with = and <>");
         }
         return equatable(operand);

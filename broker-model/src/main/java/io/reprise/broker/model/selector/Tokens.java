@@ -12,6 +12,10 @@ final class Tokens {
             Set.of("NOT", "AND", "OR", "BETWEEN", "LIKE", "ESCAPE", "IN", "IS", "TRUE", "FALSE", "NULL");
     private static final Pattern SPACE = Pattern.compile("(?s)(?:\\s++|--[^\\r\\n]*+[\\r\\n]|/\\*.*?\\*/)*+");
 
+    private static final Pattern PREFIX = Pattern.compile("(no_)?(?:(hyphenated_props)|convert_string_expressions):");
+    private static final Pattern HYPHENATED_NAME =
+            Pattern.compile("\\p{javaJavaIdentifierStart}[-\\p{javaJavaIdentifierPart}]*+|" + Kind.NAME.pattern);
+
     /** The kinds of token, in the order in which they are tried. */
     enum Kind {
         END("\\z"),
@@ -39,10 +43,22 @@ final class Tokens {
 
     private final String text;
     private Token current;
+    private boolean prefixed;
+    private boolean hyphenatedNames;
+    private boolean convertsStrings;
 
     Tokens(String text) {
         this.text = text;
-        this.current = read(0);
+        this.current = read(readPrefixes(0));
+    }
+
+    /** Whether any of Artemis's prefixes has been read. */
+    boolean isPrefixed() {
+        return prefixed;
+    }
+
+    boolean convertsStrings() {
+        return convertsStrings;
     }
 
     Token peek() {
@@ -51,7 +67,9 @@ final class Tokens {
 
     Token next() {
         Token token = current;
-        current = read(token.offset() + token.text().length());
+        int end = token.offset() + token.text().length();
+        // A no-local subscription appends the client's selector, in brackets, to its own condition.
+        current = read(nextIs("(") ? readPrefixes(end) : end);
         return token;
     }
 
@@ -99,11 +117,33 @@ final class Tokens {
         return new IllegalArgumentException("Parse error at line " + line + ", column " + column + ": " + reason);
     }
 
+    /** Applies the prefixes at an offset to the rest of the text, and returns their end. */
+    private int readPrefixes(int from) {
+        Matcher prefix = PREFIX.matcher(text);
+        int end = from;
+        while (prefix.region(skipSpace(end), text.length()).lookingAt()) {
+            boolean enabled = prefix.group(1) == null;
+            if (prefix.group(2) != null) {
+                hyphenatedNames = enabled;
+            } else {
+                convertsStrings = enabled;
+            }
+            prefixed = true;
+            end = prefix.end();
+        }
+        return end;
+    }
+
+    private int skipSpace(int from) {
+        Matcher space = SPACE.matcher(text).region(from, text.length());
+        return space.lookingAt() ? space.end() : from;
+    }
+
     private Token read(int from) {
-        Matcher matcher = SPACE.matcher(text).region(from, text.length());
-        int offset = matcher.lookingAt() ? matcher.end() : from;
+        int offset = skipSpace(from);
         for (Kind kind : Kind.values()) {
-            if (matcher.usePattern(kind.pattern).region(offset, text.length()).lookingAt()) {
+            Matcher matcher = (kind == Kind.NAME && hyphenatedNames ? HYPHENATED_NAME : kind.pattern).matcher(text);
+            if (matcher.region(offset, text.length()).lookingAt()) {
                 String upper = matcher.group().toUpperCase(Locale.ROOT);
                 return KEYWORDS.contains(upper)
                         ? new Token(Kind.SYMBOL, upper, offset)

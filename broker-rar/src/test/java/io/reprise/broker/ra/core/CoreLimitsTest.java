@@ -132,4 +132,28 @@ final class CoreLimitsTest extends CoreFixture {
 
         awaitDepth("orders", 0);
     }
+
+    @Test
+    void selectorsMayHaveArtemisPrefixes() {
+        String selector = "hyphenated_props:convert_string_expressions:item-count = 12";
+        Topic news = new ActiveMQTopic("news");
+        JMSContext context = context();
+        context.setClientID("id");
+        context.createDurableConsumer(news, "dozens", selector, true).close();
+
+        for (TopicName topic : List.of(TopicName.of("news"), TopicName.queueTopic("orders"))) {
+            for (String count : List.of("3", "12")) {
+                broker.vpn()
+                        .commit(WorkUnit.publishing(Message.to(topic)
+                                .property("item-count", count)
+                                .text(count)
+                                .build()))
+                        .orThrow();
+            }
+        }
+
+        assertThat(text(context.createConsumer(orders, selector))).isEqualTo("12");
+        assertThat(text(context.createDurableConsumer(news, "dozens", selector, true)))
+                .isEqualTo("12");
+    }
 }

@@ -8,6 +8,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.object.DivertAttributes;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.settings.AttributeValues;
@@ -48,6 +49,7 @@ public final class ConfigurationMapping {
     private static final String DEAD = EndpointName.DEAD_MESSAGE_QUEUE.text();
 
     private final UnaryOperator<String> topicOfAddress;
+    private final FormatLevel level;
     private final Map<String, DeclaredEndpoint> queues = new TreeMap<>();
     private final Map<String, DeclaredEndpoint> topics = new TreeMap<>();
     private final Map<String, AttributeValues> diverts = new TreeMap<>();
@@ -59,6 +61,13 @@ public final class ConfigurationMapping {
      * @param topicOfAddress returns the Reprise topic for an address such as {@code jms.topic.news}
      */
     public ConfigurationMapping(List<ArtemisConfiguration> servers, UnaryOperator<String> topicOfAddress) {
+        this(servers, topicOfAddress, FormatLevel.TWO);
+    }
+
+    /** Maps only what the nodes of a format level can read. */
+    public ConfigurationMapping(
+            List<ArtemisConfiguration> servers, UnaryOperator<String> topicOfAddress, FormatLevel level) {
+        this.level = level;
         this.topicOfAddress = topicOfAddress;
         servers.forEach(this::map);
         reportSharedAddresses(servers);
@@ -145,7 +154,7 @@ public final class ConfigurationMapping {
         } else if (!queues.containsKey(name.get())) {
             DeclaredEndpoint mapped = new EndpointMapping(
                             EndpointKind.QUEUE, address, settings, found -> report(address, found))
-                    .with(queue)
+                    .with(queue, level)
                     .map();
             queues.put(name.get(), name.get().equals(DEAD) ? forDeadMessageQueue(mapped) : mapped);
         }
@@ -218,7 +227,7 @@ public final class ConfigurationMapping {
                     .with(DivertAttributes.DECLARED, true)
                     .with(DivertAttributes.SOURCE_TOPIC, topicOf(divert.address()))
                     .with(DivertAttributes.TARGET_TOPIC, topicOf(divert.forwardingAddress()))
-                    .with(DivertAttributes.SELECTOR, CoreFilter.toSelector(divert.filter()))
+                    .with(DivertAttributes.SELECTOR, CoreFilter.toSelector(divert.filter(), level))
                     .with(DivertAttributes.EXCLUSIVE, divert.exclusive());
             DivertAttributes.check(element, values);
             diverts.putIfAbsent(divert.name(), values);

@@ -2,6 +2,7 @@ package io.reprise.broker.model.spi.artemis;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.selector.SelectorParser;
 import java.util.Map;
 import java.util.Set;
@@ -46,6 +47,13 @@ public final class CoreFilter {
                     throw new BrokerException(ErrorCode.INVALID_SELECTOR, "A selector cannot refer to " + name);
                 });
         SelectorParser.parse(selector);
+        return selector;
+    }
+
+    /** Like {@link #toSelector(String)}, but throws {@code NOT_ALLOWED} if the selector cannot be stored at this level. */
+    static String toSelector(String filter, FormatLevel level) {
+        String selector = toSelector(filter);
+        SelectorParser.requireStorable(selector, level);
         return selector;
     }
 
