@@ -132,6 +132,11 @@ public final class StrictJson {
         return result;
     }
 
+    /** Writes plain Java values, like those of {@link #toMap}, as a JSON array. */
+    public static String writeArray(List<?> values) {
+        return TypedJson.JSON.createArrayBuilder(values).build().toString();
+    }
+
     public static BrokerException unreadable(String source, @Nullable String reason) {
         return BrokerException.refused(
                 ErrorCode.PARSE_ERROR, source, String.valueOf(reason), "one JSON object in UTF-8");

@@ -27,7 +27,8 @@ public record Rights(Map<String, Set<Right>> byMatch, boolean client) {
         CONSUME("consume"),
         CREATE_DURABLE_QUEUE("createDurableQueue"),
         DELETE_DURABLE_QUEUE("deleteDurableQueue"),
-        CREATE_NON_DURABLE_QUEUE("createNonDurableQueue");
+        CREATE_NON_DURABLE_QUEUE("createNonDurableQueue"),
+        MANAGE("manage");
 
         private final String attribute;
 

@@ -98,6 +98,9 @@ final class Addresses {
     }
 
     private TopicName resolve(Target target) {
+        if (ManagementService.hasAddress(target.address())) {
+            throw ManagementRequest.tooLarge();
+        }
         boolean queue = target.routingType() == null
                 ? queue(target.address()).isPresent()
                 : target.routingType() == RoutingType.ANYCAST;

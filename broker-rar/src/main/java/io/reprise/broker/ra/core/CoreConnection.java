@@ -38,6 +38,7 @@ final class CoreConnection {
     final WireClient client;
     final CoreNames names;
     final Addresses addresses;
+    final ManagementService management;
     final Publisher publisher;
     final NetworkReceivers receivers;
     final UnawaitedSends unawaitedSends;
@@ -64,6 +65,7 @@ final class CoreConnection {
         vpn = wire.opened(clientName);
         names = new CoreNames(client, protocol.temporaryNames, protocol.messageIds);
         addresses = new Addresses(wire.context(), names, rights);
+        management = new ManagementService(this, rights);
         Executor workers = wire.context().blockingPool();
         publisher = QueuedPublisher.eager(this::vpn, workers);
         receivers = wire.openReceivers(vpn, workers);

@@ -92,7 +92,8 @@ final class SessionQueues {
         if (temporary != null && !temporary.isQueueTopic()) {
             // A temporary topic has one queue of its own, and one per subscriber.
             queues = Collections.nCopies(1 + addresses.subscribers(temporary), request.getAddress());
-        } else if (addresses.queue(lastAddress).isPresent()) {
+        } else if (ManagementService.hasAddress(lastAddress)
+                || addresses.queue(lastAddress).isPresent()) {
             queues = List.of(request.getAddress());
         }
         boolean topic = !CoreNames.hasPrefix(lastAddress) || lastAddress.startsWith(CoreNames.TOPIC_PREFIX);
@@ -103,6 +104,9 @@ final class SessionQueues {
     /** A client asks about a queue just after its address. Any other name is more likely that of a subscription. */
     Packet describe(SessionQueueQueryMessage request) {
         String name = request.getQueueName().toString();
+        if (ManagementService.hasAddress(name)) {
+            return description(configuration(name, name), null);
+        }
         Optional<String> queue = addresses.queue(name);
         boolean asQueue = queue.isPresent() && name.equals(lastAddress);
         EndpointView subscription =

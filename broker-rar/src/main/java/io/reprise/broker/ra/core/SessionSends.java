@@ -64,6 +64,10 @@ final class SessionSends {
         Message message;
         try {
             requireSize(connection, core, core.getEncodeSize());
+            if (ManagementService.hasAddress(core.getAddress()) && !IncomingBody.isCompressed(core)) {
+                manage(request, body);
+                return;
+            }
             if (topic == null || IncomingBody.isCompressed(core)) {
                 finish(request, new IncomingBody(connection, core), body);
                 return;
@@ -79,6 +83,14 @@ final class SessionSends {
             return;
         }
         publish(request, message);
+    }
+
+    /** As in Artemis, the operation runs at once, and only its reply is part of a transaction. */
+    private void manage(SessionSendMessage request, byte[] body) {
+        connection.order.runBlocking(
+                () -> connection.management.handle(request.getMessage(), body),
+                reply -> reply.ifPresentOrElse(message -> publish(request, message), () -> session.done(request)),
+                cause -> refuse(request, true, cause));
     }
 
     void beginLarge(SessionSendLargeMessage request) {

@@ -41,6 +41,11 @@ public final class CoreDecoder {
         }
     }
 
+    /** Like {@link #decode}, without the body. */
+    public static Message decodeHeaders(ICoreMessage headers, TopicName target, CoreNames names, long nowMillis) {
+        return new CoreDecoder(target, names).decodeHeaders(headers, nowMillis);
+    }
+
     private Message decodeHeaders(ICoreMessage core, long nowMillis) {
         for (SimpleString name : core.getPropertyNames()) {
             Object value = core.getObjectProperty(name);

@@ -86,8 +86,7 @@ public record CoreNames(WireClient client, TemporaryNames temporaries, MessageId
     }
 
     /** Returns null for an address that is not valid here. It may belong to another system, and only core consumers see it. */
-    @Nullable
-    TopicName replyTo(String text) {
+    public @Nullable TopicName replyTo(String text) {
         Matcher parts = REPLY_ADDRESS.matcher(text);
         String address = parts.matches() ? parts.group(3) : text;
         try {
