@@ -5,6 +5,7 @@ import io.reprise.broker.ra.artemis.SecuritySettings;
 import io.reprise.broker.ra.core.message.MessageIdAliases;
 import io.reprise.broker.ra.core.message.TemporaryNames;
 import io.reprise.broker.ra.wire.WireConnection;
+import io.reprise.broker.ra.wire.WireContext;
 import io.reprise.broker.ra.wire.WireHandler;
 import io.reprise.broker.ra.wire.WireProtocol;
 import java.util.Map;
@@ -24,10 +25,13 @@ public final class CoreProtocol implements WireProtocol {
     final Semaphore browsedChunks = new Semaphore(BrowsedBody.MAX_CHUNKS);
     final Set<ClientIdentity> warnedSenders = ConcurrentHashMap.newKeySet();
     final Supplier<SecuritySettings> securitySettings;
+    final Topology topology;
 
     /** @param securitySettings reads Artemis's current settings, and may block */
-    public CoreProtocol(Supplier<SecuritySettings> securitySettings) {
+    public CoreProtocol(WireContext context, Supplier<SecuritySettings> securitySettings) {
         this.securitySettings = securitySettings;
+        topology = new Topology(context);
+        topology.start();
     }
 
     @Override
@@ -35,5 +39,10 @@ public final class CoreProtocol implements WireProtocol {
         CoreTransport transport = new CoreTransport(this, wire);
         wire.channel().pipeline().addLast(transport.reader(), transport);
         return transport;
+    }
+
+    @Override
+    public void close() {
+        topology.close();
     }
 }

@@ -1,7 +1,5 @@
 package io.reprise.broker.ra.core;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.reprise.broker.model.error.BrokerException;
@@ -11,18 +9,12 @@ import io.reprise.broker.ra.artemis.Rights;
 import io.reprise.broker.ra.wire.WireClient;
 import io.reprise.broker.ra.wire.WireConnection;
 import io.reprise.broker.ra.wire.WireHandler;
-import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.UUID;
 import org.apache.activemq.artemis.api.core.ActiveMQExceptionType;
-import org.apache.activemq.artemis.api.core.Pair;
-import org.apache.activemq.artemis.api.core.TransportConfiguration;
 import org.apache.activemq.artemis.core.protocol.core.Packet;
 import org.apache.activemq.artemis.core.protocol.core.impl.PacketImpl;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CheckFailoverMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CheckFailoverReplyMessage;
-import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.ClusterTopologyChangeMessage_V2;
-import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.ClusterTopologyChangeMessage_V4;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CreateSessionMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.NullResponseMessage_V2;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.Ping;
@@ -33,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles the packets outside sessions: heartbeats, the topology and the login, which is part of creating a session. */
 final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHandler {
-    private static final int FIRST_VERSION_WITH_TOPOLOGY_V4 = 131;
     private static final long FIRST_SESSION_CHANNEL = 10;
 
     /** A reconnecting client repeats a rejected request at once, so the answer is delayed. */
@@ -43,6 +34,7 @@ final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHa
     private final WireConnection wire;
     private final PacketReader reader;
     private final CoreLogin login;
+    private final TopologySubscription topology;
     private @Nullable CoreConnection connection;
     private boolean refused;
 
@@ -51,6 +43,7 @@ final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHa
         this.wire = wire;
         reader = new PacketReader(wire, this::onPacket, this::flushAcceptances);
         login = new CoreLogin(wire, protocol.securitySettings);
+        topology = new TopologySubscription(protocol.topology, wire);
         wire.idleTimeout(wire.context().settings().idleTimeout());
     }
 
@@ -73,7 +66,7 @@ final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHa
             wire.idleTimeout(Duration.ofMillis(Math.max(0, ping.getConnectionTTL())));
             reply(ping, ping);
         } else if (packet instanceof SubscribeClusterTopologyUpdatesMessageV2 request) {
-            reply(request, topology(request.getClientVersion()));
+            topology.subscribe(request.getClientVersion());
         } else if (packet instanceof CheckFailoverMessage) {
             reply(packet, new CheckFailoverReplyMessage(true));
         } else if (packet instanceof ReattachSessionMessage) {
@@ -91,24 +84,6 @@ final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHa
         } else {
             wire.disconnect(CloseReason.PROTOCOL_ERROR, "Packet type " + packet.getType() + " needs a session");
         }
-    }
-
-    /** Announces one node without a connector, for which the client substitutes the one that it used. */
-    private Packet topology(int clientVersion) {
-        Pair<TransportConfiguration, TransportConfiguration> connectors = new Pair<>(null, null);
-        long eventId = wire.context().clock().millis();
-        return clientVersion < FIRST_VERSION_WITH_TOPOLOGY_V4
-                ? new ClusterTopologyChangeMessage_V2(eventId, nodeId(), null, connectors, true)
-                : new ClusterTopologyChangeMessage_V4(
-                        eventId, nodeId(), null, null, connectors, true, Math.min(clientVersion, Packets.VERSION));
-    }
-
-    /** Transaction managers take it for the resource manager's identity, so it differs between servers and outlasts a restart. */
-    private String nodeId() {
-        InetSocketAddress local = (InetSocketAddress) wire.channel().localAddress();
-        String identity = System.getProperty("jboss.node.name", "") + "/"
-                + local.getAddress().getHostAddress() + "/" + local.getPort();
-        return UUID.nameUUIDFromBytes(identity.getBytes(UTF_8)).toString();
     }
 
     private void onCreateSession(CreateSessionMessage request) {
@@ -143,6 +118,7 @@ final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHa
             wire.disconnect(CloseReason.UNAVAILABLE, String.valueOf(e.getMessage()));
             return;
         }
+        topology.loggedIn();
         connection.createSession(request);
         reader.resume();
     }
@@ -193,7 +169,12 @@ final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHa
 
     /** The protocol's closing packet has no reason, and a client takes it for the end of the node. */
     @Override
-    public void writeClosingPacket(CloseReason reason, String detail) {}
+    public void writeClosingPacket(CloseReason reason, String detail) {
+        if (reason == CloseReason.SHUTDOWN
+                || (reason == CloseReason.UNAVAILABLE && wire.context().isSuspended())) {
+            topology.redirect();
+        }
+    }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {

@@ -100,6 +100,10 @@ final class Logins {
         suspended = serverSuspended.getAsBoolean();
     }
 
+    boolean isSuspended() {
+        return suspended;
+    }
+
     private void requireRunning() {
         if (suspended) {
             throw new BrokerException(ErrorCode.VPN_DOWN, "The server is starting or suspended");

@@ -100,6 +100,10 @@ public final class WireConnection {
         return channel;
     }
 
+    public ListenerView listener() {
+        return listener;
+    }
+
     public WireContext context() {
         return context;
     }

@@ -67,6 +67,11 @@ public final class WireContext {
         }
     }
 
+    /** Whether the server was starting or suspended at the last check. Does not block. */
+    public boolean isSuspended() {
+        return logins.isSuspended();
+    }
+
     WireHost host() {
         return host;
     }
@@ -75,7 +80,7 @@ public final class WireContext {
         return threads;
     }
 
-    WireRegistry registry() {
+    public WireRegistry registry() {
         return registry;
     }
 

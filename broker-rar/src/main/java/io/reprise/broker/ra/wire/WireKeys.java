@@ -107,6 +107,11 @@ final class WireKeys {
             "",
             "The `endpoint`s of Artemis's `http-connector`s that the broker serves on the server's HTTP ports, separated by commas.");
 
+    static final Attribute<String> ADVERTISED_HOST = text(
+            "core.advertisedHost",
+            "",
+            "The host under which core clients of other cluster nodes fail over to this node. If empty, the listener's address.");
+
     record Port(
             Protocol protocol, boolean tls, boolean webSocket, Attribute<Boolean> enabled, Attribute<Long> number) {}
 

@@ -79,7 +79,11 @@ public final class WireSettings {
         return !listeners().isEmpty() || !httpEndpoints().isEmpty();
     }
 
-    Set<String> httpEndpoints() {
+    public String advertisedHost() {
+        return values.get(WireKeys.ADVERTISED_HOST);
+    }
+
+    public Set<String> httpEndpoints() {
         return Stream.of(values.get(WireKeys.HTTP_ENDPOINTS).split(","))
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())

@@ -99,7 +99,7 @@ abstract class CoreFixture {
                     broker.broker(),
                     WireSettings.read(settings),
                     host,
-                    Map.of(Protocol.CORE, context -> new CoreProtocol(() -> securitySettings)));
+                    Map.of(Protocol.CORE, context -> new CoreProtocol(context, () -> securitySettings)));
         }
         return server.port(Protocol.CORE);
     }
