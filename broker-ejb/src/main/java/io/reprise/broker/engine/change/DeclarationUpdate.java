@@ -82,6 +82,9 @@ public record DeclarationUpdate(VpnCore core, Declarations declarations) {
     public List<Deviation> deviations() {
         List<Deviation> found = new ArrayList<>();
         forEachEndpoint((endpoint, declared) -> {
+            if (endpoint.settings().equals(declared.settings())) {
+                return;
+            }
             Map<String, Object> actual = endpoint.settings().values().toMap();
             Map<String, Object> wanted = declared.settings().values().toMap();
             declared.sources().forEach((attribute, source) -> {

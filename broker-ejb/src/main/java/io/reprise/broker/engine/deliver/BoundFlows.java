@@ -34,7 +34,8 @@ final class BoundFlows {
         if (code != null) {
             throw new BrokerException(code, "bind to " + config.label() + ": " + endReason);
         }
-        if (!config.settings().egressEnabled()) {
+        // Artemis's applications expect a paused queue to accept consumers.
+        if (!config.settings().egressEnabled() && !config.sources().isPausedByArtemis()) {
             traffic.add(Statistic.DISABLED_BIND_FAILURE_COUNT, 1);
             throw BrokerException.refused(
                     ErrorCode.EGRESS_DISABLED,

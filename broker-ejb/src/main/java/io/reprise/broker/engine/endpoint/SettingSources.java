@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where an endpoint's values come from. A value is an <em>override</em> if an administrator or an application set it, and no
@@ -27,6 +28,8 @@ public record SettingSources(boolean declared, Map<String, String> byAttribute) 
 
     private static final String DECLARATION = "declaration";
 
+    private static final String PAUSED_ON = "Artemis pause on ";
+
     public SettingSources {
         byAttribute = Map.copyOf(byAttribute);
     }
@@ -40,7 +43,26 @@ public record SettingSources(boolean declared, Map<String, String> byAttribute) 
 
     public boolean isOverride(String attribute) {
         String source = byAttribute.get(attribute);
-        return ADMINISTRATOR.equals(source) || APPLICATION.equals(source);
+        return ADMINISTRATOR.equals(source) || APPLICATION.equals(source) || isPause(source);
+    }
+
+    /** Returns the source of {@code egressEnabled=false} while a node's Artemis has paused the destination. */
+    public static String pauseOn(String node) {
+        return PAUSED_ON + node;
+    }
+
+    public boolean isPausedByArtemis() {
+        return isPause(byAttribute.get(EndpointAttributes.EGRESS_ENABLED.toString()));
+    }
+
+    private static boolean isPause(@Nullable String source) {
+        return source != null && source.startsWith(PAUSED_ON);
+    }
+
+    public SettingSources without(String attribute) {
+        Map<String, String> changed = new HashMap<>(byAttribute);
+        changed.remove(attribute);
+        return new SettingSources(declared, changed);
     }
 
     public boolean hasOverrides() {

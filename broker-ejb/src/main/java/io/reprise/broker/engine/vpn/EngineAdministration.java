@@ -3,6 +3,7 @@ package io.reprise.broker.engine.vpn;
 import io.reprise.broker.engine.change.ConfigurationDraft;
 import io.reprise.broker.engine.change.DeclarationUpdate;
 import io.reprise.broker.engine.change.EndpointSteps;
+import io.reprise.broker.engine.change.PauseUpdate;
 import io.reprise.broker.engine.change.VpnSteps;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
@@ -47,6 +48,7 @@ import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.spi.declaration.Deviation;
+import io.reprise.broker.model.spi.declaration.PausedDestinations;
 import io.reprise.broker.model.spi.management.EffectiveSetting;
 import io.reprise.broker.model.spi.management.Retention;
 import io.reprise.broker.model.spi.management.TrafficSample;
@@ -128,6 +130,11 @@ final class EngineAdministration implements AdministrationSpi {
     @Override
     public List<Deviation> deviations(Declarations declarations) {
         return new DeclarationUpdate(core(), declarations).deviations();
+    }
+
+    @Override
+    public void followPauses(String node, PausedDestinations before, PausedDestinations now) {
+        new PauseUpdate(node, before, now).run(core());
     }
 
     @Override

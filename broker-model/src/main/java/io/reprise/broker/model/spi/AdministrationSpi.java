@@ -26,6 +26,7 @@ import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.spi.declaration.Deviation;
+import io.reprise.broker.model.spi.declaration.PausedDestinations;
 import io.reprise.broker.model.spi.management.EffectiveSetting;
 import io.reprise.broker.model.spi.management.Retention;
 import io.reprise.broker.model.spi.management.TrafficSample;
@@ -58,6 +59,14 @@ public interface AdministrationSpi {
 
     @Forwarded(QUERY)
     List<Deviation> deviations(Declarations declarations);
+
+    /**
+     * Stops delivery from the destinations that a node's application server has newly paused, and ends that node's other pauses. An endpoint
+     * that an administrator has disabled stays disabled.
+     */
+    @SinceLevel(2)
+    @Forwarded(CHANGE)
+    void followPauses(String node, PausedDestinations before, PausedDestinations now);
 
     /** Returns the origin of each of an endpoint's values, by attribute name. */
     @Forwarded(QUERY)

@@ -82,7 +82,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
                     executor,
                     environment,
                     inbound,
-                    new ActivationWatch(inbound, environment, ArtemisServer::snapshot),
+                    new ActivationWatch(inbound, environment, new ArtemisServer()::snapshot),
                     forSenders);
             Optional.ofNullable(forSenders).ifPresent(dataSource -> dataSource.start(refusal -> {}));
             if (wire.isEnabled()) {

@@ -23,7 +23,7 @@ public final class WireProtocols {
         Map<Protocol, Function<WireContext, WireProtocol>> protocols = new EnumMap<>(Protocol.class);
         protocols.put(Protocol.MQTT, MqttProtocol::new);
         protocols.put(Protocol.AMQP, context -> AmqpTransport::accept);
-        protocols.put(Protocol.CORE, context -> new CoreProtocol(context, SecuritySettings::read));
+        protocols.put(Protocol.CORE, context -> new CoreProtocol(context, SecuritySettings.ofServer()));
         return WireServer.start(broker, settings, host, protocols);
     }
 }

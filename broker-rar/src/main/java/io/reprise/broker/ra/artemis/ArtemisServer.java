@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads WildFly's messaging subsystem through JMX, so that the adapter links against no WildFly or Artemis class. Results are empty
- * outside WildFly and while its management model cannot be read. A call can take milliseconds. Thread-safe.
+ * outside WildFly and while its management model cannot be read. The model is read again only after a change. Thread-safe.
  */
 public final class ArtemisServer {
     private static final Logger LOG = SafeLogger.of(ArtemisServer.class);
@@ -29,14 +30,39 @@ public final class ArtemisServer {
     private static final List<String> INTENTIONAL_FACTORIES =
             List.of("ArtemisXA", "ArtemisConnectionFactory", "Artemis/", "reprise-bridge/", "jboss/exported/");
 
-    private ArtemisServer() {}
+    private final Optional<RunningArtemis> running = RunningArtemis.find();
+    private final CachedRead<Model> model = new CachedRead<>();
 
-    public static ArtemisSnapshot snapshot() {
-        Set<String> bridged = resources("jms-bridge", SERVER)
+    /** One version of the management model, and its snapshot for the bridges that ran last, without message counts. */
+    private record Model(List<ObjectName> bridges, Map<Set<String>, ArtemisSnapshot> byBridged) {}
+
+    public synchronized ArtemisSnapshot snapshot() {
+        Model current = model.get(
+                ManagementModel.version(),
+                () -> new Model(resources("jms-bridge", SERVER).toList(), new HashMap<>()));
+        Set<String> bridged = sourcesOfRunning(current.bridges());
+        current.byBridged().keySet().retainAll(Set.of(bridged));
+        return current.byBridged().computeIfAbsent(bridged, ArtemisServer::read).withMessages(messageCounts());
+    }
+
+    private Map<String, Long> messageCounts() {
+        try {
+            return running.map(RunningArtemis::messageCounts).orElse(Map.of());
+        } catch (RuntimeException e) {
+            LOG.log(Level.DEBUG, "Cannot count the messages in Artemis", e);
+            return Map.of();
+        }
+    }
+
+    private static Set<String> sourcesOfRunning(List<ObjectName> bridges) {
+        return bridges.stream()
                 .filter(bridge -> Boolean.TRUE.equals(attribute(bridge, "started")))
                 .filter(bridge -> !Boolean.TRUE.equals(attribute(bridge, "paused")))
                 .map(bridge -> relative(String.valueOf(attribute(bridge, "sourceDestination"))))
                 .collect(Collectors.toSet());
+    }
+
+    private static ArtemisSnapshot read(Set<String> bridged) {
         Map<String, Destination> queues = destinations("jms-queue", bridged);
         Map<String, Destination> topics = destinations("jms-topic", bridged);
         Set<String> remote = remoteConnectors();
@@ -107,14 +133,11 @@ public final class ArtemisServer {
                 .forEach(resource -> found.put(
                         destinationName(resource, external), new Destination(true, 0, isAmong(resource, bridged))));
         everywhere("server=*," + type).forEach(resource -> {
-            long messages = type.equals("jms-queue") && attribute(resource, "messageCount") instanceof Number count
-                    ? count.longValue()
-                    : 0;
             // reprise-bridge.cli reaches a queue in java:app through an external queue of the same name.
             found.merge(
                     destinationName(resource, type),
-                    new Destination(false, messages, isAmong(resource, bridged)),
-                    (other, local) -> new Destination(false, messages, other.bridged() || local.bridged()));
+                    new Destination(false, 0, isAmong(resource, bridged)),
+                    (other, local) -> new Destination(false, 0, other.bridged() || local.bridged()));
         });
         return found;
     }

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.artemis;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -23,4 +24,11 @@ public record ArtemisSnapshot(
      * {@code jms-bridge} consumes from it. {@code messages} is the depth of a local queue, and otherwise 0.
      */
     public record Destination(boolean remote, long messages, boolean bridged) {}
+
+    ArtemisSnapshot withMessages(Map<String, Long> countsByQueue) {
+        Map<String, Destination> counted = new HashMap<>(queues);
+        counted.replaceAll((name, queue) ->
+                new Destination(queue.remote(), countsByQueue.getOrDefault(name, 0L), queue.bridged()));
+        return new ArtemisSnapshot(counted, topics, serverFactories, deploymentsWithFactories, replaced);
+    }
 }

@@ -1,8 +1,10 @@
 package io.reprise.broker.ra.artemis;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.artemis.ArtemisConfiguration;
 import io.reprise.broker.model.spi.artemis.ConfigurationMapping;
 import io.reprise.broker.model.spi.artemis.Finding;
@@ -52,7 +54,10 @@ public final class DeclarationWatch implements DeclarationRefresh.Source {
     }
 
     private record Mapped(
-            List<ArtemisConfiguration> servers, Declarations declarations, Map<Finding, Set<String>> findings) {}
+            List<ArtemisConfiguration> servers,
+            FormatLevel level,
+            Declarations declarations,
+            Map<Finding, Set<String>> findings) {}
 
     DeclarationWatch(
             BrokerSpi broker,
@@ -67,17 +72,22 @@ public final class DeclarationWatch implements DeclarationRefresh.Source {
 
     /** Starts the broker's watch, unless another adapter has or this is not WildFly. It ends with the executor. */
     public static void start(BrokerSpi broker, AdapterExecutor executor, InstantSource clock) {
-        RunningArtemis.find()
-                .map(artemis -> new DeclarationWatch(broker, artemis, ArtemisNames.isReplaceMode(), clock))
-                .filter(DeclarationRefresh.of(broker)::offer)
-                .ifPresent(watch -> executor.execute(() -> watch.repeat(executor, 0)));
+        RunningArtemis.find().ifPresent(artemis -> {
+            DeclarationWatch watch = new DeclarationWatch(broker, artemis, ArtemisNames.isReplaceMode(), clock);
+            if (DeclarationRefresh.of(broker).offer(watch)) {
+                executor.execute(() -> watch.repeat(executor, new PauseWatch(broker, artemis::pausedAddresses), 0));
+            }
+        });
     }
 
-    private void repeat(AdapterExecutor executor, int count) {
+    private void repeat(AdapterExecutor executor, PauseWatch pauses, int count) {
         try {
             runOnce(count == 0);
+            if (replaceMode) {
+                pauses.runOnce();
+            }
         } finally {
-            executor.schedule(INTERVAL, () -> repeat(executor, (count + 1) % FULL_CHECK_EVERY));
+            executor.schedule(INTERVAL, () -> repeat(executor, pauses, (count + 1) % FULL_CHECK_EVERY));
         }
     }
 
@@ -183,12 +193,17 @@ public final class DeclarationWatch implements DeclarationRefresh.Source {
     /** Returns the last configuration that could be read, or null. */
     private synchronized @Nullable Mapped read() {
         try {
+            FormatLevel level = UpgradeSpi.of(broker).level();
             artemis.get()
-                    .filter(servers -> current == null || !servers.equals(current.servers()))
+                    .filter(servers ->
+                            current == null || level != current.level() || !servers.equals(current.servers()))
                     .ifPresent(servers -> {
-                        ConfigurationMapping mapping = new ConfigurationMapping(servers, ArtemisNames::topic);
+                        ConfigurationMapping mapping = new ConfigurationMapping(servers, ArtemisNames::topic, level);
                         current = new Mapped(
-                                servers, mapping.declarations(UUID.randomUUID().toString()), mapping.findings());
+                                servers,
+                                level,
+                                mapping.declarations(UUID.randomUUID().toString()),
+                                mapping.findings());
                     });
             if (failedReads >= FULL_CHECK_EVERY) {
                 alarms.readable();

@@ -9,7 +9,10 @@ import io.reprise.broker.model.spi.artemis.ArtemisConfiguration.Extra;
 import io.reprise.broker.model.spi.artemis.ArtemisConfiguration.JmsQueue;
 import io.reprise.broker.ra.environment.ServerServices;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,13 +20,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the configuration of the Artemis servers in this WildFly from their services. The management model cannot be used: it is
- * empty while the server boots, and lacks a deployment's destinations while its beans start [WILDFLY.md 44]. A read takes about a
- * millisecond. Thread-safe.
+ * empty while the server boots, and lacks a deployment's destinations while its beans start [WILDFLY.md 44]. Each part is read again
+ * only when the server has replaced its objects. Thread-safe.
  */
 final class RunningArtemis implements Supplier<Optional<List<ArtemisConfiguration>>> {
     /** The fields of Artemis's settings whose names do not follow from WildFly's attributes. */
@@ -33,6 +37,23 @@ final class RunningArtemis implements Supplier<Optional<List<ArtemisConfiguratio
             "send-to-dla-on-no-route", "sendToDLAOnNoRoute");
 
     private final ServerObject container;
+    private final CachedRead<List<Services>> services = new CachedRead<>();
+    private Optional<List<Destinations>> lastRead = Optional.empty();
+
+    /** The service names of one server and its destinations, and what was last read from that server. */
+    private record Services(
+            ServerObject server,
+            Map<String, ServerObject> queues,
+            List<String> topics,
+            CachedRead<Destinations> destinations,
+            CachedRead<Map<String, Map<String, String>>> settings) {}
+
+    /** The server's objects are listed by address, and diverts by name. */
+    private record Destinations(
+            List<JmsQueue> declaredQueues,
+            Map<String, ServerObject> queues,
+            Map<String, ServerObject> topics,
+            Map<String, ServerObject> diverts) {}
 
     private RunningArtemis(ServerObject container) {
         this.container = container;
@@ -49,34 +70,73 @@ final class RunningArtemis implements Supplier<Optional<List<ArtemisConfiguratio
 
     /** Returns empty if there is no server, or while one starts or stops. Throws if Artemis's classes are not as expected. */
     @Override
-    public Optional<List<ArtemisConfiguration>> get() {
-        // A server's services are named SERVER.jms.manager, SERVER.jms.queue.NAME and SERVER.jms.topic.NAME.
-        List<ServerObject> names = container.call("getServiceNames").elements().stream()
-                .filter(name -> name.text().contains("activemq") && name.text().contains(".jms."))
-                .sorted(Comparator.comparing(ServerObject::text))
-                .toList();
+    public synchronized Optional<List<ArtemisConfiguration>> get() {
+        lastRead = Optional.empty();
+        ServerObject names = container.call("getServiceNames");
         List<ArtemisConfiguration> servers = new ArrayList<>();
-        for (ServerObject manager : names) {
-            if (!manager.text().endsWith(".jms.manager")) {
-                continue;
-            }
-            ServerObject jms = manager.call("getParent");
-            ServerObject server = startedServer(jms.call("getParent"));
+        List<Destinations> all = new ArrayList<>();
+        for (Services each : services.get(names.values(), () -> servicesAmong(names))) {
+            ServerObject server = startedServer(each.server());
             if (server == null) {
                 return Optional.empty();
             }
             if (server.call("isActive").isTrue()) {
-                ArtemisConfiguration read = read(
-                        server,
-                        children(names, jms, "queue"),
-                        children(names, jms, "topic").keySet());
+                Destinations destinations = destinations(server.call("getPostOffice"), each);
+                all.add(destinations);
+                servers.add(read(server, each, destinations));
                 if (!server.call("isStarted").isTrue()) {
                     return Optional.empty();
                 }
-                servers.add(read);
             }
         }
+        lastRead = Optional.of(all);
         return servers.isEmpty() ? Optional.empty() : Optional.of(servers);
+    }
+
+    /** Returns which of the destinations of the last {@link #get} are paused now; empty if that read failed. */
+    synchronized Optional<Set<String>> pausedAddresses() {
+        Set<String> paused = new HashSet<>();
+        BiConsumer<String, ServerObject> check = (address, destination) -> {
+            if (destination.call("isPaused").isTrue()) {
+                paused.add(address);
+            }
+        };
+        return lastRead.map(servers -> {
+            servers.forEach(server -> server.queues().forEach(check));
+            servers.forEach(server -> server.topics().forEach(check));
+            return paused;
+        });
+    }
+
+    /** Returns the number of messages on each declared queue, by its name. */
+    synchronized Map<String, Long> messageCounts() {
+        Map<String, Long> counts = new HashMap<>();
+        for (Destinations server : get().flatMap(read -> lastRead).orElse(List.of())) {
+            server.queues()
+                    .forEach((address, queue) -> counts.merge(
+                            ArtemisNames.withoutPrefix(address),
+                            queue.call("getMessageCount").as(Long.class),
+                            Long::sum));
+        }
+        return counts;
+    }
+
+    /** A server's services are named SERVER.jms.manager, SERVER.jms.queue.NAME and SERVER.jms.topic.NAME. */
+    private static List<Services> servicesAmong(ServerObject serviceNames) {
+        List<ServerObject> names = serviceNames.elements().stream()
+                .filter(name -> name.text().contains("activemq") && name.text().contains(".jms."))
+                .toList();
+        return names.stream()
+                .filter(name -> name.text().endsWith(".jms.manager"))
+                .sorted(Comparator.comparing(ServerObject::text))
+                .map(manager -> manager.call("getParent"))
+                .map(jms -> new Services(
+                        jms.call("getParent"),
+                        children(names, jms, "queue"),
+                        List.copyOf(children(names, jms, "topic").keySet()),
+                        new CachedRead<>(),
+                        new CachedRead<>()))
+                .toList();
     }
 
     private @Nullable ServerObject startedServer(ServerObject serviceName) {
@@ -109,32 +169,53 @@ final class RunningArtemis implements Supplier<Optional<List<ArtemisConfiguratio
         return parent.value() == null || parent.call("getName").text().contains("jboss.deployment.");
     }
 
+    private static ArtemisConfiguration read(ServerObject server, Services services, Destinations destinations) {
+        return new ArtemisConfiguration(
+                addressSettings(server.call("getAddressSettingsRepository"), services.settings()),
+                destinations.declaredQueues(),
+                services.topics(),
+                destinations.diverts().entrySet().stream()
+                        .map(each -> divert(each.getKey(), each.getValue()))
+                        .toList(),
+                extras(server));
+    }
+
+    private Destinations destinations(ServerObject postOffice, Services names) {
+        Collection<?> bindings = postOffice.call("getAllBindings").values();
+        Collection<?> addresses = postOffice
+                .field("addressManager")
+                .field("addressInfoMap")
+                .as(Map.class)
+                .values();
+        List<Object> sources = new ArrayList<>(bindings);
+        sources.addAll(addresses);
+        return names.destinations()
+                .get(sources, () -> destinations(new ServerObject(bindings), new ServerObject(addresses), names));
+    }
+
     /** A queue counts if it has a service, because Artemis keeps the queues of applications that were undeployed. */
-    private ArtemisConfiguration read(
-            ServerObject server, Map<String, ServerObject> queueServices, Set<String> topics) {
-        List<JmsQueue> queues = new ArrayList<>();
-        List<Divert> diverts = new ArrayList<>();
-        for (ServerObject binding :
-                server.call("getPostOffice").call("getAllBindings").elements()) {
+    private Destinations destinations(ServerObject bindings, ServerObject addresses, Services names) {
+        Destinations found = new Destinations(new ArrayList<>(), new HashMap<>(), new HashMap<>(), new TreeMap<>());
+        for (ServerObject binding : bindings.elements()) {
             String type = binding.call("getType").text();
             String name = binding.call("getUniqueName").text();
             ServerObject service =
-                    name.startsWith(QUEUE_PREFIX) ? queueServices.get(ArtemisNames.withoutPrefix(name)) : null;
+                    name.startsWith(QUEUE_PREFIX) ? names.queues().get(ArtemisNames.withoutPrefix(name)) : null;
             if (type.equals("DIVERT")) {
-                diverts.add(divert(name, binding.call("getDivert")));
+                found.diverts().put(name, binding.call("getDivert"));
             } else if (type.equals("LOCAL_QUEUE") && service != null) {
-                boolean durable = binding.call("getQueue").call("isDurable").isTrue() || isInDeployment(service);
-                queues.add(new JmsQueue(ArtemisNames.withoutPrefix(name), filter(binding), durable));
+                ServerObject queue = binding.call("getQueue");
+                boolean durable = queue.call("isDurable").isTrue() || isInDeployment(service);
+                found.declaredQueues().add(new JmsQueue(ArtemisNames.withoutPrefix(name), filter(binding), durable));
+                found.queues().put(name, queue);
             }
         }
-        queues.sort(Comparator.comparing(JmsQueue::name));
-        diverts.sort(Comparator.comparing(Divert::name));
-        return new ArtemisConfiguration(
-                addressSettings(server.call("getAddressSettingsRepository")),
-                queues,
-                List.copyOf(topics),
-                diverts,
-                extras(server));
+        found.declaredQueues().sort(Comparator.comparing(JmsQueue::name));
+        addresses
+                .elements()
+                .forEach(address -> found.topics().put(address.call("getName").text(), address));
+        found.topics().keySet().removeIf(address -> !address.startsWith(ArtemisConfiguration.TOPIC_PREFIX));
+        return found;
     }
 
     private static Divert divert(String name, ServerObject divert) {
@@ -154,19 +235,26 @@ final class RunningArtemis implements Supplier<Optional<List<ArtemisConfiguratio
     }
 
     /** Reads fields, because the getters return defaults for unset attributes and nothing lists the matches. */
-    private static Map<String, Map<String, String>> addressSettings(ServerObject repository) {
-        Map<String, Map<String, String>> byMatch = new TreeMap<>();
+    private static Map<String, Map<String, String>> addressSettings(
+            ServerObject repository, CachedRead<Map<String, Map<String, String>>> cache) {
+        Map<Object, Object> entries = new HashMap<>();
         Lock lock = repository.field("lock").as(ReadWriteLock.class).readLock();
         lock.lock();
         try {
             for (String table : List.of("exactMatches", "wildcardMatches")) {
                 Map<?, ?> matches = repository.field(table).as(Map.class);
-                matches.forEach((match, entry) ->
-                        byMatch.put(match.toString(), attributes(new ServerObject(entry).call("getValue"))));
+                entries.putAll(matches);
             }
         } finally {
             lock.unlock();
         }
+        return cache.get(entries.values(), () -> attributesByMatch(entries));
+    }
+
+    private static Map<String, Map<String, String>> attributesByMatch(Map<Object, Object> entries) {
+        Map<String, Map<String, String>> byMatch = new TreeMap<>();
+        entries.forEach(
+                (match, entry) -> byMatch.put(match.toString(), attributes(new ServerObject(entry).call("getValue"))));
         // Artemis adds settings for its internal addresses.
         byMatch.keySet().removeIf(match -> match.startsWith("$") || match.startsWith("activemq."));
         return byMatch;

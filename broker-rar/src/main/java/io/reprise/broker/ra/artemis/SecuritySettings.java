@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.management.JMException;
 import javax.management.MBeanServer;
@@ -22,8 +23,20 @@ public record SecuritySettings(Map<String, Map<String, Set<Right>>> rolesByMatch
     private static final String SETTINGS = "jboss.as:subsystem=messaging-activemq,server=default,security-setting=*";
     private static final SecuritySettings NONE = new SecuritySettings(Map.of());
 
-    /** Reads the current settings through JMX, which can take milliseconds. There are none outside WildFly, or if any cannot be read. */
-    public static SecuritySettings read() {
+    /** Returns a source of the current settings, which blocks after a change. There are none outside WildFly, or if any cannot be read. */
+    public static Supplier<SecuritySettings> ofServer() {
+        CachedRead<SecuritySettings> settings = new CachedRead<>();
+        return () -> {
+            try {
+                return settings.get(ManagementModel.version(), SecuritySettings::read);
+            } catch (RuntimeException e) {
+                LOG.log(System.Logger.Level.WARNING, "Cannot read Artemis's security settings", e);
+                return NONE;
+            }
+        };
+    }
+
+    private static SecuritySettings read() {
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();
         Map<String, Map<String, Set<Right>>> settings = new HashMap<>();
         try {
@@ -40,9 +53,8 @@ public record SecuritySettings(Map<String, Map<String, Set<Right>>> rolesByMatch
                 settings.computeIfAbsent(key(role, "security-setting"), added -> new HashMap<>())
                         .put(key(role, "role"), rights);
             }
-        } catch (JMException | RuntimeException e) {
-            LOG.log(System.Logger.Level.WARNING, "Cannot read Artemis's security settings", e);
-            return NONE;
+        } catch (JMException e) {
+            throw new IllegalStateException(e);
         }
         return new SecuritySettings(settings);
     }

@@ -1,10 +1,13 @@
 package io.reprise.broker.ra.artemis;
 
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -12,24 +15,54 @@ import org.jspecify.annotations.Nullable;
 /** An object of WildFly or Artemis, used by reflection so that the adapter links against neither. Failures are {@code IllegalStateException}s. */
 record ServerObject(@Nullable Object value) {
 
+    /** Bounded by the members that this package names. */
+    private static final Map<Member, List<Method>> METHODS = new ConcurrentHashMap<>();
+
+    private static final Map<Member, Field> FIELDS = new ConcurrentHashMap<>();
+
+    private record Member(Class<?> owner, String name) {
+        List<Method> methods() {
+            // A method is public, but its class may not be.
+            List<Method> found = Stream.of(owner.getMethods())
+                    .filter(method -> method.getName().equals(name))
+                    .toList();
+            found.forEach(Method::trySetAccessible);
+            return found;
+        }
+
+        Field field() {
+            Field found = Stream.<Class<?>>iterate(owner, Objects::nonNull, Class::getSuperclass)
+                    .flatMap(type -> Stream.of(type.getDeclaredFields()))
+                    .filter(field -> field.getName().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalStateException(owner.getName() + " has no field " + name));
+            found.setAccessible(true);
+            return found;
+        }
+    }
+
     /** Calls the public method of this name that accepts the arguments. */
-    ServerObject call(String name, Object... arguments) {
+    ServerObject call(String name, @Nullable Object... arguments) {
         Object target = as(Object.class);
-        for (Method method : target.getClass().getMethods()) {
-            Class<?>[] types = method.getParameterTypes();
-            if (method.getName().equals(name)
-                    && types.length == arguments.length
-                    && IntStream.range(0, types.length).allMatch(i -> types[i].isInstance(arguments[i]))) {
+        for (Method method : METHODS.computeIfAbsent(new Member(target.getClass(), name), Member::methods)) {
+            if (method.getParameterCount() == arguments.length
+                    && (arguments.length == 0 || accepts(method, arguments))) {
                 return invoke(method, target, arguments);
             }
         }
         throw new IllegalStateException(target.getClass().getName() + " has no method " + name);
     }
 
-    private static ServerObject invoke(Method method, Object target, Object[] arguments) {
+    private static boolean accepts(Method method, @Nullable Object[] arguments) {
+        Class<?>[] types = method.getParameterTypes();
+        return IntStream.range(0, types.length)
+                .allMatch(i -> arguments[i] == null
+                        ? !types[i].isPrimitive()
+                        : MethodType.methodType(types[i]).wrap().returnType().isInstance(arguments[i]));
+    }
+
+    private static ServerObject invoke(Method method, Object target, @Nullable Object[] arguments) {
         try {
-            // The method is public, but its class may not be.
-            method.trySetAccessible();
             return new ServerObject(method.invoke(target, arguments));
         } catch (ReflectiveOperationException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
@@ -39,8 +72,7 @@ record ServerObject(@Nullable Object value) {
 
     ServerObject field(String name) {
         try {
-            Field field = as(Object.class).getClass().getDeclaredField(name);
-            field.setAccessible(true);
+            Field field = FIELDS.computeIfAbsent(new Member(as(Object.class).getClass(), name), Member::field);
             return new ServerObject(field.get(value));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(
@@ -63,8 +95,12 @@ record ServerObject(@Nullable Object value) {
 
     /** Returns the elements of a collection or stream. */
     List<ServerObject> elements() {
-        Stream<?> all = value instanceof Stream<?> stream ? stream : ((Collection<?>) as(Collection.class)).stream();
-        return all.map(ServerObject::new).toList();
+        return values().stream().map(ServerObject::new).toList();
+    }
+
+    /** Like {@link #elements}, without wrapping them. */
+    Collection<?> values() {
+        return value instanceof Stream<?> stream ? stream.toList() : (Collection<?>) as(Collection.class);
     }
 
     /** Returns the value as text, which is empty for null. */

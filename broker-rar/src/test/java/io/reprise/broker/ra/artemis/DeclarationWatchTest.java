@@ -11,6 +11,7 @@ import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.VpnEndpoints;
@@ -24,6 +25,7 @@ import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.artemis.ArtemisConfiguration;
 import io.reprise.broker.model.spi.artemis.ArtemisConfiguration.Divert;
 import io.reprise.broker.model.spi.artemis.ArtemisConfiguration.JmsQueue;
+import io.reprise.broker.model.spi.declaration.PausedDestinations;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
@@ -54,6 +56,7 @@ class DeclarationWatchTest {
     private final List<Divert> diverts = new ArrayList<>();
     private InMemoryBroker broker = InMemoryBroker.start();
     private boolean running = true;
+    private Set<String> paused = Set.of();
     private DeclarationWatch watch = watch(true);
 
     @AfterEach
@@ -348,5 +351,77 @@ class DeclarationWatchTest {
         IntStream.range(0, 10).forEach(check -> watch.runOnce(false));
 
         assertThat(alarms()).containsExactly("configuration");
+    }
+
+    private void pauseInArtemis(PauseWatch pauses, String... addresses) {
+        paused = Set.of(addresses);
+        pauses.runOnce();
+    }
+
+    private PauseWatch pauseWatch() {
+        return new PauseWatch(broker.broker(), () -> Optional.of(paused));
+    }
+
+    private void setEgress(boolean enabled) {
+        endpoints()
+                .changeEndpoint(
+                        EndpointKind.QUEUE, "orders", orders().with(EndpointAttributes.EGRESS_ENABLED, enabled), -1);
+    }
+
+    @Test
+    void aPauseOutlastsAChangeOfSettingsAndEndsWhenArtemisRestartsWithoutIt() {
+        watch.runOnce(true);
+
+        pauseInArtemis(pauseWatch(), "jms.queue.orders");
+        configure("max-delivery-attempts", "3");
+        broker = broker.restarted();
+        assertThat(orders().egressEnabled()).isFalse();
+
+        pauseInArtemis(pauseWatch());
+        assertThat(orders().egressEnabled()).isTrue();
+    }
+
+    @Test
+    void artemisDoesNotUndoAnAdministratorsPauseOrResume() {
+        watch.runOnce(true);
+        PauseWatch pauses = pauseWatch();
+        setEgress(false);
+        pauseInArtemis(pauses, "jms.queue.orders");
+        pauseInArtemis(pauses);
+        assertThat(orders().egressEnabled()).isFalse();
+
+        setEgress(true);
+        pauseInArtemis(pauses, "jms.queue.orders");
+        administration().followPauses("another", PausedDestinations.NONE, PausedDestinations.NONE);
+        assertThat(orders().egressEnabled()).isFalse();
+
+        setEgress(true);
+        pauseInArtemis(pauses, "jms.queue.orders", "jms.queue.DLQ");
+        assertThat(orders().egressEnabled()).isTrue();
+    }
+
+    @Test
+    void pausesAndSelectorPrefixesWaitForTheEndOfAnUpgrade() {
+        broker.close();
+        broker = InMemoryBroker.startAt(FormatLevel.ONE);
+        watch = watch(true);
+        PauseWatch pauses = pauseWatch();
+        String selector = "hyphenated_props:a-b = 1";
+        diverts.add(new Divert("copy", "jms.queue.orders", "jms.queue.copies", selector, false, ""));
+
+        watch.runOnce(true);
+        pauseInArtemis(pauses, "jms.queue.orders");
+        assertThat(orders().egressEnabled()).isTrue();
+        assertThat(alarms()).containsExactly("divert copy");
+        assertThatThrownBy(() -> endpoints()
+                        .changeEndpoint(
+                                EndpointKind.QUEUE, "orders", orders().with(EndpointAttributes.SELECTOR, selector), -1))
+                .hasMessageContaining("reprise upgrade finalize");
+
+        broker.finalizeUpgrade();
+        watch.runOnce(true);
+        pauses.runOnce();
+        assertThat(orders().egressEnabled()).isFalse();
+        assertThat(alarms()).isEmpty();
     }
 }

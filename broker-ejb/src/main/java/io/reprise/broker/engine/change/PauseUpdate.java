@@ -1,0 +1,55 @@
+package io.reprise.broker.engine.change;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.endpoint.SettingSources;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.spi.declaration.PausedDestinations;
+import java.util.Set;
+
+/**
+ * Applies the pauses of one node's Artemis; see {@code AdministrationSpi.followPauses}. The source of {@code egressEnabled} names the node,
+ * which can therefore end its pauses after a restart.
+ */
+public record PauseUpdate(String node, PausedDestinations before, PausedDestinations now) {
+    private static final String EGRESS = EndpointAttributes.EGRESS_ENABLED.toString();
+
+    /** Blocks. Any thread but the committer may run it. */
+    public void run(VpnCore core) {
+        core.formatLevel().require(FormatLevel.TWO, "Following a pause in Artemis");
+        if (core.directory().all().stream().anyMatch(endpoint -> starts(endpoint) || ends(endpoint))) {
+            ConfigurationDraft.commit(
+                    core,
+                    draft -> draft.directory().all().forEach(endpoint -> apply(new EndpointSteps(draft), endpoint)));
+        }
+    }
+
+    private void apply(EndpointSteps steps, EndpointConfig endpoint) {
+        if (starts(endpoint)) {
+            steps.change(
+                    endpoint,
+                    endpoint.settings().with(EndpointAttributes.EGRESS_ENABLED, false),
+                    endpoint.sources().with(Set.of(EGRESS), SettingSources.pauseOn(node)));
+        } else if (ends(endpoint)) {
+            steps.change(
+                    endpoint,
+                    endpoint.settings().with(EndpointAttributes.EGRESS_ENABLED, true),
+                    endpoint.sources().without(EGRESS));
+        }
+    }
+
+    private boolean starts(EndpointConfig endpoint) {
+        return endpoint.settings().egressEnabled() && isIn(now, endpoint) && !isIn(before, endpoint);
+    }
+
+    private boolean ends(EndpointConfig endpoint) {
+        return SettingSources.pauseOn(node)
+                        .equals(endpoint.sources().byAttribute().get(EGRESS))
+                && !isIn(now, endpoint);
+    }
+
+    private static boolean isIn(PausedDestinations paused, EndpointConfig endpoint) {
+        return paused.covers(endpoint.kind(), endpoint.name(), endpoint.subscriptions());
+    }
+}
