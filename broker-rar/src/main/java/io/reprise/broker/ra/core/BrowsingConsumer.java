@@ -20,8 +20,8 @@ final class BrowsingConsumer extends CoreConsumer {
     private boolean fetching;
     private boolean atEnd;
 
-    /** The client's open question, which is answered only at the end of the queue: the client then ends its enumeration. */
-    private long question = NONE;
+    /** The client's pending forced delivery, which is answered only at the end of the queue: the client then ends its enumeration. */
+    private long forcedDelivery = NONE;
 
     BrowsingConsumer(CoreSession session, long id, SessionQueues.Bound<Browse> bound) {
         super(session, id, bound.encoder());
@@ -33,17 +33,17 @@ final class BrowsingConsumer extends CoreConsumer {
 
     @Override
     void fetch() {
-        question = Math.max(question, takeQuestion());
+        forcedDelivery = Math.max(forcedDelivery, takeForcedDelivery());
         if (fetching
-                || (atEnd && question == NONE)
+                || (atEnd && forcedDelivery == NONE)
                 || !hasRoom()
                 || !wire.outbound().hasRoom(retry)) {
             return;
         }
         fetching = true;
-        long asked = question;
-        question = NONE;
-        wire.runBlocking(this::read, ended -> fetched(ended, asked), cause -> {
+        long sequence = forcedDelivery;
+        forcedDelivery = NONE;
+        wire.runBlocking(this::read, ended -> fetched(ended, sequence), cause -> {
             // Closing only the browser would look like the end of the queue.
             session.connection.unavailable(cause);
         });
@@ -57,7 +57,7 @@ final class BrowsingConsumer extends CoreConsumer {
             if (message == null) {
                 return true;
             }
-            if (Transfer.canStream(message.message())) {
+            if (OutgoingMessage.canStream(message.message())) {
                 copying = new BrowsedBody(message, session.connection.protocol.browsedChunks);
             } else {
                 leftBytes -= encodeAndSend(message);
@@ -86,9 +86,9 @@ final class BrowsingConsumer extends CoreConsumer {
     /** Returns the bytes that it has queued. */
     private long encodeAndSend(StoredMessage message) {
         try {
-            Transfer transfer = encode(message);
-            wire.execute(() -> send(transfer));
-            return transfer.sizeBytes();
+            OutgoingMessage outgoing = encode(message);
+            wire.execute(() -> send(outgoing));
+            return outgoing.sizeBytes();
         } catch (BrokerException e) {
             skip(message, e);
             return 0;
@@ -109,8 +109,8 @@ final class BrowsingConsumer extends CoreConsumer {
 
     /** A streamed message fills the room, so the next is read only after this. */
     @Override
-    void sent(Transfer transfer) {
-        if (transfer.isStreamed()) {
+    void sent(OutgoingMessage outgoing) {
+        if (outgoing.isStreamed()) {
             wire.runBlocking(this::closeCopies);
         }
     }
@@ -127,11 +127,11 @@ final class BrowsingConsumer extends CoreConsumer {
         sending = null;
     }
 
-    private void fetched(boolean ended, long asked) {
+    private void fetched(boolean ended, long sequence) {
         fetching = false;
         atEnd = ended;
         // The client may drop what it got as expired, and then still waits.
-        question = ended ? question : Math.max(question, asked);
-        searched(ended ? asked : NONE);
+        forcedDelivery = ended ? forcedDelivery : Math.max(forcedDelivery, sequence);
+        completeForcedDelivery(ended ? sequence : NONE);
     }
 }

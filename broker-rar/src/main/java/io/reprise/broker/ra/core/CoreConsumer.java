@@ -20,7 +20,7 @@ abstract class CoreConsumer {
     /** Fetching stops when this much is waiting for the event loop. */
     private static final int MAX_QUEUED_BYTES = 256 * 1024;
 
-    private static final SimpleString NO_MESSAGE_MARK = SimpleString.of("_hornetq.forced.delivery.seq");
+    private static final SimpleString FORCED_DELIVERY_MESSAGE = SimpleString.of("_hornetq.forced.delivery.seq");
     private static final int UNLIMITED = -1;
     static final long NONE = -1;
 
@@ -28,19 +28,19 @@ abstract class CoreConsumer {
     final WireConnection wire;
     final long id;
     private final CoreEncoder encoder;
-    private final ArrayDeque<Transfer> queue = new ArrayDeque<>(1);
-    private long windowBytes;
+    private final ArrayDeque<OutgoingMessage> queue = new ArrayDeque<>(1);
+    private long availableCredits;
     private boolean unlimited;
     private long queuedBytes;
     private boolean reading;
     private boolean paused;
     private boolean closed;
 
-    /** The number of the client's latest question whether there is a message now, until the search for it starts. */
-    private long question = NONE;
+    /** The sequence of the client's latest forced delivery, which asks whether there is a message now, until the search starts. */
+    private long forcedDelivery = NONE;
 
-    /** The number of the question to answer with "no more" once the queue is written. */
-    private long answer = NONE;
+    /** The sequence of the forced delivery that has found no more messages. The client is told once the queue is written. */
+    private long completedForcedDelivery = NONE;
 
     CoreConsumer(CoreSession session, long id, CoreEncoder encoder) {
         this.session = session;
@@ -53,63 +53,63 @@ abstract class CoreConsumer {
     abstract void fetch();
 
     /** Gives up a message that expired or was removed while it waited here, and returns whether it did. */
-    boolean releaseIfStale(Transfer transfer) {
+    boolean releaseIfStale(OutgoingMessage outgoing) {
         return false;
     }
 
     /** Called before a message's first packet is written. */
-    void sending(long deliveryId, Transfer transfer) {}
+    void sending(long deliveryId, OutgoingMessage outgoing) {}
 
     /** Called after a message's last packet has been written. */
-    void sent(Transfer transfer) {}
+    void sent(OutgoingMessage outgoing) {}
 
     /** Called if the rest of a message cannot be written, because its stored body is corrupt. */
-    void damaged(Transfer transfer) {}
+    void damaged(OutgoingMessage outgoing) {}
 
-    final void credit(int bytes) {
+    final void receiveCredits(int bytes) {
         synchronized (this) {
             unlimited |= bytes == UNLIMITED;
-            windowBytes = bytes == 0 ? 0 : windowBytes + bytes;
+            availableCredits = bytes == 0 ? 0 : availableCredits + bytes;
         }
         resume();
     }
 
     /** The client waits until it gets a message, or a mark that there is none. */
-    final void force(long sequence) {
-        question = sequence;
+    final void forceDelivery(long sequence) {
+        forcedDelivery = sequence;
         resume();
     }
 
-    /** Returns the open question, which the caller must pass to {@link #searched}, or {@link #NONE}. */
-    final long takeQuestion() {
-        long taken = question;
-        question = NONE;
+    /** Returns the pending forced delivery, which the caller must pass to {@link #completeForcedDelivery}, or {@link #NONE}. */
+    final long takeForcedDelivery() {
+        long taken = forcedDelivery;
+        forcedDelivery = NONE;
         return taken;
     }
 
-    final void searched(long forQuestion) {
-        answer = Math.max(answer, forQuestion);
+    final void completeForcedDelivery(long sequence) {
+        completedForcedDelivery = Math.max(completedForcedDelivery, sequence);
         resume();
     }
 
     /** Runs on a worker thread. */
-    final Transfer encode(StoredMessage message) {
-        Transfer transfer = new Transfer(
+    final OutgoingMessage encode(StoredMessage message) {
+        OutgoingMessage outgoing = new OutgoingMessage(
                 message,
                 encoder,
                 session.options.getMinLargeMessageSize(),
                 wire.context().clock().millis());
-        wire.outbound().add(transfer.sizeBytes());
+        wire.outbound().add(outgoing.sizeBytes());
         synchronized (this) {
-            queuedBytes += transfer.sizeBytes();
+            queuedBytes += outgoing.sizeBytes();
         }
-        return transfer;
+        return outgoing;
     }
 
     /** Returns how many more bytes may be fetched; one message may exceed them. Any thread. */
     final synchronized long roomBytes() {
         return wire.channel().isWritable()
-                ? Math.min(MAX_QUEUED_BYTES, unlimited ? Long.MAX_VALUE : windowBytes) - queuedBytes
+                ? Math.min(MAX_QUEUED_BYTES, unlimited ? Long.MAX_VALUE : availableCredits) - queuedBytes
                 : 0;
     }
 
@@ -118,8 +118,8 @@ abstract class CoreConsumer {
         return roomBytes() > 0;
     }
 
-    final void send(Transfer transfer) {
-        queue.add(transfer);
+    final void send(OutgoingMessage outgoing) {
+        queue.add(outgoing);
         if (closed) {
             dropQueue();
         } else {
@@ -133,12 +133,12 @@ abstract class CoreConsumer {
             return;
         }
         while (!queue.isEmpty() && wire.channel().isWritable() && mayWrite(queue.element())) {
-            Transfer next = queue.element();
+            OutgoingMessage next = queue.element();
             if (!next.isStarted() && releaseIfStale(next)) {
                 free(queue.remove());
                 // It may have been all that the search found.
-                question = Math.max(question, answer);
-                answer = NONE;
+                forcedDelivery = Math.max(forcedDelivery, completedForcedDelivery);
+                completedForcedDelivery = NONE;
             } else if (next.needsPart()) {
                 readPart(next);
                 break;
@@ -147,11 +147,12 @@ abstract class CoreConsumer {
             }
         }
         if (paused) {
-            answer = Math.max(answer, takeQuestion());
+            completedForcedDelivery = Math.max(completedForcedDelivery, takeForcedDelivery());
         }
-        if (answer != NONE && (queue.isEmpty() || (paused && !queue.element().isStarted()))) {
-            session.write(noMessage(answer));
-            answer = NONE;
+        if (completedForcedDelivery != NONE
+                && (queue.isEmpty() || (paused && !queue.element().isStarted()))) {
+            session.write(forcedDeliveryMessage(completedForcedDelivery));
+            completedForcedDelivery = NONE;
         }
         if (!paused && queue.isEmpty()) {
             fetch();
@@ -159,33 +160,33 @@ abstract class CoreConsumer {
     }
 
     /** A large message is finished even during a pause, because the application may be reading it. */
-    private synchronized boolean mayWrite(Transfer transfer) {
-        return transfer.isStarted() ? unlimited || windowBytes > 0 || isHurried() : !paused;
+    private synchronized boolean mayWrite(OutgoingMessage outgoing) {
+        return outgoing.isStarted() ? unlimited || availableCredits > 0 || ignoresCredits() : !paused;
     }
 
     /** Whether the rest of a large message is written without regard to the window. */
-    boolean isHurried() {
+    boolean ignoresCredits() {
         return false;
     }
 
     /** Half a message cannot be withdrawn, so a failure ends the connection. */
-    private void readPart(Transfer transfer) {
+    private void readPart(OutgoingMessage outgoing) {
         if (reading) {
             return;
         }
         reading = true;
         wire.runBlocking(
-                transfer::readPart,
+                outgoing::readPart,
                 part -> {
                     reading = false;
-                    transfer.setPart(part);
+                    outgoing.setPart(part);
                     resume();
                 },
                 cause -> {
                     reading = false;
-                    if (queue.contains(transfer)) {
+                    if (queue.contains(outgoing)) {
                         if (cause.code() == ErrorCode.CORRUPT_BODY) {
-                            damaged(transfer);
+                            damaged(outgoing);
                         }
                         session.connection.unavailable(cause);
                     }
@@ -193,46 +194,46 @@ abstract class CoreConsumer {
                 });
     }
 
-    private void write(Transfer transfer) {
+    private void write(OutgoingMessage outgoing) {
         Packet packet;
-        if (transfer.isStarted()) {
-            packet = transfer.nextChunk(id);
+        if (outgoing.isStarted()) {
+            packet = outgoing.nextChunk(id);
         } else {
             long deliveryId = session.connection.nextDeliveryId();
-            sending(deliveryId, transfer);
-            packet = transfer.first(id, deliveryId);
+            sending(deliveryId, outgoing);
+            packet = outgoing.first(id, deliveryId);
         }
         session.write(packet);
         synchronized (this) {
-            windowBytes -= packet.getPacketSize();
+            availableCredits -= packet.getPacketSize();
         }
         wire.outbound().progressed(packet.getPacketSize());
-        if (transfer.isComplete()) {
+        if (outgoing.isComplete()) {
             free(queue.remove());
             wire.messageSent();
-            sent(transfer);
+            sent(outgoing);
         }
     }
 
-    private Packet noMessage(long sequence) {
+    private Packet forcedDeliveryMessage(long sequence) {
         CoreMessage mark = new CoreMessage(0, 128);
-        mark.putLongProperty(NO_MESSAGE_MARK, sequence);
+        mark.putLongProperty(FORCED_DELIVERY_MESSAGE, sequence);
         return new SessionReceiveMessage(id, mark, 0);
     }
 
     /** Removes the messages that are not completely written, and returns them. */
-    final List<Transfer> dropQueue() {
-        List<Transfer> dropped = List.copyOf(queue);
+    final List<OutgoingMessage> dropQueue() {
+        List<OutgoingMessage> dropped = List.copyOf(queue);
         queue.clear();
         dropped.forEach(this::free);
         return dropped;
     }
 
-    private void free(Transfer transfer) {
+    private void free(OutgoingMessage outgoing) {
         synchronized (this) {
-            queuedBytes -= transfer.sizeBytes();
+            queuedBytes -= outgoing.sizeBytes();
         }
-        wire.outbound().release(transfer.sizeBytes());
+        wire.outbound().release(outgoing.sizeBytes());
     }
 
     void pause() {

@@ -75,11 +75,13 @@ final class CoreSession {
             case PacketImpl.SESS_SEND -> sends.send((SessionSendMessage) packet);
             case PacketImpl.SESS_SEND_LARGE -> sends.beginLarge((SessionSendLargeMessage) packet);
             case PacketImpl.SESS_SEND_CONTINUATION -> sends.continueLarge((SessionSendContinuationMessage) packet);
-            case PacketImpl.SESS_PRODUCER_REQUEST_CREDITS -> sends.grant((SessionRequestProducerCreditsMessage) packet);
+            case PacketImpl.SESS_PRODUCER_REQUEST_CREDITS ->
+                sends.requestProducerCredits((SessionRequestProducerCreditsMessage) packet);
             case PacketImpl.SESS_CREATECONSUMER -> consumers.create((SessionCreateConsumerMessage) packet);
             case PacketImpl.SESS_CONSUMER_CLOSE -> consumers.close((SessionConsumerCloseMessage) packet);
-            case PacketImpl.SESS_FLOWTOKEN -> consumers.credit((SessionConsumerFlowCreditMessage) packet);
-            case PacketImpl.SESS_FORCE_CONSUMER_DELIVERY -> consumers.force((SessionForceConsumerDelivery) packet);
+            case PacketImpl.SESS_FLOWTOKEN -> consumers.receiveCredits((SessionConsumerFlowCreditMessage) packet);
+            case PacketImpl.SESS_FORCE_CONSUMER_DELIVERY ->
+                consumers.forceDelivery((SessionForceConsumerDelivery) packet);
             case PacketImpl.SESS_ACKNOWLEDGE -> consumers.acknowledge((SessionAcknowledgeMessage) packet);
             case PacketImpl.SESS_INDIVIDUAL_ACKNOWLEDGE ->
                 consumers.acknowledge((SessionIndividualAcknowledgeMessage) packet);
@@ -92,8 +94,9 @@ final class CoreSession {
             case PacketImpl.SESS_COMMIT -> consumers.whenBodiesAreSent(() -> transactions.commit(packet));
             case PacketImpl.SESS_ROLLBACK -> transactions.rollback((RollbackMessage) packet);
             case PacketImpl.SESS_BINDINGQUERY ->
-                ask(packet, () -> queues.describe((SessionBindingQueryMessage) packet));
-            case PacketImpl.SESS_QUEUEQUERY -> ask(packet, () -> queues.describe((SessionQueueQueryMessage) packet));
+                respondWith(packet, () -> queues.bindingQuery((SessionBindingQueryMessage) packet));
+            case PacketImpl.SESS_QUEUEQUERY ->
+                respondWith(packet, () -> queues.queueQuery((SessionQueueQueryMessage) packet));
             case PacketImpl.CREATE_QUEUE_V2 -> run(packet, () -> queues.create((CreateQueueMessage_V2) packet));
             case PacketImpl.CREATE_SHARED_QUEUE_V2 ->
                 run(packet, () -> queues.create((CreateSharedQueueMessage) packet));
@@ -113,7 +116,7 @@ final class CoreSession {
             queues.markAsBean();
         }
         boolean unique = request.getType() == PacketImpl.SESS_UNIQUE_ADD_METADATA;
-        if (!request.getKey().equals(CLIENT_ID_KEY) || (!unique && (awaitsAnswer(request) || queues.isBean()))) {
+        if (!request.getKey().equals(CLIENT_ID_KEY) || (!unique && (requiresResponse(request) || queues.isBean()))) {
             done(request);
             return;
         }
@@ -126,7 +129,7 @@ final class CoreSession {
                     } else {
                         BrokerException cause = new BrokerException(
                                 ErrorCode.ALREADY_EXISTS, "Client id '" + request.getData() + "' is in use");
-                        answer(request, CoreErrors.response(request, ActiveMQExceptionType.DUPLICATE_METADATA, cause));
+                        respond(request, CoreErrors.response(request, ActiveMQExceptionType.DUPLICATE_METADATA, cause));
                     }
                 },
                 cause -> refuse(request, cause));
@@ -159,7 +162,7 @@ final class CoreSession {
     private void close(Packet request) {
         boolean last = connection.isLastSession();
         Runnable cleanup = stop();
-        ask(request, () -> {
+        respondWith(request, () -> {
             cleanup.run();
             if (last) {
                 connection.addresses.deleteTemporaries();
@@ -184,24 +187,24 @@ final class CoreSession {
     }
 
     /** Answers a request with the result of blocking work. */
-    void ask(Packet request, Supplier<Packet> work) {
-        connection.order.runBlocking(work, response -> answer(request, response), cause -> refuse(request, cause));
+    void respondWith(Packet request, Supplier<Packet> work) {
+        connection.order.runBlocking(work, response -> respond(request, response), cause -> refuse(request, cause));
     }
 
     void run(Packet request, Runnable work) {
-        ask(request, () -> {
+        respondWith(request, () -> {
             work.run();
             return new NullResponseMessage_V2(request.getCorrelationID());
         });
     }
 
     void done(Packet request) {
-        answer(request, new NullResponseMessage_V2(request.getCorrelationID()));
+        respond(request, new NullResponseMessage_V2(request.getCorrelationID()));
     }
 
     /** A client that does not wait for an answer, as when it recreates a consumer, must still learn of the failure. */
     void refuse(Packet request, BrokerException cause) {
-        if (awaitsAnswer(request) && !CoreErrors.endsConnection(cause.code())) {
+        if (requiresResponse(request) && !CoreErrors.endsConnection(cause.code())) {
             write(CoreErrors.response(request, cause));
         } else if (request instanceof SessionCreateConsumerMessage consumer && CoreErrors.isLasting(cause.code())) {
             consumers.drop(consumer.getID(), cause);
@@ -211,13 +214,13 @@ final class CoreSession {
     }
 
     /** Writes a response only if the client waits for one, because it would take it for the answer to its next request. */
-    void answer(Packet request, Packet response) {
-        if (awaitsAnswer(request)) {
+    void respond(Packet request, Packet response) {
+        if (requiresResponse(request)) {
             write(response);
         }
     }
 
-    boolean awaitsAnswer(Packet request) {
+    boolean requiresResponse(Packet request) {
         return switch (request.getType()) {
             case PacketImpl.SESS_SEND,
                     PacketImpl.SESS_SEND_CONTINUATION,

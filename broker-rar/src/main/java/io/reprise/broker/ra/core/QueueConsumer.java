@@ -30,7 +30,7 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
     private static final int MAX_OPEN_LIVE = 10_000;
 
     /** By delivery id, oldest first. */
-    private final Map<Long, Sent> open = new LinkedHashMap<>();
+    private final Map<Long, Sent> delivering = new LinkedHashMap<>();
 
     private final List<Runnable> afterDrain = new ArrayList<>(0);
     private volatile @Nullable NetworkReceiver receiver;
@@ -39,7 +39,7 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
     private long streamedId = NONE;
 
     private final List<Runnable> afterStream = new ArrayList<>(0);
-    private boolean hurried;
+    private boolean ignoresCredits;
     private boolean draining;
     private boolean ended;
     private boolean lastFailureUncounted;
@@ -55,7 +55,7 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
         return Objects.requireNonNull(receiver);
     }
 
-    /** A question waits while the window is closed: the client has then got a message, or is about to return credit. */
+    /** A forced delivery waits while the window is closed: the client has then got a message, or is about to return credit. */
     @Override
     void fetch() {
         if (draining) {
@@ -73,9 +73,9 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
                 receiver().addCredit(wanted - credit);
             }
         }
-        long question = takeQuestion();
-        if (question != NONE) {
-            drain(() -> searched(question));
+        long forcedDelivery = takeForcedDelivery();
+        if (forcedDelivery != NONE) {
+            drain(() -> completeForcedDelivery(forcedDelivery));
         }
     }
 
@@ -103,17 +103,17 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
 
     @Override
     public void onDelivery(Delivery delivery) {
-        if (!Transfer.canStream(delivery.message()) && !receiver().loadBodyOrSkip(delivery)) {
+        if (!OutgoingMessage.canStream(delivery.message()) && !receiver().loadBodyOrSkip(delivery)) {
             return;
         }
         try {
-            Transfer transfer = encode(delivery);
+            OutgoingMessage outgoing = encode(delivery);
             synchronized (this) {
                 if (!hasRoom()) {
                     receiver().revokeCredit();
                 }
             }
-            wire.execute(() -> send(transfer));
+            wire.execute(() -> send(outgoing));
         } catch (RuntimeException | Error e) {
             onEnd(new FlowEnd(ErrorCode.INTERNAL_ERROR, "Message " + delivery.msgId() + " cannot be encoded: " + e));
             throw e;
@@ -143,47 +143,47 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
     }
 
     @Override
-    boolean releaseIfStale(Transfer transfer) {
+    boolean releaseIfStale(OutgoingMessage outgoing) {
         return receiver()
                 .releaseIfStale(
-                        transfer.token,
-                        transfer.expirationMillis,
+                        outgoing.token,
+                        outgoing.expirationMillis,
                         wire.context().clock());
     }
 
     @Override
-    void sending(long deliveryId, Transfer transfer) {
-        streamedId = transfer.isStreamed() ? deliveryId : NONE;
+    void sending(long deliveryId, OutgoingMessage outgoing) {
+        streamedId = outgoing.isStreamed() ? deliveryId : NONE;
         if (!session.options.isPreAcknowledge()) {
-            open.put(deliveryId, new Sent(transfer.token, transfer.priority()));
+            delivering.put(deliveryId, new Sent(outgoing.token, outgoing.priority()));
         }
-        if (receiver().isLive() && open.size() > MAX_OPEN_LIVE) {
-            open.remove(oldestOpen());
+        if (receiver().isLive() && delivering.size() > MAX_OPEN_LIVE) {
+            delivering.remove(oldestDelivering());
         }
     }
 
     @Override
-    void sent(Transfer transfer) {
+    void sent(OutgoingMessage outgoing) {
         if (session.options.isPreAcknowledge()) {
-            acceptNow(transfer.token);
+            acceptNow(outgoing.token);
         }
         endStream();
     }
 
     /** The attempt counts, or the message would end the connection of every consumer for ever. */
     @Override
-    void damaged(Transfer transfer) {
-        session.connection.order.track(receiver().settle(transfer.token, Outcome.FAIL));
+    void damaged(OutgoingMessage outgoing) {
+        session.connection.order.track(receiver().settle(outgoing.token, Outcome.FAIL));
     }
 
     private void endStream() {
         streamedId = NONE;
-        hurried = false;
+        ignoresCredits = false;
         runAll(afterStream);
     }
 
     boolean streamsAcknowledgedBody() {
-        return streamedId != NONE && !open.containsKey(streamedId);
+        return streamedId != NONE && !delivering.containsKey(streamedId);
     }
 
     /** Runs the action once no acknowledged body is being streamed. The client then waits for an answer, and returns no credit. */
@@ -191,31 +191,32 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
         if (!streamsAcknowledgedBody()) {
             action.run();
         } else {
-            hurried = true;
+            ignoresCredits = true;
             afterStream.add(action);
             resume();
         }
     }
 
     @Override
-    boolean isHurried() {
-        return hurried;
+    boolean ignoresCredits() {
+        return ignoresCredits;
     }
 
     /**
-     * Acknowledges a delivery, alone or with all before it. Returns false if the message has gone back to its endpoint.
+     * Acknowledges a delivery, individually or with all before it. Returns false if the message has gone back to its endpoint.
      *
      * @param awaited takes the acknowledgements outside a transaction; null if the client does not wait for them
      */
-    boolean acknowledge(long deliveryId, boolean alone, @Nullable Transaction transaction, @Nullable WorkUnit awaited) {
-        if (!open.containsKey(deliveryId)) {
+    boolean acknowledge(
+            long deliveryId, boolean individual, @Nullable Transaction transaction, @Nullable WorkUnit awaited) {
+        if (!delivering.containsKey(deliveryId)) {
             return receiver().isLive();
         }
-        List<Long> ids = alone
+        List<Long> ids = individual
                 ? List.of(deliveryId)
-                : open.keySet().stream().takeWhile(id -> id <= deliveryId).toList();
+                : delivering.keySet().stream().takeWhile(id -> id <= deliveryId).toList();
         for (long acknowledged : ids) {
-            long token = Objects.requireNonNull(open.remove(acknowledged)).token();
+            long token = Objects.requireNonNull(delivering.remove(acknowledged)).token();
             if (transaction == null && acknowledged == streamedId) {
                 afterStream.add(() -> acceptNow(token));
             } else if (transaction == null && awaited != null) {
@@ -237,15 +238,17 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
 
     /** The engine decides by its own clock. Until then this consumer does not get the message again. */
     void expire(long deliveryId) {
-        Sent sent = open.remove(deliveryId);
+        Sent sent = delivering.remove(deliveryId);
         if (sent != null) {
             receiver().apply(sent.token(), DeliveryAction.WITHHOLD);
         }
     }
 
     /** Returns the id of the oldest open delivery, or {@link Long#MAX_VALUE}. */
-    long oldestOpen() {
-        return open.isEmpty() ? Long.MAX_VALUE : open.keySet().iterator().next();
+    long oldestDelivering() {
+        return delivering.isEmpty()
+                ? Long.MAX_VALUE
+                : delivering.keySet().iterator().next();
     }
 
     @Override
@@ -255,26 +258,26 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
     }
 
     /** Pauses, and runs the action once no further message can arrive from the engine. */
-    void whenStill(Runnable action) {
+    void stopDelivery(Runnable action) {
         pause();
         drain(action);
     }
 
     /** Returns all unacknowledged messages to their endpoint. Only the given delivery counts as an attempt. */
-    void returnOpen(long failedId) {
+    void cancelDelivering(long failedId) {
         endStream();
-        boolean counted = open.containsKey(failedId) && isFailureCounted(failedId);
-        open.forEach((deliveryId, sent) -> {
+        boolean counted = delivering.containsKey(failedId) && isFailureCounted(failedId);
+        delivering.forEach((deliveryId, sent) -> {
             if (counted && deliveryId == failedId) {
                 session.connection.order.track(receiver().settle(sent.token(), Outcome.FAIL));
             } else {
                 receiver().settle(sent.token(), Outcome.RELEASE);
             }
         });
-        open.clear();
+        delivering.clear();
         dropQueue().stream()
-                .filter(transfer -> !transfer.isStarted() || session.options.isPreAcknowledge())
-                .forEach(transfer -> receiver().settle(transfer.token, Outcome.RELEASE));
+                .filter(outgoing -> !outgoing.isStarted() || session.options.isPreAcknowledge())
+                .forEach(outgoing -> receiver().settle(outgoing.token, Outcome.RELEASE));
     }
 
     /**
@@ -282,9 +285,9 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
      * endpoint redelivers in the client's order. One that ignores priorities does not, so the next failure counts in any case.
      */
     private boolean isFailureCounted(long oldestId) {
-        int priority = Objects.requireNonNull(open.get(oldestId)).priority();
+        int priority = Objects.requireNonNull(delivering.get(oldestId)).priority();
         lastFailureUncounted =
-                !lastFailureUncounted && open.values().stream().anyMatch(sent -> sent.priority() > priority);
+                !lastFailureUncounted && delivering.values().stream().anyMatch(sent -> sent.priority() > priority);
         return !lastFailureUncounted;
     }
 
@@ -295,7 +298,7 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
             endStream();
         }
         receiver().close();
-        open.clear();
+        delivering.clear();
         ended = true;
         drained();
     }

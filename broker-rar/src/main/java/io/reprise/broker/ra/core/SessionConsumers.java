@@ -72,7 +72,7 @@ final class SessionConsumers {
                         if (!started) {
                             consumer.pause();
                         }
-                        session.answer(request, bound.description());
+                        session.respond(request, bound.description());
                     } catch (BrokerException e) {
                         order.wire().runBlocking(() -> session.queues.closeFlow(request.getID()));
                         session.refuse(request, e);
@@ -109,18 +109,18 @@ final class SessionConsumers {
     }
 
     /** A client may still send credit for a consumer that it has closed. */
-    void credit(SessionConsumerFlowCreditMessage request) {
+    void receiveCredits(SessionConsumerFlowCreditMessage request) {
         CoreConsumer consumer = consumers.get(request.getConsumerID());
         if (consumer != null) {
-            consumer.credit(request.getCredits());
+            consumer.receiveCredits(request.getCredits());
         }
     }
 
     /** Waits for the connection's earlier sends, so that the client finds them. */
-    void force(SessionForceConsumerDelivery request) {
+    void forceDelivery(SessionForceConsumerDelivery request) {
         CoreConsumer consumer = consumers.get(request.getConsumerID());
         if (consumer != null) {
-            order.afterAll(() -> consumer.force(request.getSequence()));
+            order.afterAll(() -> consumer.forceDelivery(request.getSequence()));
         }
     }
 
@@ -133,13 +133,13 @@ final class SessionConsumers {
     }
 
     /** A message that is no longer open is delivered again, so a transaction that has processed it must not commit. */
-    private void acknowledge(Packet request, long consumerId, long deliveryId, boolean alone) {
+    private void acknowledge(Packet request, long consumerId, long deliveryId, boolean individual) {
         Transaction transaction = session.transactions.forAcknowledgement();
-        WorkUnit awaited = session.awaitsAnswer(request) ? new WorkUnit() : null;
+        WorkUnit awaited = session.requiresResponse(request) ? new WorkUnit() : null;
         boolean open = consumers.get(consumerId) instanceof QueueConsumer consumer
-                && consumer.acknowledge(deliveryId, alone, transaction, awaited);
+                && consumer.acknowledge(deliveryId, individual, transaction, awaited);
         if (!open && transaction != null && !session.options.isAutoCommitSends()) {
-            transaction.refuse(
+            transaction.markRollbackOnly(
                     new BrokerException(ErrorCode.DELIVERY_LOST, "A received message has gone back to its endpoint"));
         }
         if (awaited != null) {
@@ -174,14 +174,16 @@ final class SessionConsumers {
      * @param rollBack returns the acknowledged messages, while no consumer of the session can take any
      * @param then runs when all are requeued
      */
-    void recall(boolean oldestFailed, Runnable rollBack, Runnable then) {
+    void cancelDeliveries(boolean oldestFailed, Runnable rollBack, Runnable then) {
         List<QueueConsumer> all = queueConsumers();
         Runnable resumeReading = order.hold();
-        inTurn(all.iterator(), QueueConsumer::whenStill, () -> {
+        inTurn(all.iterator(), QueueConsumer::stopDelivery, () -> {
             rollBack.run();
-            long oldest =
-                    all.stream().mapToLong(QueueConsumer::oldestOpen).min().orElse(CoreConsumer.NONE);
-            all.forEach(consumer -> consumer.returnOpen(oldestFailed ? oldest : CoreConsumer.NONE));
+            long oldest = all.stream()
+                    .mapToLong(QueueConsumer::oldestDelivering)
+                    .min()
+                    .orElse(CoreConsumer.NONE);
+            all.forEach(consumer -> consumer.cancelDelivering(oldestFailed ? oldest : CoreConsumer.NONE));
             order.afterAll(() -> {
                 then.run();
                 if (started) {

@@ -84,7 +84,7 @@ final class SessionQueues {
     }
 
     /** An address that is not a queue is reported as one that the client may create, so that it can use it only as a topic. */
-    Packet describe(SessionBindingQueryMessage request) {
+    Packet bindingQuery(SessionBindingQueryMessage request) {
         lastAddress = request.getAddress().toString();
         lastSubscription = "";
         TopicName temporary = names.temporary(lastAddress);
@@ -102,7 +102,7 @@ final class SessionQueues {
     }
 
     /** A client asks about a queue just after its address. Any other name is more likely that of a subscription. */
-    Packet describe(SessionQueueQueryMessage request) {
+    Packet queueQuery(SessionQueueQueryMessage request) {
         String name = request.getQueueName().toString();
         if (ManagementService.hasAddress(name)) {
             return description(configuration(name, name), null);

@@ -39,7 +39,7 @@ final class SessionSends {
     }
 
     /** Credit is granted at once. A sender is slowed by pausing its socket, which also covers clients that use no credit. */
-    void grant(SessionRequestProducerCreditsMessage request) {
+    void requestProducerCredits(SessionRequestProducerCreditsMessage request) {
         session.write(new SessionProducerCreditsMessage(request.getCredits(), request.getAddress()));
     }
 
@@ -190,9 +190,9 @@ final class SessionSends {
     private void refuse(Packet request, boolean persistent, BrokerException cause) {
         Transaction transaction = session.transactions.forSend();
         if (transaction != null) {
-            transaction.refuse(cause);
+            transaction.markRollbackOnly(cause);
         }
-        if (session.awaitsAnswer(request)
+        if (session.requiresResponse(request)
                 || CoreErrors.endsConnection(cause.code())
                 || (persistent && transaction == null)) {
             session.refuse(request, cause);

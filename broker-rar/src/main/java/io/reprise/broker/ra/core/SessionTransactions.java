@@ -68,7 +68,7 @@ final class SessionTransactions {
                 return;
             }
             transaction.rollBack().forEach(order::track);
-            if (CoreErrors.endsConnection(failure.code()) || !session.awaitsAnswer(request)) {
+            if (CoreErrors.endsConnection(failure.code()) || !session.requiresResponse(request)) {
                 session.connection.unavailable(failure);
             } else {
                 order.afterAll(() -> session.write(
@@ -90,7 +90,7 @@ final class SessionTransactions {
     void rollback(RollbackMessage request) {
         // With CLIENT_ACKNOWLEDGE the client has reported every message that the application saw.
         boolean reported = session.options.isAutoCommitSends() && !session.options.isAutoCommitAcks();
-        session.consumers.recall(
+        session.consumers.cancelDeliveries(
                 request.isConsiderLastMessageAsDelivered() && !reported,
                 this::rollBackCurrent,
                 () -> session.done(request));

@@ -55,7 +55,7 @@ final class Transaction {
     }
 
     /** Makes the commit fail, because the client does not wait for the outcome of work in a transaction. */
-    synchronized void refuse(BrokerException cause) {
+    synchronized void markRollbackOnly(BrokerException cause) {
         if (refusal == null) {
             refusal = cause;
         }
@@ -80,7 +80,7 @@ final class Transaction {
     /** Counts an attempt for each acknowledged message, also for work that is added later. Has no effect on work that was stored. */
     synchronized List<PendingOutcome> rollBack() {
         ended = true;
-        refuse(new BrokerException(ErrorCode.NOT_STORED, "The transaction was rolled back"));
+        markRollbackOnly(new BrokerException(ErrorCode.NOT_STORED, "The transaction was rolled back"));
         unit.discardUploads();
         List<PendingOutcome> returns = failures.stream().map(Supplier::get).toList();
         stored();

@@ -72,7 +72,7 @@ final class XaRequests {
                 BranchId id = xids.stored(((SessionXAForgetMessage) packet).getXid());
                 decide(() -> connection.vpn().forgetHeuristic(id), this::answerDecision);
             }
-            case PacketImpl.SESS_XA_INDOUBT_XIDS -> session.ask(packet, this::recover);
+            case PacketImpl.SESS_XA_INDOUBT_XIDS -> session.respondWith(packet, this::recover);
             case PacketImpl.SESS_XA_SET_TIMEOUT ->
                 setTimeout(((SessionXASetTimeoutMessage) packet).getTimeoutSeconds());
             case PacketImpl.SESS_XA_GET_TIMEOUT ->
@@ -101,7 +101,7 @@ final class XaRequests {
         requireRoom();
         XaBranch branch = new XaBranch(key, branches);
         if (branches.putIfAbsent(key, branch) != null) {
-            answer(XAException.XAER_DUPID, "The branch exists");
+            respond(XAException.XAER_DUPID, "The branch exists");
             return;
         }
         branch.rollBackAfter(timeoutSeconds, connection.wire.context().timer());
@@ -133,9 +133,9 @@ final class XaRequests {
         if (branch.join()) {
             connection.branches.add(branch);
             session.transactions.associate(branch);
-            answer(XAResource.XA_OK, null);
+            respond(XAResource.XA_OK, null);
         } else {
-            answer(XAException.XAER_PROTO, "The branch is being completed");
+            respond(XAException.XAER_PROTO, "The branch is being completed");
         }
     }
 
@@ -150,7 +150,7 @@ final class XaRequests {
     private void suspend() {
         boolean associated = session.transactions.branch() != null;
         session.transactions.associate(null);
-        answer(associated ? XAResource.XA_OK : XAException.XAER_PROTO, "The session works in no branch");
+        respond(associated ? XAResource.XA_OK : XAException.XAER_PROTO, "The session works in no branch");
     }
 
     private void end(XaBranch.Key key, boolean failed) {
@@ -160,9 +160,10 @@ final class XaRequests {
             return;
         }
         if (failed) {
-            branch.transaction().refuse(new BrokerException(ErrorCode.NOT_STORED, "The branch is marked for rollback"));
+            branch.transaction()
+                    .markRollbackOnly(new BrokerException(ErrorCode.NOT_STORED, "The branch is marked for rollback"));
         }
-        answer(branch.rollbackCode(), "The branch has rolled back");
+        respond(branch.rollbackCode(), "The branch has rolled back");
     }
 
     private void prepare(XaBranch.Key key) {
@@ -178,7 +179,7 @@ final class XaRequests {
             return;
         }
         if (unit.isEmpty()) {
-            answer(XAResource.XA_RDONLY, null);
+            respond(XAResource.XA_RDONLY, null);
         } else {
             decide(() -> connection.vpn().prepare(key.id(), unit), failure -> endFirstPhase(branch, failure));
         }
@@ -195,7 +196,7 @@ final class XaRequests {
                         failure -> endFirstPhase(branch, failure));
             }
         } else if (branches.containsKey(key)) {
-            answer(XAException.XAER_PROTO, "The branch is not prepared");
+            respond(XAException.XAER_PROTO, "The branch is not prepared");
         } else {
             decide(() -> connection.vpn().commitPrepared(key.id()), this::answerDecision);
         }
@@ -207,9 +208,9 @@ final class XaRequests {
         if (branch == null) {
             answerUnknown();
         } else if (!branch.take()) {
-            answer(XAException.XAER_PROTO, "A session still works in the branch");
+            respond(XAException.XAER_PROTO, "A session still works in the branch");
         } else if (branch.rollbackCode() != 0) {
-            answer(branch.rollbackCode(), "The branch has rolled back");
+            respond(branch.rollbackCode(), "The branch has rolled back");
         } else {
             return branch;
         }
@@ -219,14 +220,14 @@ final class XaRequests {
     private void endFirstPhase(XaBranch branch, @Nullable BrokerException failure) {
         if (failure == null) {
             branch.transaction().stored();
-            answer(XAResource.XA_OK, null);
+            respond(XAResource.XA_OK, null);
         } else {
             branch.transaction().rollBack().forEach(connection.order::track);
             // The client drops the text of an XA error.
             connection.wire.log(System.Logger.Level.INFO, "could not store an XA branch: " + CoreErrors.text(failure));
             int code =
                     failure.code() == ErrorCode.OUTCOME_UNKNOWN ? XAException.XAER_RMFAIL : XAException.XA_RBROLLBACK;
-            connection.order.afterAll(() -> answer(code, CoreErrors.text(failure)));
+            connection.order.afterAll(() -> respond(code, CoreErrors.text(failure)));
         }
     }
 
@@ -234,12 +235,12 @@ final class XaRequests {
     private void rollback(XaBranch.Key key) {
         XaBranch branch = leave(key);
         if (branch != null) {
-            session.consumers.recall(
+            session.consumers.cancelDeliveries(
                     false,
                     () -> branch.abandon().forEach(connection.order::track),
-                    () -> answer(XAResource.XA_OK, null));
+                    () -> respond(XAResource.XA_OK, null));
         } else {
-            session.consumers.recall(
+            session.consumers.cancelDeliveries(
                     false,
                     () -> {},
                     () -> decide(() -> connection.vpn().rollbackPrepared(key.id()), this::answerDecision));
@@ -271,7 +272,7 @@ final class XaRequests {
 
     private void answerDecision(@Nullable BrokerException failure) {
         if (failure == null) {
-            answer(XAResource.XA_OK, null);
+            respond(XAResource.XA_OK, null);
             return;
         }
         int code = switch (failure.code()) {
@@ -280,15 +281,15 @@ final class XaRequests {
             case XA_HEURISTIC_ROLLBACK -> XAException.XA_HEURRB;
             default -> XAException.XAER_RMFAIL;
         };
-        answer(code, CoreErrors.text(failure));
+        respond(code, CoreErrors.text(failure));
     }
 
     private void answerUnknown() {
-        answer(XAException.XAER_NOTA, "This user has no such branch");
+        respond(XAException.XAER_NOTA, "This user has no such branch");
     }
 
     /** @param text is sent only with an error */
-    private void answer(int code, @Nullable String text) {
+    private void respond(int code, @Nullable String text) {
         boolean error = code != XAResource.XA_OK && code != XAResource.XA_RDONLY;
         session.write(new SessionXAResponseMessage_V2(-1, error, code, error ? text : null));
         connection.wire.allowTimeToRead();

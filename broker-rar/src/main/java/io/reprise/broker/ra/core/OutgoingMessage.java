@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A message on its way to a client: one packet, or for a large message a header and chunks. A body that the engine keeps in chunks is read
  * one part at a time. Created on a worker thread.
  */
-final class Transfer {
+final class OutgoingMessage {
     private static final int CHUNK_BYTES = 100 * 1024;
 
     /** {@link Delivery#NO_TOKEN} if the message is only browsed. */
@@ -40,7 +40,7 @@ final class Transfer {
     private int writtenBytes;
     private boolean started;
 
-    Transfer(StoredMessage stored, CoreEncoder encoder, int minLargeBytes, long nowMillis) {
+    OutgoingMessage(StoredMessage stored, CoreEncoder encoder, int minLargeBytes, long nowMillis) {
         Message message = stored.message();
         token = stored instanceof Delivery delivery ? delivery.token() : Delivery.NO_TOKEN;
         expirationMillis = stored.expirationMillis();
