@@ -31,7 +31,7 @@ final class Backlog {
         this.endpointId = endpointId;
         this.number = number;
         this.dirty = dirty;
-        this.notes = new Notes(msgId -> dirty.mark(new NoteKey(endpointId, number, msgId)));
+        this.notes = new Notes((change, msgId) -> dirty.mark(new NoteKey(endpointId, number, msgId), change));
     }
 
     long messages() {

@@ -9,14 +9,18 @@ import java.util.Map;
  * millions.
  */
 final class DirtyNotes {
-    /** The key is the endpoint, backlog number and message id. The value is the commit number. */
+    /** The key is the endpoint, backlog number and message id. The values are the commit number, and 1 if there is certainly no row. */
     private final PackedTable byKey = new PackedTable(3);
 
     /** The key is the commit number, endpoint, backlog number and message id. */
     private final PackedTable byCommit = new PackedTable(4);
 
-    /** Keeps the earliest commit of each note. */
-    void mark(NoteKey key, long commitNo) {
+    /**
+     * Keeps the earliest commit of each note.
+     *
+     * @param unwritten whether the note has no row, unless it was already waiting
+     */
+    void mark(NoteKey key, long commitNo, boolean unwritten) {
         long[] known = byKey.get(key.endpointId(), key.generation(), key.msgId());
         if (known != null) {
             if (known[3] <= commitNo) {
@@ -24,8 +28,19 @@ final class DirtyNotes {
             }
             byCommit.remove(known[3], key.endpointId(), key.generation(), key.msgId());
         }
-        byKey.put(key.endpointId(), key.generation(), key.msgId(), commitNo);
+        byKey.put(key.endpointId(), key.generation(), key.msgId(), commitNo, unwritten && known == null ? 1 : 0);
         byCommit.put(commitNo, key.endpointId(), key.generation(), key.msgId());
+    }
+
+    /** Forgets a deleted note that never had a row, and returns whether it was one. */
+    boolean removeUnwritten(NoteKey key) {
+        long[] known = byKey.get(key.endpointId(), key.generation(), key.msgId());
+        if (known == null || known[4] == 0) {
+            return false;
+        }
+        byKey.remove(key.endpointId(), key.generation(), key.msgId());
+        byCommit.remove(known[3], key.endpointId(), key.generation(), key.msgId());
+        return true;
     }
 
     /** Returns {@link Long#MAX_VALUE} if no note is waiting. */

@@ -28,7 +28,7 @@ final class DirtyRows {
 
     void mark(CheckpointKey key, long commitNo) {
         if (key instanceof CheckpointKey.NoteKey note) {
-            notes.mark(note, commitNo);
+            notes.mark(note, commitNo, false);
         } else {
             dirty.putIfAbsent(key, commitNo);
         }
@@ -39,7 +39,9 @@ final class DirtyRows {
      * while its deletion is being written.
      */
     void markCreated(CheckpointKey key, long commitNo) {
-        if (dirty.putIfAbsent(key, commitNo) == null && !writing.containsKey(key)) {
+        if (key instanceof CheckpointKey.NoteKey note) {
+            notes.mark(note, commitNo, !writing.containsKey(key));
+        } else if (dirty.putIfAbsent(key, commitNo) == null && !writing.containsKey(key)) {
             unwritten.add(key);
         }
     }
@@ -48,7 +50,7 @@ final class DirtyRows {
     void markDeleted(CheckpointKey key, long commitNo) {
         if (unwritten.remove(key)) {
             dirty.remove(key);
-        } else {
+        } else if (!(key instanceof CheckpointKey.NoteKey note && notes.removeUnwritten(note))) {
             mark(key, commitNo);
         }
     }

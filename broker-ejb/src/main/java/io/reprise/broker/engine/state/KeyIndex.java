@@ -3,11 +3,11 @@ package io.reprise.broker.engine.state;
 import io.reprise.broker.engine.collection.PackedTable;
 import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.state.CheckpointKey.KeyBlockKey;
+import io.reprise.broker.engine.state.RowMarker.Change;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 /**
  * The rows of all {@link KeyTable}s, by message id and by digest. Changes are absolute, so applying later commits to a
@@ -25,10 +25,10 @@ final class KeyIndex {
     /** Rows of digest prefix, endpoint id, generation and negated message id, so that the newest comes first. */
     private final PackedTable byDigest = new PackedTable(4);
 
-    private final Consumer<CheckpointKey> markDirty;
+    private final RowMarker dirty;
 
-    KeyIndex(Consumer<CheckpointKey> markDirty) {
-        this.markDirty = markDirty;
+    KeyIndex(RowMarker dirty) {
+        this.dirty = dirty;
     }
 
     boolean isEmpty() {
@@ -52,8 +52,14 @@ final class KeyIndex {
     }
 
     void put(KeyTable table, long... row) {
+        KeyBlockKey block = new KeyBlockKey(table, table.baseOf(row[0]));
+        dirty.mark(block, hasRows(block) ? Change.UPDATED : Change.CREATED);
         load(table, row);
-        markDirty.accept(new KeyBlockKey(table, table.baseOf(row[0])));
+    }
+
+    private boolean hasRows(KeyBlockKey block) {
+        long[] first = rows(block.table()).higher(block.base() - 1);
+        return first != null && block.table().baseOf(first[0]) == block.base();
     }
 
     void remove(KeyTable table, long msgId) {
@@ -68,7 +74,8 @@ final class KeyIndex {
         if (rows.isEmpty()) {
             tables.remove(table);
         }
-        markDirty.accept(new KeyBlockKey(table, table.baseOf(msgId)));
+        KeyBlockKey block = new KeyBlockKey(table, table.baseOf(msgId));
+        dirty.mark(block, hasRows(block) ? Change.UPDATED : Change.DELETED);
     }
 
     void removeThrough(KeyTable table, long lastMsgId) {

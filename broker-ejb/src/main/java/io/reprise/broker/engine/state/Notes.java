@@ -1,8 +1,9 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.collection.PackedTable;
+import io.reprise.broker.engine.state.RowMarker.Change;
 import java.util.function.BiConsumer;
-import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -11,12 +12,12 @@ import java.util.function.UnaryOperator;
  */
 final class Notes {
     private final PackedTable notes = new PackedTable(1);
-    private final LongConsumer markDirty;
+    private final ObjLongConsumer<Change> markDirty;
 
     /**
      * @param markDirty receives the id of each message whose note changes
      */
-    Notes(LongConsumer markDirty) {
+    Notes(ObjLongConsumer<Change> markDirty) {
         this.markDirty = markDirty;
     }
 
@@ -49,16 +50,17 @@ final class Notes {
         Note after = update.apply(before);
         if (after.isEmpty()) {
             notes.remove(msgId);
+            markDirty.accept(Change.DELETED, msgId);
         } else {
             load(msgId, after);
+            markDirty.accept(before.isEmpty() ? Change.CREATED : Change.UPDATED, msgId);
         }
-        markDirty.accept(msgId);
     }
 
     /** Removes the note of a message that has left the backlog. */
     void drop(long msgId, long commitNo) {
         if (!notes.isEmpty() && commitNo > get(msgId).asOf() && notes.remove(msgId) != null) {
-            markDirty.accept(msgId);
+            markDirty.accept(Change.DELETED, msgId);
         }
     }
 

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,9 +34,9 @@ public final class StoredKeys {
     /** The message that brought a duplicate id, and when it arrived. */
     public record DuplicateId(long msgId, long timeMillis) {}
 
-    StoredKeys(Map<Long, EndpointState> endpoints, Consumer<CheckpointKey> markDirty) {
+    StoredKeys(Map<Long, EndpointState> endpoints, RowMarker dirty) {
         this.endpoints = endpoints;
-        this.index = new KeyIndex(markDirty);
+        this.index = new KeyIndex(dirty);
     }
 
     /** Returns the reference under which the replay log itself holds a message's schedule key. */

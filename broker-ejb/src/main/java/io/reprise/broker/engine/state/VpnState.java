@@ -66,7 +66,7 @@ public final class VpnState {
     private final EntryReferences references = new EntryReferences();
     private final DroppedBacklogs dropped = new DroppedBacklogs(references);
     private final DirtyRows dirty = new DirtyRows();
-    private final StoredKeys keys = new StoredKeys(endpoints, key -> dirty.mark(key, lastCommitNo()));
+    private final StoredKeys keys = new StoredKeys(endpoints, this::markDirty);
     /** Has its own totals, so that retained messages count against no quota. */
     private final EndpointState snapshots = new EndpointState(SNAPSHOTS, new SpoolTotals(), this::markDirty);
 

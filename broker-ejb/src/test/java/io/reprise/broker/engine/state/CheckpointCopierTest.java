@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.log.Alias;
 import io.reprise.broker.engine.log.DeadLetterEvent;
+import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.BranchDecided;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
 import io.reprise.broker.engine.log.Effect.EndpointCreated;
@@ -22,6 +23,8 @@ import io.reprise.broker.model.store.EntryBlock;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the rows of a checkpoint batch, and {@code tail_from}, the log entry (commit) at which recovery starts [LOG.md L15]. */
 class CheckpointCopierTest {
@@ -62,6 +65,23 @@ class CheckpointCopierTest {
         fixture.checkpointCopier().batchFailed();
         fixture.commit(removed(QUEUE, 4));
         assertThat(fixture.checkpointCopier().copy().deletes()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keysAndNotesAreDeletedOnlyIfTheirRowsMayHaveBeenWritten(boolean copied) {
+        fixture.commit(new EndpointCreated(QUEUE));
+        fixture.publish(QUEUE, 3);
+        for (long msgId = 1; msgId <= 2; msgId++) {
+            fixture.commit(new Effect.Grouped(QUEUE, 1, msgId, 7), new Effect.AttemptsCounted(QUEUE, 1, msgId, 1));
+        }
+        if (copied) {
+            fixture.checkpointCopier().copy();
+            fixture.checkpointCopier().batchFailed();
+        }
+        fixture.commit(removed(QUEUE, 1, 2));
+
+        assertThat(fixture.checkpointCopier().copy().deletes()).hasSize(copied ? 3 : 0);
     }
 
     @Test
