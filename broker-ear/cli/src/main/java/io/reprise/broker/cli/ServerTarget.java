@@ -19,6 +19,7 @@ import picocli.CommandLine.Option;
 final class ServerTarget {
     private static final Pattern RESULT = Pattern.compile("(?m)^\\s*\"result\" => \"?(.*?)\"?,?$");
     private static final Pattern WARNING = Pattern.compile("\"Warning: (.*)\"");
+    private static final int MAX_REASON_CHARS = 1_000;
     private static final String HTTP = "/socket-binding-group=standard-sockets/socket-binding=http";
 
     @Option(names = "--wildfly", paramLabel = "FOLDER", description = "WildFly's folder. Default: JBOSS_HOME")
@@ -192,12 +193,21 @@ final class ServerTarget {
 
     private static String reason(String output, String secret) {
         String text = (secret.isEmpty() ? output : output.replace(secret, "***")).strip();
-        return text.lines()
+        return output.lines()
                 .filter(line -> line.contains("Refused:"))
                 .reduce((first, second) -> first + " " + second)
                 .map(line -> line.replace("\"", ""))
-                .orElse("WildFly's CLI failed: "
-                        + text.substring(Math.max(0, text.length() - 1_000)).replaceAll("\\s+", " "));
+                .orElseGet(() -> "WildFly's CLI failed: " + cause(text).replaceAll("\\s+", " "));
+    }
+
+    /** Returns the last exception, which a long list of services may follow, or else the end of the output. */
+    private static String cause(String output) {
+        int exception = output.lastIndexOf("Caused by: ");
+        if (exception < 0) {
+            return output.substring(Math.max(0, output.length() - MAX_REASON_CHARS));
+        }
+        return output.substring(exception, Math.min(output.length(), exception + MAX_REASON_CHARS))
+                .split("\"}", 2)[0];
     }
 
     void report(String step, String result) {

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 final class TrialStart implements AutoCloseable {
     private static final Pattern LISTENER = Pattern.compile("WFLYUT0006: .* HTTP listener .* on (\\S+:\\d+)");
     private static final Pattern STARTED = Pattern.compile("WFLYSRV002[56]:");
+    private static final Pattern BROKER_FAILED = Pattern.compile("WFLYCTL0013: .*\"deployment\" => \"broker-ear.ear\"");
     private static final int START_SECONDS = 300;
     private static final int STOP_SECONDS = 90;
 
@@ -48,6 +49,9 @@ final class TrialStart implements AutoCloseable {
     String awaitAddress() throws IOException, InterruptedException {
         for (int polls = 0; polls < START_SECONDS * 4 && !process.waitFor(250, TimeUnit.MILLISECONDS); polls++) {
             String log = Files.readString(output, ISO_8859_1);
+            if (BROKER_FAILED.matcher(log).find()) {
+                throw ExitCode.FAILED.failure("WildFly cannot deploy the broker. See " + output + ".");
+            }
             if (STARTED.matcher(log).find()) {
                 Matcher listener = LISTENER.matcher(log);
                 if (!listener.find()) {

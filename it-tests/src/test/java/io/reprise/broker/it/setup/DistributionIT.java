@@ -102,7 +102,7 @@ class DistributionIT {
                     </system-properties>""");
             List<String> before = server.configuration();
             ProgramResult stopped = archive.install(server, TestSchema.create());
-            assertThat(stopped.output()).contains("The installation was undone");
+            assertThat(stopped.output()).contains("cannot deploy the broker", "The installation was undone");
             assertThat(server.configuration()).containsExactlyInAnyOrderElementsOf(before);
             server.start("");
             SetupScriptIT.manage(management -> management.deploy(Archives.annotations()));
