@@ -1,0 +1,168 @@
+package io.reprise.broker.it.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.it.manual.ManualPage;
+import io.reprise.broker.it.setup.ShippedServer.ProgramResult;
+import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.suite.TestSchema;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jboss.as.controller.client.helpers.Operations;
+import org.jboss.dmr.ModelNode;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands of docs/installation.md on a server without HTTPS, with waiting messages and an application that shares the driver. */
+@Tag("system")
+class InstallationPageIT {
+    private static final String CONTROLLER = " --controller=127.0.0.1:" + ShippedServer.MANAGEMENT_PORT;
+    private static final String PASSWORD = "change-me";
+
+    private final ManualPage page = ManualPage.named("installation.md");
+    private ShippedServer server;
+    private Path archive;
+    private TestSchema schema;
+
+    @BeforeEach
+    void unpackAndCreateTheDatabase(@TempDir Path folder) throws IOException, SQLException {
+        archive = new UnpackedArchive(folder).folder();
+        server = ShippedServer.unpack();
+        ShippedServer.removeFromConfiguration("<https-listener [^>]*>");
+        TestSchema administrator = TestSchema.create();
+        String name = administrator.column("SELECT DATABASE()").get(0) + "_page";
+        for (String statement : page.code("sql").get(0).lines().toList()) {
+            administrator.execute(statement.replace("reprise", name).replaceFirst(";.*", ""));
+        }
+        schema = new TestSchema(administrator.jdbcUrl() + "_page", name, PASSWORD);
+        Path properties = archive.resolve("reprise.properties");
+        Files.writeString(
+                properties, onThisMachine(Files.readString(properties)).replace("user=reprise", "user=" + name));
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    @Test
+    void messagesAndTheApplicationSurviveBothWaysToUninstall() throws Exception {
+        run("configure offline/reprise-setup.cli");
+        server.start("");
+        deployWithMessagesAndApplication();
+
+        run("--file=reprise-undo.cli");
+        assertShopAnswers();
+
+        run("--db-url");
+        assertThat(Installation.client().depth("orders")).isEqualTo(2);
+        assertShopAnswers();
+        Installation.client().sendToQueue("orders", "third");
+
+        assertUninstallsAsShown();
+    }
+
+    @Test
+    @Tag("campaign")
+    void setsUpARunningServerAndUpgradesItWithItsMessages() throws Exception {
+        server.start("");
+        run("configure reprise-setup.cli");
+        deployWithMessagesAndApplication();
+        Installation.client().sendToQueue("orders", "third");
+        try (var ear = FileSystems.newFileSystem(archive.resolve("broker-ear.ear"))) {
+            Files.createFile(ear.getPath("another-build"));
+        }
+
+        assertThat(run("/opt/wildfly --user alice")).contains("will upgrade from", "a message was stored");
+        assertUninstallsAsShown();
+        run("--db-url");
+
+        assertThat(Installation.client().depth("orders")).isEqualTo(3);
+    }
+
+    private void assertUninstallsAsShown() throws IOException {
+        List<String> shown = page.blocks().stream()
+                .filter(block -> block.code().contains("server uninstall"))
+                .flatMap(block -> block.output().lines())
+                .toList();
+        assertThat(run("server uninstall").lines()).containsSubsequence(shown);
+        assertShopAnswers();
+        assertThat(server.configuration())
+                .filteredOn(line -> line.matches(".*(reprise[.-]|Reprise|broker-ear).*"))
+                .allMatch(line -> line.contains("reprise-mariadb-driver.jar"));
+    }
+
+    private void deployWithMessagesAndApplication() {
+        run("add-user.sh");
+        run("deploy /path/to/broker-ear.ear");
+        RepriseClient broker = Installation.client();
+        broker.awaitReady(Duration.ofMinutes(1));
+        broker.createQueue("orders", Map.of());
+        broker.sendToQueue("orders", "first");
+        broker.sendToQueue("orders", "second");
+        ModelNode add = Operations.createAddOperation(
+                Operations.createAddress("subsystem", "datasources", "data-source", "ShopDS"));
+        Map.of(
+                        "jndi-name",
+                        "java:/ShopDS",
+                        "driver-name",
+                        "reprise-mariadb-driver.jar",
+                        "connection-url",
+                        schema.jdbcUrl(),
+                        "user-name",
+                        schema.user(),
+                        "password",
+                        PASSWORD)
+                .forEach((name, value) -> add.get(name).set(value));
+        SetupScriptIT.manage(management -> {
+            management.call(add);
+            management.deploy(ShrinkWrap.create(WebArchive.class, "shop.war")
+                    .addAsWebResource(new StringAsset("open"), "index.html")
+                    .addAsResource(new StringAsset("""
+                            <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+                              <persistence-unit name="shop"><jta-data-source>java:/ShopDS</jta-data-source></persistence-unit>
+                            </persistence>
+                            """), "META-INF/persistence.xml"));
+        });
+    }
+
+    private static void assertShopAnswers() throws IOException {
+        try (InputStream body =
+                ShippedServer.HTTP_URI.resolve("/shop/index.html").toURL().openStream()) {
+            assertThat(body).hasContent("open");
+        }
+    }
+
+    /** Runs the block that contains the text. The test starts the server itself, and answers the installer's questions. */
+    private String run(String text) {
+        String script = onThisMachine(page.commands(text))
+                .replaceAll(".*standalone.sh.*", "")
+                .replace("--db-url", "--db-user " + schema.user() + " --db-url")
+                .replace("/opt/wildfly", "\"$JBOSS_HOME\" --yes" + CONTROLLER)
+                .replace("--connect", "--connect" + CONTROLLER)
+                .replace("configure reprise-setup.cli", "configure reprise-setup.cli --" + CONTROLLER);
+        ProgramResult result =
+                server.run(archive, Map.of("REPRISE_PASSWORD", Installation.PASSWORD), "/bin/sh", "-ec", script);
+        result.assertSuccess();
+        return result.output();
+    }
+
+    private String onThisMachine(String text) {
+        return text.replace("jdbc:mariadb://localhost:3306/reprise", schema.jdbcUrl())
+                .replace("/path/to/mariadb", "lib/mariadb")
+                .replace("/path/to/", "");
+    }
+}
