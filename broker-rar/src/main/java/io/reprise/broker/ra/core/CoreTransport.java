@@ -13,8 +13,6 @@ import java.time.Duration;
 import org.apache.activemq.artemis.api.core.ActiveMQExceptionType;
 import org.apache.activemq.artemis.core.protocol.core.Packet;
 import org.apache.activemq.artemis.core.protocol.core.impl.PacketImpl;
-import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CheckFailoverMessage;
-import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CheckFailoverReplyMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CreateSessionMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.NullResponseMessage_V2;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.Ping;
@@ -67,8 +65,8 @@ final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHa
             reply(ping, ping);
         } else if (packet instanceof SubscribeClusterTopologyUpdatesMessageV2 request) {
             topology.subscribe(request.getClientVersion());
-        } else if (packet instanceof CheckFailoverMessage) {
-            reply(packet, new CheckFailoverReplyMessage(true));
+        } else if (packet instanceof FailoverCheck) {
+            reply(packet, new FailoverCheck.Accepted());
         } else if (packet instanceof ReattachSessionMessage) {
             // The request has no credentials, so sessions end with their socket. The client then creates them again.
             reply(packet, new ReattachSessionResponseMessage(-1, false));

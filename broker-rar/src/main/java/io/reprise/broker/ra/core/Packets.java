@@ -9,7 +9,6 @@ import org.apache.activemq.artemis.core.buffers.impl.ChannelBufferWrapper;
 import org.apache.activemq.artemis.core.message.impl.CoreMessage;
 import org.apache.activemq.artemis.core.protocol.core.Packet;
 import org.apache.activemq.artemis.core.protocol.core.impl.PacketImpl;
-import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CheckFailoverMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CreateAddressMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CreateQueueMessage_V2;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CreateSessionMessage;
@@ -95,7 +94,7 @@ final class Packets {
         return switch (type) {
             case PacketImpl.PING -> new Ping();
             case PacketImpl.SUBSCRIBE_TOPOLOGY_V2 -> new SubscribeClusterTopologyUpdatesMessageV2();
-            case PacketImpl.CHECK_FOR_FAILOVER -> new CheckFailoverMessage();
+            case FailoverCheck.TYPE -> new FailoverCheck();
             case PacketImpl.CREATESESSION -> new CreateSessionMessage();
             case PacketImpl.CREATESESSION_V2 -> new CreateSessionMessage_V2();
             case PacketImpl.REATTACH_SESSION -> new ReattachSessionMessage();
