@@ -36,6 +36,7 @@ final class EngineSession implements ConsumerSession {
     private final EndpointDispatch dispatch;
     private final SessionDispatcher dispatcher;
     private final EngineFlow flow;
+    private final WaitingSessions.Place place = new WaitingSessions.Place();
     private final BeanCommit beanCommit = new BeanCommit();
 
     private final AtomicReference<@Nullable Runnable> wakeUp = new AtomicReference<>();
@@ -502,5 +503,9 @@ final class EngineSession implements ConsumerSession {
     /** Returns whether the session or its flow is closed. */
     boolean isEnded() {
         return closed || flow.isClosed();
+    }
+
+    WaitingSessions.Place place() {
+        return place;
     }
 }

@@ -47,10 +47,11 @@ final class SessionDispatcher {
                                     prefetch(session),
                                     monitor.waiting().idleCount())
                     : FreeMessages.NONE;
-            if (msgId != FreeMessages.NONE
-                    && msgId != MessageStateTable.SEARCHING
-                    && !monitor.turns().isEmpty()) {
-                monitor.turns().taken(session, !monitor.messages().hasAny());
+            if (msgId != FreeMessages.NONE && msgId != MessageStateTable.SEARCHING) {
+                monitor.waiting().served(session);
+                if (!monitor.turns().isEmpty()) {
+                    monitor.turns().taken(session, !monitor.messages().hasAny());
+                }
             }
             boolean affectsOthers = monitor.turns().isContested()
                     || !monitor.messages().buffers().isEmpty(session)

@@ -2,9 +2,10 @@ package io.reprise.broker.engine.deliver;
 
 import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -13,12 +14,36 @@ import org.jspecify.annotations.Nullable;
  * Guarded by the {@link DispatchMonitor}.
  */
 final class WaitingSessions {
-    private final Set<EngineSession> waiting = new LinkedHashSet<>();
+    private final NavigableMap<Long, EngineSession> waiting = new TreeMap<>();
     private final Set<EngineSession> signalled = new HashSet<>();
 
+    private long lastPosition;
+
+    /** One session's position among the waiting ones. */
+    static final class Place {
+        private long position;
+
+        /** Whether the session has got no message since it took this position. */
+        private boolean unserved;
+    }
+
+    /** A remote session keeps its place until it gets a message, because each receive that times out interrupts its wait. */
     void add(EngineSession session) {
         signalled.remove(session);
-        waiting.add(session);
+        Place place = session.place();
+        boolean keepsPlace = session.takesTurns() && session.flow().scan() == null
+                ? place.unserved
+                : waiting.containsKey(place.position);
+        if (!keepsPlace) {
+            waiting.remove(place.position);
+            place.position = ++lastPosition;
+            place.unserved = true;
+        }
+        waiting.put(place.position, session);
+    }
+
+    void served(EngineSession session) {
+        session.place().unserved = false;
     }
 
     /** Clears the signal of a session that is now polling. */
@@ -29,11 +54,11 @@ final class WaitingSessions {
     /** Removes a session. The caller must pass any signal that it had on to the next session. */
     void remove(EngineSession session) {
         signalled.remove(session);
-        waiting.remove(session);
+        waiting.remove(session.place().position);
     }
 
     void removeAll(EngineFlow flow) {
-        waiting.removeIf(session -> session.flow() == flow);
+        waiting.values().removeIf(session -> session.flow() == flow);
         signalled.removeIf(session -> session.flow() == flow);
     }
 
@@ -51,7 +76,7 @@ final class WaitingSessions {
      */
     @Nullable
     EngineSession signalFirst(Predicate<EngineSession> condition) {
-        for (Iterator<EngineSession> sessions = waiting.iterator(); sessions.hasNext(); ) {
+        for (Iterator<EngineSession> sessions = waiting.values().iterator(); sessions.hasNext(); ) {
             EngineSession session = sessions.next();
             if (condition.test(session)) {
                 sessions.remove();
@@ -64,7 +89,7 @@ final class WaitingSessions {
 
     /** Moves all waiting sessions to the signalled set, and returns them. The caller must signal them. */
     List<EngineSession> signalAll() {
-        List<EngineSession> sessions = List.copyOf(waiting);
+        List<EngineSession> sessions = List.copyOf(waiting.values());
         waiting.clear();
         signalled.addAll(sessions);
         return sessions;

@@ -14,6 +14,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.Publisher;
 import io.reprise.broker.model.publish.WorkUnit;
+import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -123,5 +124,28 @@ class ReceiverTest extends ReceiverFixture {
                         .await())
                 .isInstanceOf(CommitOutcome.Rejected.class);
         assertThat(backlog("q")).isEmpty();
+    }
+
+    @Test
+    void aRemoteConsumerKeepsItsTurnThroughAnEmptyDrain() {
+        RecordingHandler other = new RecordingHandler();
+        Receiver first = broker.vpn().openRemoteConnection(tasks).attach(bind("q"), handler);
+        Receiver second = broker.vpn().openRemoteConnection(tasks).attach(bind("q"), other);
+        for (Receiver receiver : List.of(first, second)) {
+            receiver.addCredit(10);
+            run();
+        }
+        publish("q", "a");
+        run();
+        first.settle(handler.token(0), Outcome.ACCEPT).await().orThrow();
+
+        second.drain();
+        run();
+        second.addCredit(10);
+        run();
+        publish("q", "b");
+        run();
+
+        assertThat(other.received()).containsExactly("b:1");
     }
 }
