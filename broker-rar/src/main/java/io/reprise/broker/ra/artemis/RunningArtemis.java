@@ -89,29 +89,29 @@ final class RunningArtemis implements Supplier<Optional<List<ArtemisConfiguratio
                 }
             }
         }
-        lastRead = Optional.of(all);
+        lastRead = all.isEmpty() ? Optional.empty() : Optional.of(all);
         return servers.isEmpty() ? Optional.empty() : Optional.of(servers);
     }
 
     /** Returns which of the destinations of the last {@link #get} are paused now; empty if that read failed. */
-    synchronized Optional<Set<String>> pausedAddresses() {
+    Optional<Set<String>> pausedAddresses() {
         Set<String> paused = new HashSet<>();
         BiConsumer<String, ServerObject> check = (address, destination) -> {
             if (destination.call("isPaused").isTrue()) {
                 paused.add(address);
             }
         };
-        return lastRead.map(servers -> {
+        return lastRead().map(servers -> {
             servers.forEach(server -> server.queues().forEach(check));
             servers.forEach(server -> server.topics().forEach(check));
             return paused;
         });
     }
 
-    /** Returns the number of messages on each declared queue, by its name. */
-    synchronized Map<String, Long> messageCounts() {
+    /** Returns the number of messages on each queue, by its name. */
+    Map<String, Long> messageCounts() {
         Map<String, Long> counts = new HashMap<>();
-        for (Destinations server : get().flatMap(read -> lastRead).orElse(List.of())) {
+        for (Destinations server : get().flatMap(read -> lastRead()).orElse(List.of())) {
             server.queues()
                     .forEach((address, queue) -> counts.merge(
                             ArtemisNames.withoutPrefix(address),
@@ -119,6 +119,11 @@ final class RunningArtemis implements Supplier<Optional<List<ArtemisConfiguratio
                             Long::sum));
         }
         return counts;
+    }
+
+    /** A call to one of these queues can wait for its monitor, so it must not hold this one. */
+    private synchronized Optional<List<Destinations>> lastRead() {
+        return lastRead;
     }
 
     /** A server's services are named SERVER.jms.manager, SERVER.jms.queue.NAME and SERVER.jms.topic.NAME. */
@@ -193,21 +198,24 @@ final class RunningArtemis implements Supplier<Optional<List<ArtemisConfiguratio
                 .get(sources, () -> destinations(new ServerObject(bindings), new ServerObject(addresses), names));
     }
 
-    /** A queue counts if it has a service, because Artemis keeps the queues of applications that were undeployed. */
+    /** A queue is declared if it has a service, because Artemis keeps the queues of applications that were undeployed. */
     private Destinations destinations(ServerObject bindings, ServerObject addresses, Services names) {
         Destinations found = new Destinations(new ArrayList<>(), new HashMap<>(), new HashMap<>(), new TreeMap<>());
         for (ServerObject binding : bindings.elements()) {
             String type = binding.call("getType").text();
             String name = binding.call("getUniqueName").text();
-            ServerObject service =
-                    name.startsWith(QUEUE_PREFIX) ? names.queues().get(ArtemisNames.withoutPrefix(name)) : null;
+            ServerObject service = names.queues().get(ArtemisNames.withoutPrefix(name));
             if (type.equals("DIVERT")) {
                 found.diverts().put(name, binding.call("getDivert"));
-            } else if (type.equals("LOCAL_QUEUE") && service != null) {
+            } else if (type.equals("LOCAL_QUEUE") && name.startsWith(QUEUE_PREFIX)) {
                 ServerObject queue = binding.call("getQueue");
-                boolean durable = queue.call("isDurable").isTrue() || isInDeployment(service);
-                found.declaredQueues().add(new JmsQueue(ArtemisNames.withoutPrefix(name), filter(binding), durable));
+                // Also without a service, so that a pause outlasts a redeployment.
                 found.queues().put(name, queue);
+                if (service != null) {
+                    boolean durable = queue.call("isDurable").isTrue() || isInDeployment(service);
+                    found.declaredQueues()
+                            .add(new JmsQueue(ArtemisNames.withoutPrefix(name), filter(binding), durable));
+                }
             }
         }
         found.declaredQueues().sort(Comparator.comparing(JmsQueue::name));
