@@ -9,6 +9,7 @@ import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.setup.Installation;
 import io.reprise.broker.it.setup.ShippedServer;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.Destination;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.json.Json;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
@@ -95,6 +97,49 @@ interface DeclarationCases {
         assertThat(Installation.client().depth("cfg.unused")).isOne();
     }
 
+    private static ActiveMQConnectionFactory coreFactory() {
+        return new ActiveMQConnectionFactory("tcp://" + ShippedServer.HTTP_URI.getAuthority()
+                + "?httpUpgradeEnabled=true&httpUpgradeEndpoint=reprise&useEpoll=false&enable1xPrefixes=true");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"queue", "topic"})
+    default void deliveryFollowsAPauseInArtemis(String kind) throws Exception {
+        String name = "paused-" + kind;
+        boolean queue = kind.equals("queue");
+        ModelNode address = ServerSettingsCases.address("jms-" + kind, name);
+        ModelNode add = Operations.createAddOperation(address);
+        add.get("entries").add("java:/" + name);
+        try (ServerManagement management = ShippedServer.management();
+                var factory = coreFactory();
+                JMSContext context = factory.createContext(Installation.USER, Installation.PASSWORD)) {
+            management.call(add);
+            Destination destination = queue ? context.createQueue(name) : context.createTopic(name);
+            Supplier<JMSConsumer> consumers = () -> queue
+                    ? context.createConsumer(destination)
+                    : context.createSharedDurableConsumer(context.createTopic(name), name);
+            consumers.get().close();
+
+            management.call(Operations.createOperation("pause", address));
+            await().atMost(ALARM_WAIT)
+                    .until(() -> monitor((queue ? "queues" : "topicEndpoints") + "?where=egressEnabled==false")
+                            .toString()
+                            .contains(name));
+            context.createProducer().send(destination, "held");
+            try (JMSConsumer consumer = consumers.get()) {
+                assertThat(consumer.receiveNoWait()).isNull();
+
+                management.call(Operations.createOperation("resume", address));
+                assertThat(consumer.receiveBody(String.class, ALARM_WAIT.toMillis()))
+                        .isEqualTo("held");
+            }
+            if (!queue) {
+                context.unsubscribe(name);
+            }
+            management.call(Operations.createRemoveOperation(address));
+        }
+    }
+
     private static String declareQueue(ServerManagement management, String name) {
         ModelNode add = Operations.createAddOperation(ServerSettingsCases.address("jms-queue", name));
         add.get("entries").add("java:/" + name);
@@ -107,9 +152,7 @@ interface DeclarationCases {
     default void remoteClientAttachesToAnUnusedQueueAndIsMonitored(String protocol) throws Exception {
         String client = "first-" + protocol;
         try (ServerManagement management = ShippedServer.management();
-                var core = new ActiveMQConnectionFactory(
-                        "tcp://" + ShippedServer.HTTP_URI.getAuthority()
-                                + "?httpUpgradeEnabled=true&httpUpgradeEndpoint=reprise&useEpoll=false&enable1xPrefixes=true")) {
+                var core = coreFactory()) {
             ConnectionFactory factory = protocol.equals("core")
                     ? core
                     : new JmsConnectionFactory(Installation.client().awaitListener(protocol, ALARM_WAIT));

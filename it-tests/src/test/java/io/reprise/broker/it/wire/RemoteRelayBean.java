@@ -5,6 +5,7 @@ import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSDestinationDefinition;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.transaction.TransactionManager;
@@ -18,6 +19,11 @@ import javax.transaction.xa.Xid;
 import org.jboss.ejb3.annotation.ResourceAdapter;
 
 /** Moves messages from {@code in} to {@code out} through the pooled factory {@code remote}, with a second resource in each transaction. */
+@JMSDestinationDefinition(
+        name = "java:/queue/out",
+        interfaceName = "jakarta.jms.Queue",
+        destinationName = "out",
+        resourceAdapter = "remote")
 @ResourceAdapter("remote")
 @MessageDriven(
         activationConfig = {

@@ -108,9 +108,8 @@ class RemoteServerIT {
         RepriseClient client = new RepriseClient(broker.httpUri(), ADMIN.name(), ADMIN.password());
         client.awaitReady(WAIT);
         client.awaitListener("core", WAIT);
-        List.of("in", "out")
-                .forEach(queue ->
-                        client.createQueue(queue, Map.of("permission", "consume", "accessType", "non-exclusive")));
+        // The application creates the queue "out" through the management address.
+        client.createQueue("in", Map.of("permission", "consume", "accessType", "non-exclusive"));
         shop.start();
         add(
                 shop,
