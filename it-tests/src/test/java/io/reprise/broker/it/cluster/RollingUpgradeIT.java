@@ -7,8 +7,11 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.reprise.broker.it.campaign.Campaign;
-import io.reprise.broker.it.cli.Cli;
+import io.reprise.broker.it.manual.ManualPage;
+import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.server.ClusterNode;
+import io.reprise.broker.it.server.WildFlyHome;
+import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.it.suite.TestSchema;
 import java.nio.file.Path;
@@ -24,11 +27,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.ThrowingConsumer;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Follows docs/upgrading.md with the previous release's real EAR. During each step on one node, all protocols send to the other. */
 class RollingUpgradeIT {
 
     private static final String FINALIZE = "upgrade finalize --yes";
+
+    @TempDir
+    private Path folder;
 
     private Path previous;
     private OrderCluster cluster;
@@ -75,7 +82,7 @@ class RollingUpgradeIT {
 
     private void upgradeSecondAndMakeItTheOwner() throws Throwable {
         List<String> released = schemaDefinition();
-        step("upgrading", second, ClusterNode::redeploy);
+        step("upgrading", second, this::upgradeAsOnThePage);
         assertAll(
                 new ProtocolChecks(first, second, SuiteUsers.SUITE)::run,
                 this::assertOldNodeIsReported,
@@ -86,11 +93,11 @@ class RollingUpgradeIT {
                 () -> assertThat(schemaDefinition()).isEqualTo(released));
     }
 
-    private void assertOldNodeIsReported() {
+    private void assertOldNodeIsReported() throws InterruptedException {
         assertThat(cli(second).run("nodes").ok())
                 .containsPattern("node1 .* 0.1.0-SNAPSHOT +1 +1")
                 .containsPattern("node2 .* 1 +2");
-        assertThat(cli(second).run("status").ok()).contains("Format level 1", "upgrade-unfinished");
+        assertThat(runFromPage(second, "reprise status")).contains("Format level 1", "upgrade-unfinished");
         assertThat(cli(second).run(FINALIZE).err()).contains("node 'node1' runs version 0.1.0-SNAPSHOT");
         assertThat(cli(first).run(FINALIZE).err()).contains("node 'node1' runs an older release");
     }
@@ -118,11 +125,13 @@ class RollingUpgradeIT {
                 cluster.ledger.confirmed().size() + " confirmed, none lost, repeated or reordered");
     }
 
-    private void finalizeWithAKill(ClusterNode node) throws SQLException {
+    private void finalizeWithAKill(ClusterNode node) throws SQLException, InterruptedException {
         killDuringTheMigration(node);
-        Cli.Result repeated = cli(cluster.other(node)).run(FINALIZE);
-        node.restart();
-        assertThat(repeated.ok()).contains("at format level 2");
+        try {
+            assertThat(runFromPage(cluster.other(node), FINALIZE)).contains("at format level 2");
+        } finally {
+            node.restart();
+        }
         assertThat(cli(node).run("status").ok()).contains("Format level 2").doesNotContain("upgrade-unfinished");
     }
 
@@ -137,6 +146,36 @@ class RollingUpgradeIT {
         Campaign.log(what + " " + node.name());
         cluster.maintain(node, maintenance);
         consumers.advance(node);
+    }
+
+    private void upgradeAsOnThePage(ClusterNode node) throws InterruptedException {
+        runFromPage(node, "deploy --force");
+        node.awaitReady();
+    }
+
+    /** Runs the page's block with this text against a node, and returns its output. */
+    private String runFromPage(ClusterNode node, String text) throws InterruptedException {
+        Path ear = BrokerEar.file().toAbsolutePath();
+        String commands = ManualPage.named("upgrading.md")
+                .commands(text)
+                .replace("/path/to/broker-ear.ear", ear.toString())
+                .replace(
+                        "--connect",
+                        "--connect --timeout=60000 --controller=127.0.0.1:"
+                                + node.server().managementPort());
+        return new PageShell(folder)
+                .withPrograms(ear.resolveSibling("server"))
+                .with(Map.of(
+                        "JBOSS_HOME",
+                                WildFlyHome.fromBuild()
+                                        .folder()
+                                        .toAbsolutePath()
+                                        .toString(),
+                        "JAVA_OPTS", System.getProperty("test.jit.args", ""),
+                        "REPRISE_URL", node.server().httpUri().toString(),
+                        "REPRISE_USER", SuiteUsers.SUITE.name(),
+                        "REPRISE_PASSWORD", SuiteUsers.SUITE.password()))
+                .run(commands);
     }
 
     private void takeBack(ClusterNode node) {

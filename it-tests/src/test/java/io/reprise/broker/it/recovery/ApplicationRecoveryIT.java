@@ -3,13 +3,12 @@ package io.reprise.broker.it.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.cli.Cli;
+import io.reprise.broker.it.manual.ManualPage;
+import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.suite.SharedBroker;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class ApplicationRecoveryIT {
 
-    private static final Pattern BLOCK = Pattern.compile("```sh\\n(.*?)```", Pattern.DOTALL);
     private static final String XA = XaBooking.NAME;
 
     @TempDir
@@ -73,28 +71,16 @@ class ApplicationRecoveryIT {
 
     @Test
     void theManualsProceduresRecoverTheTables() throws Exception {
-        List<String> blocks = BLOCK.matcher(Files.readString(Path.of("..", "docs", "recovery.md")))
-                .results()
-                .map(block -> block.group(1))
-                .toList();
+        List<String> blocks = ManualPage.named("recovery.md").code("sh");
+        PageShell shell = new PageShell(folder).with(bookings.environment);
         assertThat(blocks).hasSize(5);
 
         for (String block : blocks) {
             bookings.send(15);
-            runInShell(block.replaceAll("\\b(shop|orders)\\b", block.contains("tuesday") ? SharedBooking.NAME : XA)
+            shell.run(block.replaceAll("\\b(shop|orders)\\b", block.contains("tuesday") ? SharedBooking.NAME : XA)
                     .replace("--broker-schema reprise", "--broker-schema " + bookings.brokerSchema()));
             bookings.assertTablesEqual();
         }
-    }
-
-    private static void runInShell(String script) throws Exception {
-        ProcessBuilder builder = new ProcessBuilder("sh", "-ec", script)
-                .directory(folder.toFile())
-                .redirectErrorStream(true);
-        builder.environment().putAll(bookings.environment);
-        Process shell = builder.start();
-        String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(shell.waitFor()).as(script + output).isZero();
     }
 
     @Test

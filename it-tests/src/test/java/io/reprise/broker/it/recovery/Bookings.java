@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.cli.Cli;
+import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SharedDatabase;
@@ -11,7 +12,6 @@ import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.it.suite.TestSchema;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -48,13 +48,11 @@ final class Bookings implements AutoCloseable {
                 "REPRISE_URL", server.toString(),
                 "REPRISE_USER", SuiteUsers.SUITE.name(),
                 "REPRISE_PASSWORD", SuiteUsers.SUITE.password(),
-                "MYSQL_PWD", database.password(),
                 "PATH",
                         folder + ":" + BrokerEar.file().toAbsolutePath().resolveSibling("server") + ":"
                                 + System.getenv("PATH"));
         environment.forEach(cli::with);
-        wrapTool("mariadb");
-        wrapTool("mariadb-dump");
+        PageShell.wrapDatabaseClients(folder, SharedDatabase.server());
         client.createReplayLog("recovery", Map.of("maxSpoolUsage", 100));
         for (String name : ALL) {
             database.execute("CREATE OR REPLACE DATABASE " + name);
@@ -62,15 +60,6 @@ final class Bookings implements AutoCloseable {
             client.createQueue(name, Map.of("accessType", "non-exclusive", "maxRedelivery", 8));
             client.subscribe(name, "bookings");
         }
-    }
-
-    /** Points a tool at the test's server, as the option files do on a database host. */
-    private void wrapTool(String name) throws IOException {
-        Path script = Files.writeString(
-                folder.resolve(name),
-                "#!/bin/sh\nexec /usr/bin/%s --no-defaults --skip-ssl --host=127.0.0.1 --port=%d --user=%s \"$@\"\n"
-                        .formatted(name, SharedDatabase.server().port(), database.user()));
-        assertThat(script.toFile().setExecutable(true)).isTrue();
     }
 
     static WebArchive application() {
