@@ -1,0 +1,131 @@
+package io.reprise.broker.it.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.manual.ManualPage;
+import io.reprise.broker.it.manual.ManualPage.Block;
+import io.reprise.broker.it.manual.PageShell;
+import io.reprise.broker.it.process.FileTree;
+import io.reprise.broker.it.process.JavaProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows docs/tutorial.md outside the checkout: saves its files, runs its commands and compares their output with the page's. */
+@Tag("system")
+class TutorialIT {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final String JIT_OPTIONS = System.getProperty("test.jit.args", "");
+
+    /** These commands only read, so they are repeated until the bean has caught up. */
+    private static final Pattern QUERY =
+            Pattern.compile("mariadb shop -Be 'SELECT .*|reprise (dead list|replay status) .*");
+
+    private final StringBuilder exports = new StringBuilder();
+    private PageShell.@Nullable Running secondTerminal;
+
+    @TempDir
+    Path folder = Path.of("");
+
+    @Test
+    void everyStepGivesTheOutputOnThePage() throws Exception {
+        Path project = Files.createDirectory(folder.resolve("shop"));
+        try (EmbeddedMariaDb database = EmbeddedMariaDb.startTemporary()) {
+            PageShell shell = shellWithPrerequisites(project, database);
+
+            for (Block block : ManualPage.named("tutorial.md").blocks()) {
+                if (!block.file().isEmpty()) {
+                    Files.writeString(project.resolve(block.file()), block.code());
+                } else if (!block.language().equals("mermaid")) {
+                    assertThat(block.language()).as(block.code()).isEqualTo("sh");
+                    run(shell, onThisMachine(block.code(), database), block.output());
+                }
+            }
+
+            await("WildFly's exit")
+                    .atMost(LIMIT)
+                    .until(() ->
+                            secondTerminal != null && !secondTerminal.process().isAlive());
+        } finally {
+            if (secondTerminal != null) {
+                secondTerminal.close();
+            }
+            FileTree.delete(folder.resolve("repository")); // JUnit would warn about each link
+        }
+    }
+
+    private PageShell shellWithPrerequisites(Path project, EmbeddedMariaDb database) throws IOException {
+        return new PageShell(project)
+                .withDatabase(database)
+                .withPrograms(new UnpackedArchive(folder).folder())
+                .with(Map.of(
+                        "JAVA_HOME",
+                        System.getProperty("java.home"),
+                        "JBOSS_HOME",
+                        "",
+                        "JAVA_OPTS",
+                        String.join(" ", JavaProcess.serverOptions()) + " -Djava.net.preferIPv4Stack=true",
+                        "MAVEN_OPTS",
+                        JIT_OPTIONS + " -Dmaven.repo.local=" + KitRepository.create(folder.resolve("repository"))));
+    }
+
+    /** Replaces the default addresses with the test's own, and allows for a busy machine. */
+    private static String onThisMachine(String commands, EmbeddedMariaDb database) {
+        String controller = " --controller=127.0.0.1:" + ShippedServer.MANAGEMENT_PORT;
+        return commands.replace("localhost:3306", "127.0.0.1:" + database.port())
+                .replace("@localhost", "@127.0.0.1")
+                .replace("http://localhost:8080", ShippedServer.HTTP_URI.toString())
+                .replace(
+                        "standalone.sh",
+                        "standalone.sh -Djboss.socket.binding.port-offset=" + ShippedServer.PORT_OFFSET)
+                .replace("server install", "server install" + controller)
+                .replace("jboss-cli.sh", "jboss-cli.sh --timeout=60000" + controller)
+                .replace(
+                        "mvn ",
+                        "mvn -B -ntp '-DargLine=%1$s' '-Dreprise.test.javaOptions=%1$s' ".formatted(JIT_OPTIONS));
+    }
+
+    private void run(PageShell shell, String commands, String expected) throws InterruptedException {
+        if (commands.contains("standalone.sh")) {
+            PageShell.Running server = shell.start(commands);
+            secondTerminal = server;
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(server.output()).contains("WFLYSRV0025"));
+        } else if (commands.lines().allMatch(QUERY.asMatchPredicate())) {
+            await().atMost(Duration.ofSeconds(30))
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(500))
+                    .untilAsserted(() -> assertOutput(shell, commands, expected));
+        } else {
+            assertOutput(shell, commands, expected);
+            commands.lines()
+                    .filter(line -> line.startsWith("export "))
+                    .forEach(line -> exports.append(line).append('\n'));
+        }
+    }
+
+    private void assertOutput(PageShell shell, String commands, String expected) throws InterruptedException {
+        String output = shell.run(exports + commands).replaceAll("(?m)^(NOTE: )?Picked up \\w+_OPTIONS.*", "");
+        if (!expected.isEmpty()) {
+            String pattern = Stream.of(oneLine(expected).split(" ?… ?", -1))
+                    .map(Pattern::quote)
+                    .collect(Collectors.joining(".*"));
+            assertThat(oneLine(output)).as(commands).matches(pattern);
+        }
+    }
+
+    private static String oneLine(String text) {
+        return text.strip().replaceAll("\\s+", " ");
+    }
+}
