@@ -58,6 +58,7 @@ class PageExamplesIT extends ManagementSuite {
     @ValueSource(
             strings = {
                 "topics-and-queues.md",
+                "message-keys.md",
                 "replay.md",
                 "redelivery.md",
                 "snapshots.md",
