@@ -25,6 +25,7 @@
     <module>broker-web</module>
     <module>broker-ear/cli</module>
     <module>broker-ear</module>
+    <module>broker-ear/feature-pack</module>
     <module>it-tests/database</module>
     <module>it-tests/embedded</module>
     <module>it-tests/kit</module>

@@ -377,6 +377,16 @@
   <profiles>
     <profile>
       <id>system</id>
+      <dependencies>
+        <!-- Only orders the build, for extraArtifacts below -->
+        <dependency>
+          <groupId>io.reprise.broker</groupId>
+          <artifactId>reprise-galleon-pack</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <!-- Builds the example projects, with the current and the released coordinates, against a repository under target -->
@@ -413,6 +423,12 @@
                 </goals>
                 <configuration>
                   <projectsDirectory>examples</projectsDirectory>
+                  <!-- What Galleon resolves for the provisioned example -->
+                  <extraArtifacts>
+                    <extraArtifact>io.reprise.broker:reprise-galleon-pack:${project.version}:zip</extraArtifact>
+                    <extraArtifact>io.reprise.broker:broker-ear:${project.version}:ear</extraArtifact>
+                    <extraArtifact>io.reprise.broker:reprise-cli:${project.version}</extraArtifact>
+                  </extraArtifacts>
                   <!-- Outside the checkout, in one folder for each checkout -->
                   <cloneProjectsTo>${java.io.tmpdir}/reprise-examples-${user.name}${project.basedir}</cloneProjectsTo>
                 </configuration>

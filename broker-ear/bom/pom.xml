@@ -74,6 +74,12 @@
       </dependency>
       <dependency>
         <groupId>io.reprise.broker</groupId>
+        <artifactId>reprise-galleon-pack</artifactId>
+        <version>${project.version}</version>
+        <type>zip</type>
+      </dependency>
+      <dependency>
+        <groupId>io.reprise.broker</groupId>
         <artifactId>reprise-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
