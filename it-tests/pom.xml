@@ -18,6 +18,7 @@
     <reprise.wildfly.home>${project.build.directory}/wildfly/wildfly-${version.wildfly}</reprise.wildfly.home>
     <!-- An older remote client: the first for Jakarta EE 10, with Artemis 2.26 -->
     <version.wildfly.oldClient>27.0.1.Final</version.wildfly.oldClient>
+    <version.wildfly.javaxClient>26.1.3.Final</version.wildfly.javaxClient>
     <!-- The short forms of the long runs, see docs/campaigns.md -->
     <campaign.rounds>3</campaign.rounds>
     <campaign.messages>1000</campaign.messages>
@@ -331,6 +332,13 @@
                   <version>${version.wildfly.oldClient}</version>
                   <outputDirectory>${project.build.directory}/old-client</outputDirectory>
                   <destFileName>jboss-client.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.wildfly</groupId>
+                  <artifactId>wildfly-client-all</artifactId>
+                  <version>${version.wildfly.javaxClient}</version>
+                  <outputDirectory>${project.build.directory}/old-client</outputDirectory>
+                  <destFileName>jboss-client-javax.jar</destFileName>
                 </artifactItem>
               </artifactItems>
             </configuration>

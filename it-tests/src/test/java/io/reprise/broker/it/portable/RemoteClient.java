@@ -18,6 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
@@ -27,7 +28,10 @@ public enum RemoteClient {
     CURRENT(WildFlyHome.fromBuild().folder().resolve("bin/client/jboss-client.jar")),
 
     /** WildFly 27, with Artemis 2.26. */
-    OLD(Path.of("target", "old-client", "jboss-client.jar"));
+    OLD(Path.of("target", "old-client", "jboss-client.jar")),
+
+    /** WildFly 26, with Artemis 2.19 and {@code javax.jms}. */
+    JAVAX(Path.of("target", "old-client", "jboss-client-javax.jar"));
 
     private static final ApplicationUser GUEST = ApplicationUser.withGeneratedPassword("visitor", "guest");
 
@@ -149,6 +153,21 @@ public enum RemoteClient {
         return run(url, user, password, part, "jms/RemoteConnectionFactory");
     }
 
+    /** Returns a folder with the program's classes for the older API. */
+    private Path compileForJavax() throws IOException {
+        Path original = Path.of("src/test/java", RemoteProgram.class.getName().replace('.', '/') + ".java");
+        Path folder = Files.createTempDirectory(jar.getParent(), "classes");
+        Path source = Files.writeString(
+                folder.resolve(original.getFileName()),
+                Files.readString(original).replace("jakarta.jms", "javax.jms"));
+        String[] arguments = {
+            "-proc:none", "-encoding", "UTF-8", "-cp", jar.toString(), "-d", folder.toString(), source.toString()
+        };
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
+                .isZero();
+        return folder;
+    }
+
     private List<String> run(String url, String user, String password, String part, String factory)
             throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
@@ -156,7 +175,7 @@ public enum RemoteClient {
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
                         "-cp",
-                        jar + File.pathSeparator + "target/test-classes",
+                        jar + File.pathSeparator + (this == JAVAX ? compileForJavax() : "target/test-classes"),
                         RemoteProgram.class.getName(),
                         url,
                         user,
