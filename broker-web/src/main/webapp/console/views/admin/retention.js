@@ -1,9 +1,11 @@
 import { h } from "preact";
 import { inVpn, read } from "../../api/semp.js";
+import { can } from "../../api/session.js";
 import { usePolling } from "../../state/polling.js";
 import { duration, NONE, time, words } from "../../ui/format.js";
 import { Card, facts, hint, Page } from "../../ui/layout.js";
 import { whenLoaded } from "../../ui/states.js";
+import { EraseForm, Erasures } from "./erasure.js";
 
 export function Retention() {
   const path = inVpn("retention");
@@ -19,6 +21,8 @@ export function Retention() {
       ),
       hint("Set “Max message age” on the replay log and on dead message queues."),
     ),
+    can("configure") && h(EraseForm, null),
+    h(Erasures, null),
   );
 }
 

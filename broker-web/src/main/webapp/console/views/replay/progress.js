@@ -38,7 +38,7 @@ export function ReplayProgress({ kind, endpoint }) {
       : `${number(settled - dead - discarded)} consumed`,
     dead > 0 && `${number(dead)} dead-lettered`,
     discarded > 0 && `${number(discarded)} discarded`,
-    endpoint.replaySkippedMsgCount > 0 && `${number(endpoint.replaySkippedMsgCount)} damaged and skipped`,
+    endpoint.replaySkippedMsgCount > 0 && `${number(endpoint.replaySkippedMsgCount)} skipped as erased or damaged`,
     running && remaining > 0 && `${number(remaining)} left to scan`,
     running &&
       endpoint.replayHeldBackMsgCount > 0 &&

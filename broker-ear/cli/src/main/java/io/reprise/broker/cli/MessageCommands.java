@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "message", description = "Inspect one message and act on it, even while it is being redelivered.")
+@Command(name = "message", description = "Find or erase messages, or act on one, even while it is being redelivered.")
 record MessageCommands(Session session) {
     /** A message on a queue. */
     static final class Target {
@@ -76,6 +76,20 @@ record MessageCommands(Session session) {
     @Command(description = "Move a message to the end of another queue.")
     void move(@Mixin Target target, @Parameters(index = "2", paramLabel = "TO_QUEUE") String queue) {
         act(target, "move", Map.of("queueName", queue), "moved to " + queue);
+    }
+
+    @Command(description = "List the running and recent erasures, newest first.")
+    void erasures() {
+        session.print(
+                session.semp().list("/erasures", "dryRun==false", Long.MAX_VALUE),
+                new Table()
+                        .column("ID", "erasureId")
+                        .time("REQUESTED", "requestedTime")
+                        .column("BY", "requestedBy")
+                        .column("STATE", "state")
+                        .column("DONE (%)", "progressPercent")
+                        .column("MESSAGES", "matchingMsgCount")
+                        .column("WAITING FOR", "waitingFor"));
     }
 
     private void act(Target target, String action, Map<String, ?> fields, String effect) {

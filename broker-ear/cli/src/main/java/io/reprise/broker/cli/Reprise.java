@@ -88,6 +88,7 @@ public final class Reprise {
                 .addSubcommand(new TopicEndpointCommands(session))
                 .addSubcommand(new CommandLine(new MessageCommands(session))
                         .addSubcommand(new SearchCommand(session))
+                        .addSubcommand(new EraseCommand(session))
                         .addSubcommand(new HistoryCommand(session)))
                 .addSubcommand(new HistorySettingsCommands(session))
                 .addSubcommand(new RouteCommand(session))

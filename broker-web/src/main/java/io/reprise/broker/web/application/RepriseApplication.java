@@ -30,6 +30,7 @@ import io.reprise.broker.web.management.endpoint.RecentTrafficResource;
 import io.reprise.broker.web.management.endpoint.SettingResource;
 import io.reprise.broker.web.management.message.DeadLetterGroupResource;
 import io.reprise.broker.web.management.message.EndpointActions;
+import io.reprise.broker.web.management.message.ErasureResource;
 import io.reprise.broker.web.management.message.MessageHistories;
 import io.reprise.broker.web.management.message.Messages;
 import io.reprise.broker.web.management.message.RouteResource;
@@ -118,6 +119,7 @@ public final class RepriseApplication extends Application {
                 new ClientResource(),
                 new TransactionResource(messageTime),
                 new RepairResource(),
+                new ErasureResource(),
                 new RetentionResource(),
                 new FlowResource(),
                 new SettingResource(),

@@ -33,6 +33,11 @@ public final class AuditLog implements ContainerResponseFilter {
         }
     }
 
+    /** Records what a request asked for, where its path does not say enough. */
+    public static void detail(String user, String text) {
+        LOG.log(System.Logger.Level.INFO, "user {0}: {1}", user, text);
+    }
+
     private static String user(@Nullable Principal principal) {
         return principal == null ? "-" : principal.getName().replaceAll("\\p{Cntrl}", "?");
     }

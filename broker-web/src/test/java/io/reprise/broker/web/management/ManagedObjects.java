@@ -18,6 +18,7 @@ import io.reprise.broker.web.management.endpoint.EndpointCollection;
 import io.reprise.broker.web.management.endpoint.MonitorEndpoints;
 import io.reprise.broker.web.management.endpoint.SettingResource;
 import io.reprise.broker.web.management.message.DeadLetterGroupResource;
+import io.reprise.broker.web.management.message.ErasureResource;
 import io.reprise.broker.web.management.message.MessageContentFields;
 import io.reprise.broker.web.management.message.MessageHistories;
 import io.reprise.broker.web.management.message.MessageRows;
@@ -117,6 +118,7 @@ public final class ManagedObjects {
         objects.put("MonitorMsgVpnClient", readOnly(ClientResource.COLUMNS));
         objects.put("MonitorMsgVpnTransaction", readOnly(TransactionResource.COLUMNS));
         objects.put("MonitorMsgVpnRetention", readOnly(RetentionResource.COLUMNS));
+        objects.put("MonitorMsgVpnErasure", readOnly(ErasureResource.COLUMNS));
         objects.put("MonitorMsgVpnRejection", readOnly(RejectionResource.COLUMNS));
         return objects;
     }

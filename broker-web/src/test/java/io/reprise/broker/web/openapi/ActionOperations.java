@@ -103,6 +103,12 @@ final class ActionOperations {
                         .accepts("Nothing", EMPTY)
                         .failsWith(ErrorCode.NOT_ALLOWED),
                 Description.of(
+                                "ErasureResource.erase",
+                                "Starts a job that erases messages from every place in the VPN. A dry run only counts them, and is awaited for 5 seconds.")
+                        .accepts("EraseMsgs", "{'selector':'customerId = 4711','dryRun':true}")
+                        .returns("MonitorMsgVpnErasure")
+                        .failsWith(ErrorCode.INVALID_SELECTOR, ErrorCode.INVALID_TOPIC, ErrorCode.NOT_ALLOWED),
+                Description.of(
                                 "RepairResource.repair",
                                 "Discards the damaged log entries that keep a VPN from starting.")
                         .accepts("RepairLog", "{'dryRun':true}")
@@ -172,6 +178,7 @@ final class ActionOperations {
                         .schema());
         putMessageActions(schemas);
         putRepair(schemas);
+        schemas.put("EraseMsgs", eraseMsgs());
         putHandovers(schemas);
         schemas.put("StartReplay", startReplay());
         schemas.put("StartedReplay", startedReplay());
@@ -389,5 +396,17 @@ final class ActionOperations {
                         .number("lastMsgId", "Its last message; 0 if it has none.")
                         .number("time", "When it was written, in Unix seconds.")
                         .schema());
+    }
+
+    private static Schema<?> eraseMsgs() {
+        return Fields.of("The messages to erase. Give at least one criterion; a message must meet all that are given.")
+                .text("selector", "A Jakarta Messaging selector.")
+                .text("topicFilter", "A topic filter.")
+                .add(
+                        "msgIds",
+                        new ArraySchema().items(new StringSchema()),
+                        "Up to 10,000 values of msgId or replicationGroupMsgId.")
+                .flag("dryRun", "Only counts the messages.")
+                .schema();
     }
 }

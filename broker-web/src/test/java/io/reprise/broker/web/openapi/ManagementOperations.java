@@ -382,6 +382,12 @@ final class ManagementOperations {
                         .returns("RecentTraffic"),
                 Description.of("RetentionResource.read", "A VPN's oldest message, and the reach of its replay log.")
                         .object("MonitorMsgVpnRetention"),
+                Description.of(
+                                "ErasureResource.list",
+                                "Lists the running and the last 100 finished erasures, newest first.")
+                        .list("MonitorMsgVpnErasure"),
+                Description.of("ErasureResource.read", "The progress or result of an erasure.")
+                        .object("MonitorMsgVpnErasure"),
                 Description.of("FlowResource.list", "Lists the flows of a {endpoint} in bind order.")
                         .list("MonitorMsgVpn{Endpoint}TxFlow"),
                 Description.of("FlowResource.read", "A flow bound to a {endpoint}.")

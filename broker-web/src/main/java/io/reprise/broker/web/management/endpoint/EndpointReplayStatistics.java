@@ -25,7 +25,7 @@ import io.reprise.broker.model.replay.ReplayStatus;
  * @param replayEstimatedEndTime estimated end of the scan; 0 if unknown
  * @param replayHeldBackMsgCount newly published messages that wait until the replay ends
  * @param replaySetAsideMsgCount messages that were on the endpoint before the replay, and return if it fails
- * @param replaySkippedMsgCount damaged messages that the last replay skipped, whatever their topic
+ * @param replaySkippedMsgCount messages that the last replay skipped: erased ones of its topics, and damaged ones of any topic
  * @param replayDeadLetteredMsgCount messages of the last replay that were dead-lettered
  * @param replayDiscardedMsgCount messages of the last replay that were deleted, replaced or moved instead of being consumed
  */

@@ -67,6 +67,7 @@ public final class MonitorVpns extends EngineResource {
             "msgHistories",
             "recentTraffic",
             "retention",
+            "erasures",
             "rejections");
 
     @GET
