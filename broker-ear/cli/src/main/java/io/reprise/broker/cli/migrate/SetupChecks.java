@@ -12,8 +12,7 @@ record SetupChecks(ServerFile configuration, Report report) {
     /** The factories that set-up takes over, whatever their settings. */
     static final Set<String> STOCK_FACTORIES = Set.of(POOLED_FACTORY, "InVmConnectionFactory");
 
-    private static final List<String> SUBSYSTEMS =
-            List.of("datasources", "ejb3", "jaxrs", "jpa", "resource-adapters", "undertow", "weld");
+    private static final List<String> SUBSYSTEMS = List.of("ejb3", "jaxrs", "jpa", "undertow", "weld");
     private static final long STOCK_POST_BYTES = 10 << 20;
     private static final long REQUIRED_POST_BYTES = 32 << 20;
 
@@ -23,7 +22,14 @@ record SetupChecks(ServerFile configuration, Report report) {
                 .forEach(name -> refusal("subsystem " + name, "", "Add it, as in standalone-full.xml."));
         ServerFile.subsystem(configuration.root(), "undertow").ifPresent(this::checkUndertow);
         defaultServer().forEach(this::checkStockFactories);
-        checkDefaultFactory();
+        if (usesRemoteArtemis()) {
+            refusal(
+                    "connection factory " + POOLED_FACTORY,
+                    "connectors",
+                    "It connects to another broker, so install with --mode coexist.");
+        } else {
+            checkDefaultFactory();
+        }
     }
 
     private void checkUndertow(Xml undertow) {
@@ -56,18 +62,20 @@ record SetupChecks(ServerFile configuration, Report report) {
                         && factory.raw("entries").contains("${"))
                 .forEach(factory -> refusal(
                         "connection factory " + factory.name(), "entries", "Write the names without expressions."));
-        if (pooledFactory()
-                .anyMatch(factory ->
-                        isOutbound(server, factory.words("connectors").get(0)))) {
-            refusal(
-                    "connection factory " + POOLED_FACTORY,
-                    "connectors",
-                    "It connects to another broker, so install with --mode coexist.");
-        }
     }
 
-    private boolean isOutbound(Xml server, String connector) {
-        return server.children().stream()
+    private boolean usesRemoteArtemis() {
+        return named(configuration.messaging(), "pooled-connection-factory", POOLED_FACTORY)
+                        .findAny()
+                        .isPresent()
+                || pooledFactory()
+                        .anyMatch(factory ->
+                                isOutbound(factory.words("connectors").get(0)));
+    }
+
+    private boolean isOutbound(String connector) {
+        return defaultServer()
+                .flatMap(server -> server.children().stream())
                 .filter(child ->
                         child.tag().endsWith("connector") && child.name().equals(connector))
                 .anyMatch(child -> configuration.root().all("socket-binding-group", "outbound-socket-binding").stream()

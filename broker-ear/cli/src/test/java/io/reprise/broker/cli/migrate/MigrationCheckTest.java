@@ -24,10 +24,8 @@ class MigrationCheckTest {
               <system-properties></system-properties>
               <socket-binding-group><outbound-socket-binding name="far"/></socket-binding-group>
               <profile>
-                <subsystem xmlns="urn:jboss:domain:datasources:7.2"/>
                 <subsystem xmlns="urn:jboss:domain:jaxrs:5.0"/>
                 <subsystem xmlns="urn:jboss:domain:jpa:1.1"/>
-                <subsystem xmlns="urn:jboss:domain:resource-adapters:7.1"/>
                 <subsystem xmlns="urn:jboss:domain:weld:5.0"/>
                 <subsystem xmlns="urn:jboss:domain:ee:6.0">
                   <default-bindings jms-connection-factory="java:jboss/DefaultJMSConnectionFactory"/>
@@ -85,6 +83,7 @@ class MigrationCheckTest {
             factory="java:jboss/ | factory="java:/ibm/ | default-bindings: jms-connection-factory
             java:/JmsXA | ${name:java:/JmsXA} | connection factory activemq-ra: entries
             <in-vm-connector | <remote-connector socket-binding="far" | connection factory activemq-ra: connectors
+            <!--subsystem--> | <pooled-connection-factory name="activemq-ra" connectors="far"/> | connection factory activemq-ra: connectors
             <http-listener | <http-listener max-post-size="20000000" | http-listener default: max-post-size
             value="50" | value="5" | http-acceptor http-acceptor, http-acceptor http-acceptor-throughput
             <!--more--> | <jms-topic name="news.#" entries="java:/all"/> | jms-topic news.#: name
