@@ -15,7 +15,10 @@
   <description>Our own suites and benchmarks. Its jars repackage the nested modules for users of the released coordinates.</description>
 
   <properties>
-    <reprise.wildfly.home>${project.build.directory}/wildfly/wildfly-${version.wildfly}</reprise.wildfly.home>
+    <!-- The server that the suites run on: wildfly or wildfly-preview; see docs/installation.md -->
+    <server.name>wildfly</server.name>
+    <server.version>${version.wildfly}</server.version>
+    <reprise.wildfly.home>${project.build.directory}/wildfly/${server.name}-${server.version}</reprise.wildfly.home>
     <!-- An older remote client: the first for Jakarta EE 10, with Artemis 2.26 -->
     <version.wildfly.oldClient>27.0.1.Final</version.wildfly.oldClient>
     <version.wildfly.javaxClient>26.1.3.Final</version.wildfly.javaxClient>
@@ -310,8 +313,8 @@
               <artifactItems>
                 <artifactItem>
                   <groupId>org.wildfly</groupId>
-                  <artifactId>wildfly-dist</artifactId>
-                  <version>${version.wildfly}</version>
+                  <artifactId>${server.name}-dist</artifactId>
+                  <version>${server.version}</version>
                   <type>zip</type>
                   <outputDirectory>${project.build.directory}/wildfly</outputDirectory>
                 </artifactItem>
