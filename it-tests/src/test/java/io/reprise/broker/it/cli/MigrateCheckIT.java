@@ -112,13 +112,16 @@ class MigrateCheckIT {
         assertThat(problems(result))
                 .containsExactlyInAnyOrder(
                         "security: elytron-domain=Other",
-                        "security-setting activemq.management: manage of role ops",
                         "address-setting jms.queue.DLQ: defaultTtl=1000",
                         "remote-acceptor netty",
                         "cluster-connection all",
                         "bridge out",
                         "connection-factory Named: client-id");
-        assertThat(result.out()).contains("NOTE security-setting: users ann, bob\n", "not served for bob.");
+        assertThat(result.out())
+                .contains(
+                        "NOTE security-setting: users ann, bob\n",
+                        "NOTE security-setting activemq.management: manage of role ops",
+                        "management messages of bob:");
     }
 
     @ParameterizedTest

@@ -220,6 +220,14 @@ record ConnectionChecks(ServerFile configuration, SecurityChecks security, Repor
                                 "",
                                 "The core queue does not exist in Reprise.",
                                 "Replace it with a jms-queue."));
+            } else if (child.tag().equals("management") && !child.get("address").matches("|activemq\\.management")) {
+                report.problem(
+                        child.file(),
+                        new Finding(
+                                "management",
+                                "address=" + child.get("address"),
+                                "Reprise does not answer management messages to that address.",
+                                "Remove the attribute, and let clients send to activemq.management."));
             } else if (child.tag().equals("legacy-connection-factory")) {
                 report.problem(
                         child.file(),

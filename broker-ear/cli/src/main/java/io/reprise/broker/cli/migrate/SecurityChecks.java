@@ -71,14 +71,15 @@ record SecurityChecks(Map<String, Set<String>> rolesByUser, Report report) {
                 List<String> users = usersWith(role.name());
                 users.stream().filter(user -> !isClient(user)).forEach(remoteOnly::add);
                 if (role.flag("manage", false)) {
-                    report.problem(
+                    report.note(
                             role.file(),
                             new Finding(
                                     "security-setting " + setting.name(),
                                     "manage of role " + role.name(),
-                                    "Management messages are not served"
-                                            + (users.isEmpty() ? "." : " for " + String.join(", ", users) + "."),
-                                    "Use the management API with the role reprise-operator or reprise-admin, and remove the right."));
+                                    "Reprise answers only some management messages"
+                                            + (users.isEmpty() ? "" : " of " + String.join(", ", users))
+                                            + ": those of remote clients that create, delete, count, pause or purge queues.",
+                                    "For the others, use the reprise command or the management API. See docs/core-protocol.md."));
                 }
             }
         }

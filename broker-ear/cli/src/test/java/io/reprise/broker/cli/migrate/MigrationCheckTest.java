@@ -91,6 +91,7 @@ class MigrationCheckTest {
             <!--more--> | <queue name="copy" address="jms.queue.orders"/> | queue copy
             <!--more--> | </server><server name="two"><jms-queue name="orders"/> | address jms.queue.orders
             <!--more--> | <connection-factory name="f" connectors="http-connector" reconnect-attempts="-1" confirmation-window-size="1024" block-on-durable-send="false"/> | connection-factory f: block-on-durable-send=false
+            <!--more--> | <management address="admin"/> | management: address=admin
             <!--more--> | <legacy-connection-factory name="old"/> | legacy-connection-factory old
             <!--more--> | <connection-factory name="f" connectors="in-vm" deserialization-white-list="a"/> | connection-factory f: deserialization-white-list
             <!--more--> | <in-vm-connector name="c" server-id="1"/><connection-factory name="f" connectors="c"/> | connection-factory f: server-id=1
