@@ -23,8 +23,15 @@ record UrlEscaper(HttpHandler next) implements HttpHandler {
     private static final HexFormat ESCAPE = HexFormat.of().withPrefix("%").withUpperCase();
 
     /** The Undertow of older WildFly versions has one query string only. */
-    private static final boolean KEEPS_DECODED_QUERY = Stream.of(HttpServerExchange.class.getMethods())
-            .anyMatch(method -> method.getName().equals("setDecodedQueryString"));
+    private static final boolean KEEPS_DECODED_QUERY = hasMethod("setDecodedQueryString");
+
+    /** The Undertow of WildFly Preview 39 decodes the query string itself, and keeps the original beside it. */
+    private static final boolean REPLACES_QUERY = !KEEPS_DECODED_QUERY && hasMethod("getNonDecodedQueryString");
+
+    private static boolean hasMethod(String name) {
+        return Stream.of(HttpServerExchange.class.getMethods())
+                .anyMatch(method -> method.getName().equals(name));
+    }
 
     @Override
     public void handleRequest(HttpServerExchange exchange) throws Exception {
@@ -52,6 +59,9 @@ record UrlEscaper(HttpHandler next) implements HttpHandler {
                             ? escape(path, DECODED, StandardCharsets.UTF_8)
                             : escape(path, ILLEGAL, StandardCharsets.ISO_8859_1));
         }
+        if (REPLACES_QUERY && decoded) {
+            restoreQuery(exchange);
+        }
         boolean illegalQuery = ILLEGAL.matcher(exchange.getQueryString()).find();
         if (illegalQuery) {
             exchange.setQueryString(escape(exchange.getQueryString(), ILLEGAL, StandardCharsets.ISO_8859_1));
@@ -60,6 +70,11 @@ record UrlEscaper(HttpHandler next) implements HttpHandler {
             // Servlets get this form, and Jakarta REST would decode it a second time.
             exchange.setDecodedQueryString(exchange.getQueryString());
         }
+    }
+
+    @SuppressWarnings({"deprecation", "removal"}) // Only in the versions that do not need it
+    private static void restoreQuery(HttpServerExchange exchange) {
+        exchange.setQueryString(exchange.getNonDecodedQueryString());
     }
 
     /** Rejects invalid UTF-8. If the listener has decoded the path, invalid bytes have already become the replacement character. */
