@@ -58,8 +58,8 @@
     <version.qpid.jms>2.7.0</version.qpid.jms>
     <version.netty>4.2.21.Final</version.netty>
     <version.protonj2>1.5.0</version.protonj2>
-    <!-- As in version.wildfly -->
-    <version.artemis>2.44.0</version.artemis>
+    <!-- The bundled codec and the client of the tests. WildFly keeps its own Artemis -->
+    <version.artemis>2.57.0</version.artemis>
     <version.jandex>3.2.0</version.jandex>
     <version.picocli>4.7.7</version.picocli>
     <version.slf4j>2.0.17</version.slf4j>
@@ -304,7 +304,7 @@
       </dependency>
       <!-- Only the packet and message classes are used, which need nothing but Netty's buffers -->
       <dependency>
-        <groupId>org.apache.activemq</groupId>
+        <groupId>org.apache.artemis</groupId>
         <artifactId>artemis-core-client</artifactId>
         <version>${version.artemis}</version>
         <exclusions>
@@ -315,7 +315,7 @@
         </exclusions>
       </dependency>
       <dependency>
-        <groupId>org.apache.activemq</groupId>
+        <groupId>org.apache.artemis</groupId>
         <artifactId>artemis-commons</artifactId>
         <version>${version.artemis}</version>
         <exclusions>
@@ -326,7 +326,7 @@
         </exclusions>
       </dependency>
       <dependency>
-        <groupId>org.apache.activemq</groupId>
+        <groupId>org.apache.artemis</groupId>
         <artifactId>artemis-jakarta-client</artifactId>
         <version>${version.artemis}</version>
         <exclusions>
@@ -337,7 +337,7 @@
         </exclusions>
       </dependency>
       <dependency>
-        <groupId>org.apache.activemq</groupId>
+        <groupId>org.apache.artemis</groupId>
         <artifactId>artemis-selector</artifactId>
         <version>${version.artemis}</version>
         <exclusions>

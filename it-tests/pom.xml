@@ -208,12 +208,12 @@
     </dependency>
     <!-- The rest of Artemis's client -->
     <dependency>
-      <groupId>org.apache.activemq</groupId>
+      <groupId>org.apache.artemis</groupId>
       <artifactId>artemis-jakarta-client</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.apache.activemq</groupId>
+      <groupId>org.apache.artemis</groupId>
       <artifactId>artemis-selector</artifactId>
       <scope>test</scope>
     </dependency>
