@@ -10,11 +10,10 @@ import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.store.LogEntry;
-import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads messages in log order without the caches, which a search would take from the consumers. Not thread-safe. */
+/** Reads headers and properties in log order. It avoids the caches, which a search would take from the consumers. Not thread-safe. */
 final class ContentScanner {
     private final VpnCore core;
     private @Nullable UploadRef upload;
@@ -32,17 +31,17 @@ final class ContentScanner {
     Message read(MessageSlot slot, LogEntry entry) {
         BodyLocation location = slot.body();
         UploadRef source = location.upload();
-        byte[] content =
+        Message message =
                 source == null ? verified(entry.body(), location.offset(), location) : readUploaded(source, location);
-        if (content != null) {
-            return MessageCodec.decode(content);
+        if (message != null) {
+            return message;
         }
         // The reader follows a body that compaction has moved since the entry was read.
         StoredContent stored = core.reader().readSingle(slot.msgId());
         return stored == null ? null : MessageCodec.decode(stored.content());
     }
 
-    private byte @Nullable [] readUploaded(UploadRef source, BodyLocation location) {
+    private @Nullable Message readUploaded(UploadRef source, BodyLocation location) {
         int offset = location.offset();
         if (!source.equals(upload)
                 || offset < windowOffset
@@ -55,12 +54,12 @@ final class ContentScanner {
         return verified(window, offset - windowOffset, location);
     }
 
-    private static byte @Nullable [] verified(byte @Nullable [] bytes, int offset, BodyLocation location) {
+    private static @Nullable Message verified(byte @Nullable [] bytes, int offset, BodyLocation location) {
         int end = offset + location.length();
         return bytes != null
                         && end <= bytes.length
                         && EntryCodec.crc32c(bytes, offset, location.length()) == location.crc32c()
-                ? Arrays.copyOfRange(bytes, offset, end)
+                ? MessageCodec.decodeWithoutBody(bytes, offset, location.length())
                 : null;
     }
 }

@@ -26,8 +26,8 @@ final class PageSearch {
     /** Bounds a job's sets of ids, and so its heap and its row. More messages take several rounds. */
     static final int ROUND_SIZE = 100_000;
 
-    private static final int PAGE_ENTRIES = 2_048;
-    private static final int PAGE_BYTES = 2 << 20;
+    private static final int PAGE_ENTRIES = 4_096;
+    private static final int PAGE_BYTES = 4 << 20;
 
     private final ErasureContext context;
     private final VpnCore core;
@@ -55,15 +55,12 @@ final class PageSearch {
         long from = job.scannedCommitNo + 1;
         List<Long> page = core.entries().page(from, throughCommitNo, PAGE_ENTRIES, PAGE_BYTES);
         long last = page.isEmpty() ? throughCommitNo : page.get(page.size() - 1);
-        boolean readsBodies = takesAll && job.criteria.needsContent() && !page.isEmpty();
+        boolean readsBodies = takesAll && job.criteria.needsContent();
         List<LogEntry> entries = readsBodies
-                ? core.store().readEntries(from, page.size(), PAGE_BYTES)
+                ? core.store().scanEntries(from, last)
                 : core.store().readHeads(from, last);
-        long scanned = entries.isEmpty()
-                ? last
-                : Math.min(last, entries.get(entries.size() - 1).commitNo());
-        entries.stream().filter(entry -> entry.commitNo() <= scanned).forEach(this::examine);
-        addToJob(places(), scanned);
+        entries.forEach(this::examine);
+        addToJob(places(), last);
         return !found.isEmpty();
     }
 

@@ -1,6 +1,9 @@
 package io.reprise.broker.engine.store;
 
 import io.reprise.broker.model.store.LogEntry;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +18,10 @@ record EntryReader(SessionRunner sessions, String vpn) {
             select new LogEntry(e.vpn, e.commitNo, e.epoch, e.nonce, e.firstMsgId, e.lastMsgId,
                 e.firstTime, e.lastTime, e.bodyBytes, e.head)
             from LogEntry e where e.vpn = :vpn and e.commitNo\s""";
+
+    private static final String SCAN = """
+            SELECT commit_no, epoch, nonce, first_msg_id, last_msg_id, first_time, last_time, body_bytes, head, body
+            FROM log_entry FORCE INDEX (PRIMARY) WHERE vpn = ? AND commit_no BETWEEN ? AND ? ORDER BY commit_no""";
 
     List<LogEntry> heads(long fromCommitNo, long toCommitNo) {
         return sessions.call(session -> session.createSelectionQuery(
@@ -88,6 +95,39 @@ record EntryReader(SessionRunner sessions, String vpn) {
                 .setParameter("from", fromCommitNo)
                 .setParameter("to", to)
                 .getResultList());
+    }
+
+    /** Uses JDBC, because a search of the whole log would otherwise spend much of its time on mapping entities. */
+    List<LogEntry> scan(long fromCommitNo, long toCommitNo) {
+        return sessions.call(session -> session.doReturningWork(connection -> {
+            try (PreparedStatement statement = connection.prepareStatement(SCAN)) {
+                statement.setString(1, vpn);
+                statement.setLong(2, fromCommitNo);
+                statement.setLong(3, toCommitNo);
+                try (ResultSet rows = statement.executeQuery()) {
+                    return entries(rows);
+                }
+            }
+        }));
+    }
+
+    private List<LogEntry> entries(ResultSet rows) throws SQLException {
+        List<LogEntry> entries = new ArrayList<>();
+        while (rows.next()) {
+            entries.add(new LogEntry(
+                    vpn,
+                    rows.getLong(1),
+                    rows.getLong(2),
+                    rows.getLong(3),
+                    rows.getLong(4),
+                    rows.getLong(5),
+                    rows.getLong(6),
+                    rows.getLong(7),
+                    rows.getInt(8),
+                    rows.getBytes(9),
+                    rows.getBytes(10)));
+        }
+        return entries;
     }
 
     byte @Nullable [] body(long commitNo, int bodyBytes, int offset, int length) {

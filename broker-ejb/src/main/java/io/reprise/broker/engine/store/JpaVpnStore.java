@@ -114,6 +114,11 @@ class JpaVpnStore implements VpnStore {
     }
 
     @Override
+    public List<LogEntry> scanEntries(long fromCommitNo, long toCommitNo) {
+        return reader.scan(fromCommitNo, toCommitNo);
+    }
+
+    @Override
     public byte @Nullable [] readBody(long commitNo, int bodyBytes, int offset, int length) {
         return reader.body(commitNo, bodyBytes, offset, length);
     }

@@ -74,6 +74,9 @@ public interface VpnStore extends AutoCloseable {
      */
     List<LogEntry> readEntries(long fromCommitNo, int maxEntries, long maxBytes);
 
+    /** Reads the complete entries of an inclusive range in order, with one statement. The caller bounds their size. Any thread. */
+    List<LogEntry> scanEntries(long fromCommitNo, long toCommitNo);
+
     /** Reads a range of an entry's body. Returns null if the entry is gone, or its body no longer has {@code bodyBytes}. Any thread. */
     byte @Nullable [] readBody(long commitNo, int bodyBytes, int offset, int length);
 

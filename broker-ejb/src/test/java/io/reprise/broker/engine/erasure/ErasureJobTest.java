@@ -205,7 +205,7 @@ class ErasureJobTest extends ErasureFixture {
         broker.administration.changeVpn(
                 broker.administration.vpn().settings().with(Map.of("maxMsgHistoryUsage", 0)), -1);
         Message message = of(GONE, TopicName.QUEUE_PREFIX + "q").build();
-        int count = PageSearch.ROUND_SIZE + 40_000;
+        int count = PageSearch.ROUND_SIZE + 60_000;
         for (int sent = 0; sent < count; sent += 1_000) {
             WorkUnit unit = new WorkUnit();
             Collections.nCopies(1_000, message).forEach(unit::publish);

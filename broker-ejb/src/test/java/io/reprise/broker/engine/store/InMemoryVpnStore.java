@@ -389,6 +389,12 @@ public final class InMemoryVpnStore implements VpnStore {
     }
 
     @Override
+    public List<LogEntry> scanEntries(long fromCommitNo, long toCommitNo) {
+        return read(() -> List.copyOf(
+                rows.log.subMap(fromCommitNo, true, toCommitNo, true).values()));
+    }
+
+    @Override
     public byte @Nullable [] readBody(long commitNo, int bodyBytes, int offset, int length) {
         return read(() -> Optional.ofNullable(rows.log.get(commitNo)))
                 .filter(entry -> entry.bodyBytes() == bodyBytes)

@@ -64,14 +64,24 @@ public final class MessageCodec {
 
     /** Throws {@link MalformedWireException} if the bytes are corrupt or have an unknown version. */
     public static Message decode(byte[] encoded) {
-        WireReader in = new WireReader(encoded);
+        return decode(new WireReader(encoded), true);
+    }
+
+    /** Decodes the headers and properties of the message in a range of bytes, which is all that a selector needs. */
+    public static Message decodeWithoutBody(byte[] bytes, int offset, int length) {
+        return decode(new WireReader(bytes, offset, length), false);
+    }
+
+    private static Message decode(WireReader in, boolean withBody) {
         int version = in.readByte();
         if (version != VERSION) {
             throw new MalformedWireException("message format " + version + ", known: " + VERSION);
         }
         try {
-            Message message = read(in);
-            in.requireEnd();
+            Message message = read(in, withBody);
+            if (withBody) {
+                in.requireEnd();
+            }
             return message;
         } catch (IllegalArgumentException | BrokerException e) {
             // A valid message cannot contain this value, for example a topic with NUL or an empty publisher id.
@@ -79,7 +89,7 @@ public final class MessageCodec {
         }
     }
 
-    private static Message read(WireReader in) {
+    private static Message read(WireReader in, boolean withBody) {
         int flags = in.readVarInt();
         if ((flags & ~KNOWN_FLAGS) != 0) {
             throw new MalformedWireException(
@@ -107,6 +117,9 @@ public final class MessageCodec {
         }
         readProtocolFields(in, flags, builder);
         builder.properties(requireNoNullValues(TypedValues.readMap(in)));
+        if (!withBody) {
+            return builder.build();
+        }
         BodyKind kind = BodyKind.ofCode(in.readByte());
         return (flags & HAS_LARGE_BODY) == 0
                 ? builder.body(kind, in.readBytes()).build()
