@@ -231,7 +231,8 @@ final class InstallCommand implements Runnable {
         String authorization = Connection.basic(administrator.name(), administrator.password());
         try (var http = new BrokerHttp(BrokerHttp.baseUrl(address), authorization)) {
             new RoundTrip(http, session.vpnWithoutContext()).run();
+            target.report("Check", "a message was stored, received and acknowledged");
+            DatabaseTimes.measure(http).ifPresent(times -> target.report("Database", times.describe()));
         }
-        target.report("Check", "a message was stored, received and acknowledged");
     }
 }

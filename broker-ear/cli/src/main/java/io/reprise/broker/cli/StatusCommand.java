@@ -33,6 +33,9 @@ record StatusCommand(Session session) implements Callable<Integer> {
             fields.put("alarms", alarms());
             fields.put("vpn", session.semp().monitor(""));
             fields.put("queues", session.semp().list("/queues", "condition!=ok", MAX_QUEUES));
+            if (ready) {
+                DatabaseTimes.measure(session.http()).ifPresent(times -> fields.put("databaseLatency", times.fields()));
+            }
         } catch (CommandFailure failure) {
             if (ready) {
                 throw failure;
@@ -63,6 +66,9 @@ record StatusCommand(Session session) implements Callable<Integer> {
         if (status.containsKey("version")) {
             terminal.line("Version "
                     + new BuildInfo(Fields.text(status, "version"), Fields.text(status, "commit")).describe());
+        }
+        if (status.containsKey("databaseLatency")) {
+            terminal.line("Database: " + new DatabaseTimes(Fields.child(status, "databaseLatency")).describe());
         }
         new NodeVersions(Fields.rows(status, "nodes")).describe(terminal);
         new Table()

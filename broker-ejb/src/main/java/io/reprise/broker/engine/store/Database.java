@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.spi.management.DatabaseLatency;
 import io.reprise.broker.model.store.ServerCheck;
 import io.reprise.broker.model.store.Vpn;
 import io.reprise.broker.model.vpn.Broker;
@@ -135,6 +136,15 @@ public final class Database implements VpnCatalog {
                 }
             }
             return settings;
+        } catch (SQLException failure) {
+            throw DatabaseFailures.toBrokerException(failure);
+        }
+    }
+
+    @Override
+    public DatabaseLatency latency() {
+        try {
+            return LatencyProbe.measure(dataSource);
         } catch (SQLException failure) {
             throw DatabaseFailures.toBrokerException(failure);
         }

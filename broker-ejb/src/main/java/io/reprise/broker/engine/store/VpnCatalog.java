@@ -2,8 +2,10 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.spi.management.DatabaseLatency;
 import io.reprise.broker.model.store.Vpn;
 import io.reprise.broker.model.vpn.VpnName;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +23,11 @@ public interface VpnCatalog extends AutoCloseable {
     /** Returns the database server's variables that affect the broker; none if there is no server. Blocks. */
     default Map<String, String> serverSettings() {
         return Map.of();
+    }
+
+    /** Measures the database server; zero if there is none. Blocks. */
+    default DatabaseLatency latency() {
+        return new DatabaseLatency(Duration.ZERO, Duration.ZERO);
     }
 
     /**

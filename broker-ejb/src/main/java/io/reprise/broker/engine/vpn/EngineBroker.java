@@ -49,6 +49,7 @@ import io.reprise.broker.model.spi.VpnEndListeners;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.BacklogFile;
+import io.reprise.broker.model.spi.management.DatabaseLatency;
 import io.reprise.broker.model.spi.management.DatabaseSettings;
 import io.reprise.broker.model.spi.management.Events;
 import io.reprise.broker.model.spi.management.PushCountersRegistry;
@@ -144,6 +145,8 @@ public final class EngineBroker implements BrokerSpi {
         metrics.registerMemory(context.memory(), context.failures());
         shared.put(DatabaseSettings.class, (DatabaseSettings)
                 () -> requireCatalog().serverSettings());
+        shared.put(DatabaseLatency.Probe.class, (DatabaseLatency.Probe)
+                () -> requireCatalog().latency());
         shared.put(Events.class, events);
         shared.put(Alarms.class, alarms);
         shared.put(VpnDefinitions.Source.class, (VpnDefinitions.Source)

@@ -143,6 +143,10 @@ final class ActionOperations {
                                 "DiagnosticsResource.read",
                                 "This server's JVM, threads and database settings, without secrets.")
                         .returns("Diagnostics"),
+                Description.of(
+                                "DiagnosticsResource.latency",
+                                "Times the database with seven commits that change nothing.")
+                        .returns("DatabaseLatency"),
                 Description.of("ReplayLogActions.trim", "Trims the oldest messages from the replay log.")
                         .accepts("TrimLoggedMsgs", "{'olderThanTime':'-P7D'}")
                         .returns("TrimmedMsgs")
@@ -229,6 +233,12 @@ final class ActionOperations {
                                 "Those of the broker, and the versions of Java and the system.")
                         .text("threads", "A dump of up to 2,000 threads, with 100 frames each.")
                         .add("databaseSettings", new ObjectSchema(), "MariaDB's variables. Absent during an outage.")
+                        .schema());
+        schemas.put(
+                "DatabaseLatency",
+                Fields.of("Median times, as the answering server sees them.")
+                        .number("roundTripMicros", "A statement that does nothing.")
+                        .number("flushMicros", "What a commit takes beyond that.")
                         .schema());
         putCount(schemas, "TrimmedMsgs", "trimmedMsgCount");
         putCount(schemas, "ReleasedMsgs", "releasedMsgCount");

@@ -57,7 +57,8 @@ class CliIT {
         cli.run("publish payments/eu 10").ok();
 
         eventually(() -> assertThat(operator.run("status").ok())
-                .startsWith("Reprise is UP.\nVersion " + BuildInfo.current().describe()));
+                .startsWith("Reprise is UP.\nVersion " + BuildInfo.current().describe())
+                .containsPattern("Database: a round trip takes [0-9.]+ ms, and a flush [0-9.]+ ms"));
         assertThat(operator.run("nodes").ok())
                 .containsPattern("(?s)\\n(\\S+) +standalone +true .*\\ndefault +\\1 +ACTIVE");
         assertThat(operator.run("nodes rebalance").ok()).contains("spread evenly");

@@ -1,6 +1,7 @@
 package io.reprise.broker.web.management.vpn;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.spi.management.DatabaseLatency;
 import io.reprise.broker.model.spi.management.DatabaseSettings;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.VpnCall;
@@ -19,11 +20,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes this server's JVM, threads and database for a support bundle (docs/operations.md). */
+/** Describes this server's JVM, threads and database (docs/operations.md). */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class DiagnosticsResource extends EngineResource {
@@ -53,6 +55,18 @@ public final class DiagnosticsResource extends EngineResource {
                     List.of("The database's settings cannot be read: "
                             + outage.code().slug()));
         }
+        return SempResponses.done(call.semp(), data);
+    }
+
+    @GET
+    @Path("monitor/databaseLatency")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response latency(@BeanParam VpnCall call) {
+        call.semp().requireNoParameters();
+        DatabaseLatency latency = DatabaseLatency.Probe.of(broker()).measure();
+        Map<String, Object> data = new LinkedHashMap<>();
+        data.put("roundTripMicros", TimeUnit.MICROSECONDS.convert(latency.roundTrip()));
+        data.put("flushMicros", TimeUnit.MICROSECONDS.convert(latency.flush()));
         return SempResponses.done(call.semp(), data);
     }
 
