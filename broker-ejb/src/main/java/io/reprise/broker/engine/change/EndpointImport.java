@@ -44,7 +44,7 @@ record EndpointImport(
     }
 
     private static boolean isPrunable(EndpointConfig endpoint) {
-        return !endpoint.belongsToSession() && !isDeadMessageQueue(endpoint);
+        return endpoint.isDefinition() && !isDeadMessageQueue(endpoint);
     }
 
     private static boolean isDeadMessageQueue(EndpointConfig endpoint) {

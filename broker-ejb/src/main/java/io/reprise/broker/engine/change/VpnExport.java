@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.change;
 
+import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.model.definition.EndpointDefinition;
@@ -24,7 +25,7 @@ public final class VpnExport {
         List<EndpointDefinition> endpoints = new ArrayList<>();
         for (EndpointKind kind : EndpointKind.values()) {
             directory.page(kind, "", Integer.MAX_VALUE).stream()
-                    .filter(endpoint -> !endpoint.belongsToSession())
+                    .filter(EndpointConfig::isDefinition)
                     .map(endpoint -> new EndpointDefinition(
                             kind, endpoint.name(), endpoint.settings(), List.copyOf(endpoint.subscriptions())))
                     .forEach(endpoints::add);

@@ -4,6 +4,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
@@ -56,7 +57,17 @@ public record EndpointConfig(
         return EndpointName.isTemporary(name);
     }
 
-    /** Returns whether the endpoint exists only for client sessions, and so is not part of the VPN's definitions. */
+    /** Returns whether it is one of the {@link HoldingQueues}. */
+    public boolean isHoldingQueue() {
+        return kind == EndpointKind.QUEUE && name.startsWith(EndpointKey.HOLD_PREFIX);
+    }
+
+    /** Returns whether it is part of the VPN's definitions. The broker creates and deletes the others itself. */
+    public boolean isDefinition() {
+        return !belongsToSession() && !isHoldingQueue();
+    }
+
+    /** Returns whether the endpoint exists only for client sessions. */
     public boolean belongsToSession() {
         return isTemporary() || EndpointName.isMqtt(name);
     }

@@ -41,6 +41,7 @@ public final class EndpointDirectory {
 
     private final Map<String, Integer> countByOwner = new ConcurrentHashMap<>();
     private final ObjectDirectory objects = new ObjectDirectory();
+    private final HoldingQueues holdingQueues = new HoldingQueues();
     private final Set<String> appliedRevisions = ConcurrentHashMap.newKeySet();
     private volatile Diverts diverts = new Diverts(objects);
     private volatile Declarations declarations = Declarations.NONE;
@@ -56,6 +57,10 @@ public final class EndpointDirectory {
     /** Returns the VPN's other configuration objects, such as ACL profiles and client usernames. */
     public ObjectDirectory objects() {
         return objects;
+    }
+
+    public HoldingQueues holdingQueues() {
+        return holdingQueues;
     }
 
     public Diverts diverts() {
@@ -170,6 +175,7 @@ public final class EndpointDirectory {
         }
         addToOwner(byId.put(endpoint.id(), endpoint), -1);
         addToOwner(endpoint, 1);
+        holdingQueues.put(endpoint);
         names(endpoint.kind()).put(endpoint.name(), endpoint);
     }
 
@@ -189,6 +195,7 @@ public final class EndpointDirectory {
 
     public void remove(EndpointConfig endpoint) {
         addToOwner(byId.remove(endpoint.id()), -1);
+        holdingQueues.remove(endpoint);
         selectors.remove(endpoint.id());
         names(endpoint.kind()).remove(endpoint.name());
     }

@@ -175,12 +175,12 @@ public final class EngineVpn implements VpnSpi {
         }
     }
 
-    /** Submits an encoded work unit: to commit it, to prepare it or to lease a slot for it. */
-    private interface Submitter {
+    /** Submits an encoded work unit: to commit it, to prepare it, to import it or to lease a slot for it. */
+    interface Submitter {
         PendingOutcome submit(Publishing publishing, EncodedUnit unit);
     }
 
-    private PendingOutcome encodeAndSubmit(WorkUnit given, Submitter submitter) {
+    PendingOutcome encodeAndSubmit(WorkUnit given, Submitter submitter) {
         WorkUnit unit = given;
         List<UploadRef> largeBodies;
         VpnEpoch epoch;

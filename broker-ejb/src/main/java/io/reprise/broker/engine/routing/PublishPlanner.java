@@ -300,6 +300,10 @@ final class PublishPlanner {
         if (!encoded.message().deliveryMode().isGuaranteed() && !endpoint.acceptsDirect()) {
             return null;
         }
+        EndpointConfig holding = HoldRouting.holdingQueue(endpoint, encoded.message(), directory, draft);
+        if (holding != null) {
+            return place(holding.id(), encoded, expirationMillis, draft, totals, placements, lastValues);
+        }
         KeyDigest lastValue =
                 MessageKeys.lastValue(encoded.message(), endpoint.settings().lastValueKey());
         if (lastValue != null && encoded.message().deliveryTimeMillis() <= draft.nowMillis()) {

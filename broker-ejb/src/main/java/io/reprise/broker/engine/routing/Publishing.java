@@ -12,6 +12,9 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.transfer.EndpointKey;
+import io.reprise.broker.model.spi.transfer.ImportedMessage;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -70,6 +73,11 @@ public final class Publishing {
     private UnitOperation begin(EncodedUnit work, WorkUnit unit) {
         undecided.add(work.messages());
         return new UnitOperation(work, unit, undecided, acceptor, core.timeoutMillis());
+    }
+
+    PendingOutcome importAll(
+            EndpointKey endpoint, List<ImportedMessage> messages, EncodedUnit work, CommitTicket ticket) {
+        return core.offer(new ImportOperation(core, endpoint, messages, work.messages(), ticket));
     }
 
     PendingOutcome prepare(BranchId branch, EncodedUnit work) {

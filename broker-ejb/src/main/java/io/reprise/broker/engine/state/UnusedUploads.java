@@ -25,11 +25,14 @@ public final class UnusedUploads {
         return open;
     }
 
-    /** Notes a new entry's uploads. Those of direct messages are never {@link #decided}: their writer deletes them. */
+    /**
+     * Notes a new entry's uploads. Those of direct messages are never {@link #decided}: their writer deletes them. The original of
+     * an imported message is marked as direct too, but has no destination.
+     */
     synchronized void referenced(List<MessageSlot> slots) {
         for (MessageSlot slot : slots) {
             UploadRef upload = slot.body().upload();
-            if (upload != null && !slot.direct()) {
+            if (upload != null && (!slot.direct() || slot.placements().isEmpty())) {
                 referenced.add(upload);
             }
         }

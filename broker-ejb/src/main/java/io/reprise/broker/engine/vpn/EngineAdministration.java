@@ -23,6 +23,7 @@ import io.reprise.broker.engine.repair.DamagedVpn;
 import io.reprise.broker.engine.retention.LogReaches;
 import io.reprise.broker.engine.retention.OldestMessageFinder;
 import io.reprise.broker.engine.routing.EngineTransactions;
+import io.reprise.broker.engine.routing.EngineTransfers;
 import io.reprise.broker.engine.routing.RouteTester;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
@@ -52,6 +53,7 @@ import io.reprise.broker.model.spi.declaration.PausedDestinations;
 import io.reprise.broker.model.spi.management.EffectiveSetting;
 import io.reprise.broker.model.spi.management.Retention;
 import io.reprise.broker.model.spi.management.TrafficSample;
+import io.reprise.broker.model.spi.transfer.Transfers;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
@@ -95,6 +97,11 @@ final class EngineAdministration implements AdministrationSpi {
     @Override
     public Transactions transactions() {
         return new EngineTransactions(scope);
+    }
+
+    @Override
+    public Transfers transfers() {
+        return new EngineTransfers(scope);
     }
 
     @Override

@@ -49,6 +49,7 @@ import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.Events;
+import io.reprise.broker.model.spi.transfer.Transfers;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
@@ -187,6 +188,10 @@ public final class TestVpn implements AutoCloseable {
 
     public RoutingAdapter routing() {
         return new RoutingAdapter(features);
+    }
+
+    public Transfers transfers() {
+        return new EngineAdministration(supervisor, TestVpn::notServed, features).transfers();
     }
 
     public Replay replay() {

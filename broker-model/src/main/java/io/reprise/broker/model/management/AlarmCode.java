@@ -178,6 +178,11 @@ public enum AlarmCode {
             "A consumer has skipped a message that is too large for its protocol. The message stays on its endpoint.",
             "Consume the message inside the server, or download its payload and delete it. The alarm clears when the message is gone."),
     @SinceLevel(2)
+    MESSAGES_LEFT_BEHIND(
+            "queue or subscription",
+            "Messages wait in Artemis without a consumer, are held for a drain, or are still in Reprise during a move back.",
+            "Run `reprise migrate drain`, with `--back` if you are moving back. Its notes say what cannot move."),
+    @SinceLevel(2)
     CONSUMER_AT_LIMIT(
             "endpoint",
             "For ten seconds, a consumer has been at a limit of 1,000 or more unacknowledged messages, and others are waiting.",

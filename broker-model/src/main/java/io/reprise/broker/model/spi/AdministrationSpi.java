@@ -30,6 +30,7 @@ import io.reprise.broker.model.spi.declaration.PausedDestinations;
 import io.reprise.broker.model.spi.management.EffectiveSetting;
 import io.reprise.broker.model.spi.management.Retention;
 import io.reprise.broker.model.spi.management.TrafficSample;
+import io.reprise.broker.model.spi.transfer.Transfers;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,10 @@ public interface AdministrationSpi {
 
     @Forwarded(HANDLE)
     Transactions transactions();
+
+    @SinceLevel(2)
+    @Forwarded(HANDLE)
+    Transfers transfers();
 
     @Forwarded(HANDLE)
     VpnTraffic traffic();

@@ -14,6 +14,7 @@ import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.RestorePoints;
 import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.transfer.Transfers;
 import io.reprise.broker.model.vpn.Replay;
 import java.lang.reflect.Method;
 import java.util.Map;
@@ -32,6 +33,7 @@ public final class ForwardedMethods {
             VpnObjects.class,
             VpnTraffic.class,
             Transactions.class,
+            Transfers.class,
             SessionRecords.class,
             Replay.class,
             RestorePoints.class,

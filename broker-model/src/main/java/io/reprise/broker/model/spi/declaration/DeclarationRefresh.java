@@ -1,6 +1,7 @@
 package io.reprise.broker.model.spi.declaration;
 
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.vpn.Broker;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeclarationRefresh {
     private final AtomicReference<@Nullable Source> source = new AtomicReference<>();
+    private volatile Runnable gate = () -> {};
 
     /** The adapter's view of the server. Its methods block. Only {@link #createQueue} throws if the VPN is unavailable. */
     public interface Source {
@@ -44,7 +46,15 @@ public final class DeclarationRefresh {
         withSource(present -> present.refresh(vpnName));
     }
 
+    /** Sets a wait that precedes each connection to the default VPN. It may throw to refuse the connection. */
+    public void beforeConnections(Runnable wait) {
+        gate = wait;
+    }
+
     public void prepareConnection(String vpnName) {
+        if (vpnName.equals(Broker.DEFAULT_VPN)) {
+            gate.run();
+        }
         withSource(present -> present.prepareConnection(vpnName));
     }
 

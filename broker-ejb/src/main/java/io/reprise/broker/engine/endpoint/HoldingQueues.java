@@ -1,0 +1,46 @@
+package io.reprise.broker.engine.endpoint;
+
+import io.reprise.broker.model.spi.transfer.EndpointKey;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The queues on which endpoints' new messages wait for older ones from another broker (docs/design/DRAIN.md). Thread-safe. */
+public final class HoldingQueues {
+    private final Map<String, EndpointConfig> byName = new ConcurrentHashMap<>();
+
+    /** Endpoint ids by the id of their holding queue. Not stored: after a restart a hold applies in full until it is released again. */
+    private final Map<Long, Long> releasing = new ConcurrentHashMap<>();
+
+    /** Returns null if the endpoint is not held. */
+    public @Nullable EndpointConfig of(EndpointConfig endpoint) {
+        return byName.isEmpty() ? null : byName.get(new EndpointKey(endpoint.kind(), endpoint.name()).holdingQueue());
+    }
+
+    /** From now on, the queue takes new messages only while it still has earlier ones. */
+    public void beginRelease(EndpointConfig holding, EndpointConfig endpoint) {
+        releasing.put(holding.id(), endpoint.id());
+    }
+
+    public boolean isAnyReleasing() {
+        return !releasing.isEmpty();
+    }
+
+    /** Returns the id of the endpoint to which a queue is being released, or null. */
+    public @Nullable Long releasedTo(long holdingId) {
+        return releasing.get(holdingId);
+    }
+
+    void put(EndpointConfig endpoint) {
+        if (endpoint.isHoldingQueue()) {
+            byName.put(endpoint.name(), endpoint);
+        }
+    }
+
+    void remove(EndpointConfig endpoint) {
+        if (endpoint.isHoldingQueue()) {
+            byName.remove(endpoint.name());
+            releasing.remove(endpoint.id());
+        }
+    }
+}

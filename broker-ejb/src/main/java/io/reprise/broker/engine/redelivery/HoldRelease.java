@@ -1,0 +1,142 @@
+package io.reprise.broker.engine.redelivery;
+
+import io.reprise.broker.engine.commit.AdmissionCheck;
+import io.reprise.broker.engine.commit.Draft;
+import io.reprise.broker.engine.commit.MessagePlacer;
+import io.reprise.broker.engine.commit.Operation;
+import io.reprise.broker.engine.commit.PartitionKey;
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.Alias;
+import io.reprise.broker.engine.log.Effect;
+import io.reprise.broker.engine.log.MessageKeys;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.log.Placement;
+import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.engine.store.StoreUnavailableException;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.MalformedWireException;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageCodec;
+import io.reprise.broker.model.publish.CommitOutcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves the oldest messages of a holding queue to their endpoint [LOG.md L13]. They were admitted when they were published, so the
+ * endpoint's quota does not apply.
+ */
+public final class HoldRelease extends Operation {
+    private static final int BATCH_SIZE = 1_000;
+
+    private final VpnCore core;
+    private final EndpointConfig endpoint;
+    private final EndpointDispatch holding;
+    private final Map<Long, Optional<Held>> read = new HashMap<>();
+    private final List<Long> reserved = new ArrayList<>();
+    private int entryBytes;
+
+    private record Held(MessageSlot slot, @Nullable Integer keyHash) {}
+
+    /** Reads the messages that are there already, and so may block on the database. */
+    public HoldRelease(VpnCore core, EndpointConfig holding, EndpointConfig endpoint) {
+        super(core.timeoutMillis());
+        this.core = core;
+        this.endpoint = endpoint;
+        this.holding = core.dispatchOf(holding);
+        load(core.callOnCommitter(this::oldest));
+    }
+
+    private List<Long> oldest(VpnState state) {
+        return MessagePages.after(state, holding.config().id(), 0, BATCH_SIZE);
+    }
+
+    private List<Held> load(List<Long> msgIds) {
+        List<Held> batch = msgIds.stream()
+                .flatMap(msgId -> read.computeIfAbsent(msgId, this::readOne).stream())
+                .toList();
+        entryBytes = 64 + Draft.moveBytes(batch.stream().map(Held::slot).toList());
+        return batch;
+    }
+
+    /** Whether a message's place on the endpoint depends on its properties. */
+    public static boolean needsContent(EndpointConfig endpoint) {
+        return !endpoint.settings().lastValueKey().isEmpty()
+                || endpoint.settings().partitionCount() > 0;
+    }
+
+    private Optional<Held> readOne(long msgId) {
+        String lastValueKey = endpoint.settings().lastValueKey();
+        if (!needsContent(endpoint)) {
+            return Optional.ofNullable(core.reader().slot(msgId)).map(slot -> new Held(slot, null));
+        }
+        return Optional.ofNullable(core.reader().read(msgId)).map(stored -> {
+            Message message = MessageCodec.decode(stored.content());
+            MessageKeys keys = stored.slot().keys().withLastValue(message, endpoint.id(), lastValueKey);
+            return new Held(stored.slot().withKeys(keys), PartitionKey.hash(message));
+        });
+    }
+
+    @Override
+    public int entryBytes() {
+        return entryBytes;
+    }
+
+    /** Includes the latest arrivals, which are still cached. Otherwise a busy sender would keep the holding queue from ever being empty. */
+    @Override
+    protected boolean decide(Draft draft) {
+        if (!draft.isEmpty()) {
+            return false;
+        }
+        if (core.directory().byId(endpoint.id()) == null) {
+            settle(new CommitOutcome.Rejected(ErrorCode.NOT_FOUND, endpoint.label() + " has been deleted"));
+            return true;
+        }
+        List<Held> batch;
+        try {
+            batch = load(oldest(draft.state()));
+        } catch (StoreUnavailableException | BrokerException | MalformedWireException e) {
+            settle(new CommitOutcome.Rejected(
+                    ErrorCode.NOT_STORED, "Cannot read the held messages: " + e.getMessage()));
+            return true;
+        }
+        core.directory().holdingQueues().beginRelease(holding.config(), endpoint);
+        batch.forEach(held -> move(held, draft));
+        draft.seal(); // The next publish must see the committed result.
+        draft.include(this, new CommitOutcome.Stored(0, reserved.size()));
+        return true;
+    }
+
+    private void move(Held held, Draft draft) {
+        MessageSlot slot = held.slot();
+        AckRef ref = holding.ref(slot.msgId(), slot.sizeBytes());
+        if (!draft.isRemovable(ref) || !holding.reservations().reserve(slot.msgId())) {
+            return;
+        }
+        reserved.add(slot.msgId());
+        Placement placement = AdmissionCheck.placement(
+                endpoint,
+                PartitionKey.on(endpoint, held.keyHash(), 0),
+                slot.priority(),
+                slot.senderExpirationMillis(),
+                draft.nowMillis());
+        Alias alias = new Alias(slot.rootMsgId(), false, endpoint.id(), endpoint.name(), null);
+        MessagePlacer.place(
+                slot.movedTo(placement, slot.senderExpirationMillis(), alias), draft.state(), core.directory(), draft);
+        draft.remove(ref, Effect.Removal.PURGED);
+    }
+
+    @Override
+    protected void onSettled(CommitOutcome outcome) {
+        if (outcome instanceof CommitOutcome.Rejected) {
+            holding.reservations().restore(reserved);
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package io.reprise.broker.engine.routing;
+
+import io.reprise.broker.engine.change.ConfigurationDraft;
+import io.reprise.broker.engine.change.EndpointSteps;
+import io.reprise.broker.engine.client.ClientCounters;
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.feature.CallScope;
+import io.reprise.broker.engine.redelivery.ExportedMessages;
+import io.reprise.broker.engine.redelivery.HoldRelease;
+import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.state.EndpointSummary;
+import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.engine.store.StoreUnavailableException;
+import io.reprise.broker.model.endpoint.EndpointAttribute;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.error.Idempotent;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.publish.CommitTicket;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.transfer.EndpointBacklog;
+import io.reprise.broker.model.spi.transfer.EndpointKey;
+import io.reprise.broker.model.spi.transfer.ImportedMessage;
+import io.reprise.broker.model.spi.transfer.Transfers;
+import io.reprise.broker.model.topic.TopicFilter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Imports, exports and holds for a move between brokers. Stateless and thread-safe. */
+public record EngineTransfers(CallScope scope) implements Transfers {
+    /** What a holding queue copies from its endpoint, so that senders meet the same limits. */
+    private static final List<EndpointAttribute<?>> LIMITS = List.of(
+            EndpointAttributes.INGRESS_ENABLED,
+            EndpointAttributes.MAX_SPOOL_USAGE,
+            EndpointAttributes.MAX_SPOOL_BYTES,
+            EndpointAttributes.MAX_MSG_SIZE,
+            EndpointAttributes.REJECT_MSG_TO_SENDER);
+
+    private VpnCore core() {
+        VpnCore core = scope.core();
+        core.formatLevel().require(FormatLevel.TWO, "Moving messages from or to Artemis");
+        return core;
+    }
+
+    @Override
+    public List<EndpointBacklog> backlogs() {
+        VpnCore core = core();
+        core.requireDatabase();
+        return core.callOnCommitter(state -> core.directory().all().stream()
+                .filter(endpoint -> !endpoint.isTemporary() && !endpoint.isHoldingQueue())
+                .map(endpoint ->
+                        backlog(endpoint, core.directory().holdingQueues().of(endpoint), state))
+                .toList());
+    }
+
+    private static EndpointBacklog backlog(EndpointConfig endpoint, @Nullable EndpointConfig holding, VpnState state) {
+        EndpointSummary own = summary(endpoint, state);
+        EndpointSummary held = summary(holding, state);
+        return new EndpointBacklog(
+                endpoint.view(),
+                own.messages() + held.messages(),
+                own.reservedMessages() + own.setAsideMessages() + own.heldBackMessages() + held.reservedMessages(),
+                holding != null);
+    }
+
+    private static EndpointSummary summary(@Nullable EndpointConfig endpoint, VpnState state) {
+        EndpointState content = endpoint == null ? null : state.endpoint(endpoint.id());
+        return content == null ? EndpointSummary.NONE : EndpointSummary.of(content);
+    }
+
+    @Override
+    public void adoptSubscription(String name, TopicFilter topic, String selector) {
+        create(name, AdoptedSubscriptions.settings(selector), List.of(topic));
+    }
+
+    private void create(String name, EndpointSettings settings, List<TopicFilter> topics) {
+        EndpointSteps.requireValid(settings.kind(), name, settings);
+        Idempotent.create(() -> ConfigurationDraft.commit(
+                core(), draft -> new EndpointSteps(draft).create(settings.kind(), name, settings, topics)));
+    }
+
+    @Override
+    public void add(EndpointKey endpoint, List<ImportedMessage> messages, CommitTicket ticket) {
+        core().requireDatabase();
+        WorkUnit unit = new WorkUnit();
+        messages.forEach(imported -> unit.publish(imported.message()));
+        new EngineVpn(scope, ClientCounters.ANONYMOUS)
+                .encodeAndSubmit(unit, (publishing, work) -> publishing.importAll(endpoint, messages, work, ticket))
+                .await()
+                .orThrow();
+    }
+
+    @Override
+    public void remove(EndpointKey endpoint, long origin, List<Long> msgIds) {
+        VpnCore core = core();
+        EndpointConfig config = core.directory().byName(endpoint.kind(), endpoint.name());
+        try {
+            if (config != null && origin == scope.epoch().originBits()) {
+                ExportedMessages.remove(core, config, msgIds);
+            }
+        } catch (StoreUnavailableException e) {
+            throw e.readFailure("messages of " + endpoint);
+        }
+    }
+
+    @Override
+    public void hold(EndpointKey endpoint) {
+        EndpointSettings settings = EndpointSettings.defaults(EndpointKind.QUEUE)
+                .with(EndpointAttributes.EGRESS_ENABLED, false)
+                .with(EndpointAttributes.RESPECT_TTL_ENABLED, false)
+                .with(EndpointAttributes.PERMISSION, Permission.NO_ACCESS);
+        EndpointConfig existing = core().directory().byName(endpoint.kind(), endpoint.name());
+        for (EndpointAttribute<?> limit : LIMITS) {
+            settings = copy(
+                    limit,
+                    existing == null ? EndpointSettings.standard(endpoint.kind()) : existing.settings(),
+                    settings);
+        }
+        create(endpoint.holdingQueue(), settings, List.of());
+    }
+
+    private static <T> EndpointSettings copy(
+            EndpointAttribute<T> attribute, EndpointSettings from, EndpointSettings to) {
+        return to.with(attribute, from.get(attribute));
+    }
+
+    @Override
+    public boolean release(EndpointKey endpoint) {
+        VpnCore core = core();
+        EndpointConfig target = core.endpoint(endpoint.kind(), endpoint.name());
+        EndpointConfig holding = core.directory().holdingQueues().of(target);
+        if (holding == null) {
+            return true;
+        }
+        try {
+            int moved = core.offer(new HoldRelease(core, holding, target))
+                    .await()
+                    .orThrow()
+                    .messages();
+            return deleteIfEmpty(core, holding) || moved > 0;
+        } catch (StoreUnavailableException e) {
+            throw e.readFailure("held messages of " + endpoint);
+        }
+    }
+
+    /** A releasing queue that is empty, and that no prepared transaction will fill, stays empty for this ownership epoch. */
+    private static boolean deleteIfEmpty(VpnCore core, EndpointConfig holding) {
+        EndpointSummary left = core.callOnCommitter(state -> summary(holding, state));
+        if (left.messages() + left.reservedMessages() > 0) {
+            return false;
+        }
+        ConfigurationDraft.commit(
+                core, draft -> new EndpointSteps(draft).delete(holding.kind(), holding.name(), holding.version()));
+        return true;
+    }
+}

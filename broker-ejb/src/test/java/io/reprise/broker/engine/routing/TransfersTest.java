@@ -1,0 +1,251 @@
+package io.reprise.broker.engine.routing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.delivery.Browse;
+import io.reprise.broker.model.delivery.DurableSubscription;
+import io.reprise.broker.model.endpoint.AccessType;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageBuilder;
+import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.CommitTicket;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.transfer.EndpointBacklog;
+import io.reprise.broker.model.spi.transfer.EndpointKey;
+import io.reprise.broker.model.spi.transfer.ImportedMessage;
+import io.reprise.broker.model.spi.transfer.Transfers;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Caller;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class TransfersTest {
+    private static final EndpointKey ORDERS = new EndpointKey(EndpointKind.QUEUE, "orders");
+    private static final EndpointKey AUDIT = new EndpointKey(EndpointKind.TOPIC_ENDPOINT, "audit");
+    private static final EndpointKey DEAD = new EndpointKey(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE");
+    private static final TopicFilter NEWS = TopicFilter.of("news");
+
+    private final InMemoryBroker broker = InMemoryBroker.start();
+    private final Transfers transfers =
+            broker.broker().administration("default").transfers();
+    private CommitTicket ticket = new CommitTicket(1, 0);
+
+    @AfterEach
+    void stop() {
+        broker.close();
+    }
+
+    @Test
+    void aTopicsMessageReachesOnlyItsOwnSubscriptionAndSurvivesARestart() {
+        transfers.adoptSubscription("audit", NEWS, "colour = 'red'");
+        transfers.adoptSubscription("other", NEWS, "");
+
+        add(AUDIT, Message.to(TopicName.of("news")).text("old").retained(true));
+        broker.reopen("default");
+
+        assertThat(texts(AUDIT)).containsExactly("old");
+        assertThat(texts(new EndpointKey(AUDIT.kind(), "other"))).isEmpty();
+        assertThat(broker.administration().snapshot("news")).isEmpty();
+    }
+
+    @Test
+    void theFirstSubscriberClaimsASubscriptionWithItsMessages() {
+        transfers.adoptSubscription("audit", NEWS, "a=1");
+        add(AUDIT, Message.to(TopicName.of("news")).text("old"));
+        var request = new DurableSubscription("audit", NEWS, "a = 1", DurableSubscription.Sharing.UNSHARED, true);
+
+        broker.broker()
+                .routing()
+                .subscribe(
+                        Caller.client("default", new ClientIdentity("alice", ClientIdentity.IN_SERVER, false)),
+                        request);
+
+        EndpointSettings settings = broker.administration()
+                .endpoint(AUDIT.kind(), "audit")
+                .orElseThrow()
+                .settings();
+        assertThat(settings.owner()).isEqualTo("alice");
+        assertThat(settings.permission()).isEqualTo(Permission.NO_ACCESS);
+        assertThat(settings.accessType()).isEqualTo(AccessType.EXCLUSIVE);
+        assertThat(texts(AUDIT)).containsExactly("old");
+    }
+
+    @Test
+    void aQueueThatWouldDiscardRefusesAndACancelledBatchIsNotStored() {
+        createOrders(Map.of("maxMsgSpoolBytes", 2_000, "rejectMsgToSenderOnDiscardBehavior", "never"));
+
+        assertThatThrownBy(() -> add(ORDERS, order("a".repeat(3_000)))).hasMessageContaining("maxMsgSpoolBytes");
+        broker.vpn().commit(WorkUnit.resolving(ticket.next(0)));
+        assertThatThrownBy(() -> add(ORDERS, order("late"))).hasMessageContaining("nothing was stored");
+
+        assertThat(texts(ORDERS)).isEmpty();
+    }
+
+    @Test
+    void aDeadLetterCanBeRetriedToItsSource() {
+        createOrders(Map.of());
+
+        transfers.add(
+                DEAD,
+                List.of(new ImportedMessage(order("dead").build(), 0, Optional.of(ORDERS), false)),
+                ticket.next(0));
+        messages(DEAD).retry("");
+
+        assertThat(texts(ORDERS)).containsExactly("dead");
+    }
+
+    @Test
+    void theLastValueIsTheOneThatWasSentLast() {
+        createOrders(Map.of("lastValueKey", "key"));
+        publish(order("second").property("key", "a").senderTimestampMillis(2));
+
+        add(ORDERS, order("first").property("key", "a").senderTimestampMillis(1));
+        assertThat(texts(ORDERS)).containsExactly("second");
+
+        transfers.hold(ORDERS);
+        publish(order("fourth").property("key", "a").senderTimestampMillis(4));
+        add(ORDERS, order("third").property("key", "a").senderTimestampMillis(3));
+        assertThat(texts(ORDERS)).containsExactly("third");
+
+        transfers.release(ORDERS);
+        assertThat(texts(ORDERS)).containsExactly("fourth");
+    }
+
+    @Test
+    void aDuplicateIdIsRememberedButDropsNoImport() {
+        createOrders(Map.of());
+
+        add(ORDERS, order("moved").property("_AMQ_DUPL_ID", "a"));
+        publish(order("repeated").property("_AMQ_DUPL_ID", "a"));
+        add(ORDERS, order("moved again").property("_AMQ_DUPL_ID", "a"));
+
+        assertThat(texts(ORDERS)).containsExactly("moved", "moved again");
+    }
+
+    @Test
+    void aHoldEndsInOrderWhileASenderGoesOn() {
+        transfers.hold(ORDERS);
+        createOrders(Map.of());
+        broker.reopen("default");
+        AtomicInteger sent = new AtomicInteger();
+        AtomicBoolean stop = new AtomicBoolean();
+        CompletableFuture<Void> sender = CompletableFuture.runAsync(() -> {
+            while (!stop.get()) {
+                publish(order(String.valueOf(sent.incrementAndGet())));
+            }
+        });
+        await().until(() -> sent.get() > 1_200);
+
+        add(ORDERS, order("0"));
+        while (isHeld()) {
+            transfers.release(ORDERS);
+        }
+        stop.set(true);
+        sender.join();
+
+        assertThat(texts(ORDERS))
+                .isEqualTo(IntStream.rangeClosed(0, sent.get())
+                        .mapToObj(String::valueOf)
+                        .toList());
+    }
+
+    @Test
+    void aHoldLastsUntilItsPreparedMessagesHaveArrived() {
+        createOrders(Map.of());
+        transfers.hold(ORDERS);
+        BranchId branch = BranchId.parse("1:01:01");
+        broker.vpn()
+                .prepare(branch, WorkUnit.publishing(order("prepared").build()))
+                .orThrow();
+
+        assertThat(transfers.release(ORDERS)).isFalse();
+        broker.vpn().commitPrepared(branch).orThrow();
+        publish(order("next"));
+        assertThat(texts(ORDERS)).containsExactly("prepared", "next");
+
+        transfers.release(ORDERS);
+        assertThat(isHeld()).isFalse();
+    }
+
+    @Test
+    void idsFromAnotherOriginRemoveNothing() {
+        createOrders(Map.of());
+        publish(order("a"));
+        ReplicationGroupMsgId id = messages(ORDERS).after(0, 1).get(0).replicationGroupMsgId();
+
+        transfers.remove(ORDERS, id.origin() + 1, List.of(id.msgId()));
+        assertThat(texts(ORDERS)).containsExactly("a");
+
+        transfers.remove(ORDERS, id.origin(), List.of(id.msgId(), id.msgId() + 1));
+        assertThat(texts(ORDERS)).isEmpty();
+    }
+
+    @Test
+    void anUnfinishedUpgradeRefusesAHold() {
+        try (InMemoryBroker old = InMemoryBroker.startAt(FormatLevel.ONE)) {
+            assertThatThrownBy(() ->
+                            old.broker().administration("default").transfers().hold(ORDERS))
+                    .hasMessageContaining("upgrade finalize");
+        }
+    }
+
+    private boolean isHeld() {
+        return transfers.backlogs().stream().anyMatch(EndpointBacklog::held);
+    }
+
+    private void createOrders(Map<String, ?> attributes) {
+        broker.administration()
+                .createEndpoint(
+                        ORDERS.kind(),
+                        "orders",
+                        EndpointSettings.standard(ORDERS.kind()).with(attributes),
+                        List.of());
+    }
+
+    private static MessageBuilder order(String text) {
+        return Message.to(TopicName.queueTopic("orders")).text(text);
+    }
+
+    private void publish(MessageBuilder message) {
+        broker.vpn().commit(WorkUnit.publishing(message.build())).orThrow();
+    }
+
+    private void add(EndpointKey endpoint, MessageBuilder message) {
+        ticket = ticket.next(0);
+        transfers.add(endpoint, List.of(new ImportedMessage(message.build(), 0, Optional.empty(), false)), ticket);
+    }
+
+    private EndpointMessages messages(EndpointKey endpoint) {
+        return broker.administration().messages(endpoint.kind(), endpoint.name());
+    }
+
+    private List<String> texts(EndpointKey endpoint) {
+        Browse browse =
+                broker.broker().redelivery().browse(Caller.management("default"), endpoint.kind(), endpoint.name(), "");
+        return Stream.generate(browse::next)
+                .takeWhile(Objects::nonNull)
+                .map(stored -> new String(stored.message().body(), UTF_8))
+                .toList();
+    }
+}

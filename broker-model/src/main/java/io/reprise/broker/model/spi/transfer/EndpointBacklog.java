@@ -1,0 +1,22 @@
+package io.reprise.broker.model.spi.transfer;
+
+import io.reprise.broker.model.forwarding.SinceLevel;
+import io.reprise.broker.model.management.EndpointView;
+
+/**
+ * What a durable endpoint stores.
+ *
+ * @param messages includes those on its holding queue
+ * @param hiddenMessages those that prepared transactions will add, or that a replay keeps out of the backlog
+ * @param held whether its new messages go to a holding queue
+ */
+@SinceLevel(2)
+public record EndpointBacklog(EndpointView endpoint, long messages, long hiddenMessages, boolean held) {
+    public EndpointKey key() {
+        return new EndpointKey(endpoint.kind(), endpoint.name());
+    }
+
+    public long allMessages() {
+        return messages + hiddenMessages;
+    }
+}

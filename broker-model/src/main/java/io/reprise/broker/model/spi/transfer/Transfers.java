@@ -1,0 +1,55 @@
+package io.reprise.broker.model.spi.transfer;
+
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
+
+import io.reprise.broker.model.forwarding.Forwarded;
+import io.reprise.broker.model.forwarding.SinceLevel;
+import io.reprise.broker.model.publish.CommitTicket;
+import io.reprise.broker.model.topic.TopicFilter;
+import java.util.List;
+
+/** A VPN's part in a move from or to another broker. Its methods block, and also work in a disabled VPN. Thread-safe. */
+public interface Transfers {
+    /** The most messages in one call. */
+    int MAX_BATCH = 500;
+
+    /** Lists the durable endpoints, except for holding queues. */
+    @SinceLevel(2)
+    @Forwarded(QUERY)
+    List<EndpointBacklog> backlogs();
+
+    /** Creates a durable subscription unless it exists. Its first subscriber becomes its owner, and decides whether it is shared. */
+    @SinceLevel(2)
+    @Forwarded(CHANGE)
+    void adoptSubscription(String name, TopicFilter topic, String selector);
+
+    /**
+     * Adds all the messages to the end of one endpoint, or none. They were routed before, so they pass no selector, divert or duplicate
+     * detection, and reach neither live subscribers nor the replay log. A full endpoint refuses them, whatever its overflow policy.
+     *
+     * @param ticket finds the outcome after any failure
+     */
+    @SinceLevel(2)
+    @Forwarded(CHANGE)
+    void add(EndpointKey endpoint, List<ImportedMessage> messages, CommitTicket ticket);
+
+    /**
+     * Removes those of the messages that are still there. Throws {@code BACK_PRESSURE} while one is in flight.
+     *
+     * @param origin that of the ids. If the VPN's differs, as after a restore, they may denote other messages, and nothing is removed
+     */
+    @SinceLevel(2)
+    @Forwarded(CHANGE)
+    void remove(EndpointKey endpoint, long origin, List<Long> msgIds);
+
+    /** Keeps newly published messages on a holding queue, so that those from {@link #add} come first. The endpoint need not exist yet. */
+    @SinceLevel(2)
+    @Forwarded(CHANGE)
+    void hold(EndpointKey endpoint);
+
+    /** Moves the next held messages to their endpoint, and ends the hold after the last. Returns false if it could do neither. */
+    @SinceLevel(2)
+    @Forwarded(CHANGE)
+    boolean release(EndpointKey endpoint);
+}
