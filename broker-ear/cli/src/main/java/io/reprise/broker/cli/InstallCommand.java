@@ -41,6 +41,12 @@ final class InstallCommand implements Runnable {
             description = "Keep the database usable by the previous release until 'reprise upgrade finalize'.")
     private boolean holdFormatLevel;
 
+    @Option(
+            names = "--hold-until-drained",
+            description =
+                    "Keep new messages behind those that wait in Artemis, until 'reprise migrate drain' has moved these.")
+    private boolean holdUntilDrained;
+
     private final Session session;
 
     InstallCommand(Session session) {
@@ -76,9 +82,11 @@ final class InstallCommand implements Runnable {
             database.get().create();
         }
         try {
-            configure(state, database, change, ear);
-            addUser(administrator, hasUser);
-            check(state, database, administrator);
+            new ArrivalFile(target).announce(state, holdUntilDrained, () -> {
+                configure(state, database, change, ear);
+                addUser(administrator, hasUser);
+                check(state, database, administrator);
+            });
         } catch (CommandFailure failure) {
             throw state.isSetUp() || state.hasBroker() ? failure : undoFirstInstallation(failure);
         }
@@ -230,7 +238,10 @@ final class InstallCommand implements Runnable {
     private void roundTrip(String address, Administrator administrator) throws InterruptedException {
         String authorization = Connection.basic(administrator.name(), administrator.password());
         try (var http = new BrokerHttp(BrokerHttp.baseUrl(address), authorization)) {
-            new RoundTrip(http, session.vpnWithoutContext()).run();
+            RoundTrip trip = new RoundTrip(http, session.vpnWithoutContext());
+            trip.awaitReady();
+            new ArrivalFile(target).awaitTaken();
+            trip.run();
             target.report("Check", "a message was stored, received and acknowledged");
             DatabaseTimes.measure(http).ifPresent(times -> target.report("Database", times.describe()));
         }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "migrate", description = "Prepare a move from WildFly's Artemis.")
+@Command(name = "migrate", description = "Move from WildFly's Artemis, and back.")
 record MigrateCommands(Session session) {
 
     @Command(

@@ -110,7 +110,7 @@ public final class Reprise {
                 .addSubcommand(new ContextCommands(session))
                 .addSubcommand(new DefinitionCommands(session))
                 .addSubcommand(new SupportBundleCommand(session))
-                .addSubcommand(new MigrateCommands(session))
+                .addSubcommand(new CommandLine(new MigrateCommands(session)).addSubcommand(new DrainCommand(session)))
                 .addSubcommand(new CommandLine(new Server())
                         .addSubcommand(new InstallCommand(session))
                         .addSubcommand(new UninstallCommand(session)))

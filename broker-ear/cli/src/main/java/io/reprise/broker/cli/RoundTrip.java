@@ -64,7 +64,7 @@ record RoundTrip(BrokerHttp http, String vpn) {
         http.delete(consumer);
     }
 
-    private void awaitReady() throws InterruptedException {
+    void awaitReady() throws InterruptedException {
         for (int polls = 0; ; polls++) {
             Response health = http.send("GET", "/health/ready/" + BrokerHttp.encode(vpn), Map.of(), null);
             if (health.status() == 200) {

@@ -7,6 +7,7 @@ import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.ra.artemis.ArtemisAdapter;
 import io.reprise.broker.ra.artemis.ArtemisServer;
 import io.reprise.broker.ra.artemis.DeclarationWatch;
+import io.reprise.broker.ra.core.drain.DrainWatch;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterEnvironmentProvider;
 import io.reprise.broker.ra.environment.EngineAccess;
@@ -68,6 +69,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
                 EngineLocator locator = locator();
                 // Before any client gets the engine, or its first queue would miss the server's settings.
                 DeclarationWatch.start(locator.engine(), executor, InstantSource.system());
+                DrainWatch.start(locator.engine(), executor, InstantSource.system());
                 return locator;
             });
             ServerTransactions transactions = ServerTransactions.of(context.getTransactionSynchronizationRegistry());

@@ -21,7 +21,7 @@ public final class ArtemisNames {
         return address ? withoutPrefix(name) : name;
     }
 
-    static boolean isReplaceMode() {
+    public static boolean isReplaceMode() {
         return "replace".equals(System.getProperty("reprise.mode"));
     }
 }

@@ -144,6 +144,24 @@ final class RunningArtemis implements Supplier<Optional<List<ArtemisConfiguratio
                 .toList();
     }
 
+    /** Returns empty while a server starts or stops. */
+    synchronized Optional<List<ServerObject>> activeServers() {
+        ServerObject names = container.call("getServiceNames");
+        List<ServerObject> active = new ArrayList<>();
+        for (Services each : services.get(names.values(), () -> servicesAmong(names))) {
+            ServerObject server = startedServer(each.server());
+            if (server == null) {
+                return Optional.empty();
+            }
+            if (server.call("isActive").isTrue()) {
+                active.add(server);
+            } else if (!server.call("getHAPolicy").call("isBackup").isTrue()) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(active);
+    }
+
     private @Nullable ServerObject startedServer(ServerObject serviceName) {
         ServerObject service = container.call("getService", serviceName.as(Object.class));
         if (service.value() == null || !service.call("getState").text().equals("UP")) {

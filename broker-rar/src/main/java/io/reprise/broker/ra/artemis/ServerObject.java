@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.artemis;
 
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Collection;
@@ -53,12 +54,16 @@ record ServerObject(@Nullable Object value) {
         throw new IllegalStateException(target.getClass().getName() + " has no method " + name);
     }
 
-    private static boolean accepts(Method method, @Nullable Object[] arguments) {
+    static boolean accepts(Executable method, @Nullable Object[] arguments) {
         Class<?>[] types = method.getParameterTypes();
-        return IntStream.range(0, types.length)
-                .allMatch(i -> arguments[i] == null
-                        ? !types[i].isPrimitive()
-                        : MethodType.methodType(types[i]).wrap().returnType().isInstance(arguments[i]));
+        return types.length == arguments.length
+                && IntStream.range(0, types.length)
+                        .allMatch(i -> arguments[i] == null
+                                ? !types[i].isPrimitive()
+                                : MethodType.methodType(types[i])
+                                        .wrap()
+                                        .returnType()
+                                        .isInstance(arguments[i]));
     }
 
     private static ServerObject invoke(Method method, Object target, @Nullable Object[] arguments) {

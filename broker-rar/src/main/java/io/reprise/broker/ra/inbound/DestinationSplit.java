@@ -43,7 +43,8 @@ final class DestinationSplit {
         }
         if (artemisDestination.messages() > 0) {
             routes.add("Messages waiting in Artemis: " + artemisDestination.messages()
-                    + "; move them with reprise-bridge.cli and reprise.bridge.destination=" + name + ".");
+                    + "; move them with 'reprise migrate drain', or keep forwarding them with reprise-bridge.cli and reprise.bridge.destination="
+                    + name + ".");
         }
         return routes;
     }

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.jms;
 
+import io.reprise.broker.ra.jms.message.ArtemisObjects;
 import io.reprise.broker.ra.jms.message.ForeignStreams;
 import io.reprise.broker.ra.jms.session.AsyncSends;
 import jakarta.jms.CompletionListener;
@@ -10,6 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.JmsMessageProducer;
 import org.apache.qpid.jms.JmsSession;
+import org.apache.qpid.jms.message.JmsMessage;
 import org.apache.qpid.jms.message.JmsOutboundMessageDispatch;
 import org.apache.qpid.jms.meta.JmsSessionId;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,7 @@ abstract class SendingSession extends JmsSession {
     private final AsyncSends asyncSends = new AsyncSends();
     private final AtomicReference<@Nullable Runnable> stopCompletionThread = new AtomicReference<>();
     private volatile boolean hadCompletionListener;
+    private @Nullable BridgeGuard bridge;
 
     SendingSession(RepriseConnection connection, JmsSessionId id, int acknowledgeMode) throws JMSException {
         super(connection, id, acknowledgeMode);
@@ -45,6 +48,7 @@ abstract class SendingSession extends JmsSession {
         if (listener != null) {
             hadCompletionListener = true;
         }
+        guardBridge(message);
         JmsDestination target = resolve(destination, true);
         ensureReplyQueue(message);
         if (target instanceof RepriseTemporaryTopic topic) {
@@ -57,7 +61,7 @@ abstract class SendingSession extends JmsSession {
                 tracked -> super.send(
                         producer,
                         target,
-                        ForeignStreams.withNullMarkers(message),
+                        ArtemisObjects.withSerializedBody(ForeignStreams.withNullMarkers(message)),
                         deliveryMode,
                         priority,
                         ttlMillis,
@@ -65,6 +69,15 @@ abstract class SendingSession extends JmsSession {
                         disableTimestamp,
                         delayMillis,
                         tracked));
+    }
+
+    private void guardBridge(@Nullable Message message) throws JMSException {
+        if (message != null && !(message instanceof JmsMessage)) {
+            bridge = bridge == null ? BridgeGuard.ofCaller() : bridge;
+            if (bridge != null) {
+                bridge.beforeSend(message);
+            }
+        }
     }
 
     /** Creates a declared reply queue now: the responder gets only its name, and may reply at once. */

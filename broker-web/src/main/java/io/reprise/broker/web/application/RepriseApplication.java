@@ -49,6 +49,7 @@ import io.reprise.broker.web.management.vpn.AlarmResource;
 import io.reprise.broker.web.management.vpn.ClearStats;
 import io.reprise.broker.web.management.vpn.ConfigVpns;
 import io.reprise.broker.web.management.vpn.DiagnosticsResource;
+import io.reprise.broker.web.management.vpn.DrainResource;
 import io.reprise.broker.web.management.vpn.HandoverResource;
 import io.reprise.broker.web.management.vpn.MonitorVpns;
 import io.reprise.broker.web.management.vpn.NodeResource;
@@ -116,6 +117,7 @@ public final class RepriseApplication extends Application {
                 new DiagnosticsResource(),
                 new HandoverResource(),
                 new UpgradeResource(),
+                new DrainResource(),
                 new ClientResource(),
                 new TransactionResource(messageTime),
                 new RepairResource(),

@@ -133,6 +133,12 @@ final class ActionOperations {
                         .returns("FinalizedUpgrade")
                         .failsWith(ErrorCode.NOT_ALLOWED),
                 Description.of(
+                                "DrainResource.drain",
+                                "Moves messages between this server's Artemis and the default VPN for a moment. Repeat it while a destination is moving or waiting.")
+                        .accepts("DrainArtemis", "{'mode':'forward','dryRun':true}")
+                        .returns("DrainProgress")
+                        .failsWith(ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED, ErrorCode.NOT_FOUND),
+                Description.of(
                                 "MqttSessionResource.delete",
                                 "Disconnects an MQTT session, publishes its will, and deletes it with its queue.")
                         .accepts("Nothing", EMPTY),
@@ -184,6 +190,7 @@ final class ActionOperations {
         putRepair(schemas);
         schemas.put("EraseMsgs", eraseMsgs());
         putHandovers(schemas);
+        putDrain(schemas);
         schemas.put("StartReplay", startReplay());
         schemas.put("StartedReplay", startedReplay());
         schemas.put(
@@ -373,6 +380,44 @@ final class ActionOperations {
                 Fields.of("What finalizing did. The levels are equal if there was nothing to do.")
                         .number("previousFormatLevel", "The format level before the request.")
                         .number("formatLevel", "The format level now.")
+                        .schema());
+    }
+
+    private static void putDrain(Map<String, Schema<?>> schemas) {
+        schemas.put(
+                "DrainArtemis",
+                Fields.of("One step of a drain.")
+                        .oneOf(
+                                "mode",
+                                "hold also keeps new messages behind the drained ones, and release only ends that. back disables the VPN.",
+                                "forward",
+                                "hold",
+                                "release",
+                                "back")
+                        .add(
+                                "names",
+                                new ArraySchema().items(new StringSchema()),
+                                "Only these queues and subscriptions. Not with back.")
+                        .flag("dryRun", "Reports without changing anything.")
+                        .required("mode")
+                        .schema());
+        schemas.put(
+                "DrainProgress",
+                Fields.of("The state after a step.")
+                        .list("destinations", "DrainedDestination", "Those that have or had anything to move.")
+                        .schema());
+        schemas.put(
+                "DrainedDestination",
+                Fields.of("A destination in both brokers.")
+                        .oneOf("kind", "The kind of destination.", "queue", "subscription")
+                        .text("name", "Its name in Reprise.")
+                        .text("artemisName", "Its name in Artemis; empty if there is none.")
+                        .number("artemisMsgCount", "Its messages in Artemis.")
+                        .number("repriseMsgCount", "Its messages in Reprise, including held ones.")
+                        .number("movedMsgCount", "All that have ever moved in this direction.")
+                        .flag("held", "Whether its new messages are held.")
+                        .oneOf("state", "left means that the rest cannot move.", "moving", "waiting", "left", "done")
+                        .text("reason", "Why it waits or is left.")
                         .schema());
     }
 

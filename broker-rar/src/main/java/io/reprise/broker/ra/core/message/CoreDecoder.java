@@ -51,16 +51,27 @@ public final class CoreDecoder {
             Object value = core.getObjectProperty(name);
             decodeProperty(name.toString(), value instanceof SimpleString text ? text.toString() : value);
         }
+        String messageId = messageId(core);
         OutboundMessages.applyProperties(
                 builder.deliveryMode(core.isDurable() ? DeliveryMode.PERSISTENT : DeliveryMode.NON_PERSISTENT),
                 properties);
         long expirationMillis = Math.max(0, core.getExpiration());
         return builder.priority(core.getPriority())
                 .ttlMillis(expirationMillis == 0 ? 0 : Math.max(1, expirationMillis - nowMillis))
-                .messageId(core.getUserID() == null ? null : MessageIdAliases.text(core.getUserID()))
+                .messageId(messageId)
                 .senderTimestampMillis(Math.max(0, core.getTimestamp()))
                 .envelope(new CoreEnvelope(expirationMillis, coreOnly).store())
                 .build();
+    }
+
+    /** A message that returns from Artemis under an alias gets its own id back. */
+    private @Nullable String messageId(ICoreMessage core) {
+        if (properties.get(CoreProperties.NATIVE_ID) instanceof String id
+                && names.messageIds().uuidOf(id).equals(core.getUserID())) {
+            properties.remove(CoreProperties.NATIVE_ID);
+            return id;
+        }
+        return core.getUserID() == null ? null : MessageIdAliases.text(core.getUserID());
     }
 
     private void decodeProperty(String name, @Nullable Object value) {

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.jms.message;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageFormatException;
 import jakarta.jms.MessageNotWriteableException;
+import java.io.Serializable;
 import org.apache.qpid.jms.JmsAcknowledgeCallback;
 import org.apache.qpid.jms.message.JmsBytesMessage;
 import org.apache.qpid.jms.message.JmsMapMessage;
@@ -10,6 +11,7 @@ import org.apache.qpid.jms.message.JmsMessage;
 import org.apache.qpid.jms.message.JmsObjectMessage;
 import org.apache.qpid.jms.message.JmsStreamMessage;
 import org.apache.qpid.jms.message.JmsTextMessage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The six message types, corrected where the client library departs from the Jakarta Messaging Javadoc:
@@ -19,6 +21,7 @@ import org.apache.qpid.jms.message.JmsTextMessage;
  *   <li>A bytes or stream message can be extended and sent again.
  *   <li>Those two also have the {@link StreamProperties}.
  *   <li>{@code isBodyAssignableTo} returns false for an object that cannot be deserialized.
+ *   <li>Artemis's client gets an object's bytes; see {@link ArtemisObjects}.
  * </ul>
  *
  * <p>The classes are public so that frameworks can call them by reflection.
@@ -200,6 +203,14 @@ final class ClientMessages {
         @Override
         public void acknowledge() throws JMSException {
             ClientMessages.acknowledge(this);
+        }
+
+        @Override
+        public @Nullable Serializable getObject() throws JMSException {
+            ObjectBody body = (ObjectBody) getFacade();
+            return body.hasBody() && ArtemisObjects.onlyCopies(STACK.getCallerClass())
+                    ? body.serialized()
+                    : super.getObject();
         }
 
         @Override

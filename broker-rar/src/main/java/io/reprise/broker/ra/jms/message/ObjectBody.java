@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.jms.message;
 
 import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.message.LargeBody;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -43,11 +44,20 @@ final class ObjectBody extends MessageFacade implements JmsObjectMessageFacade {
         }
     }
 
+    /** Returns a stand-in for the object that needs none of its classes. */
+    Serializable serialized() {
+        return new ArtemisObjects.Serialized(largeBody == null ? serialised : largeBody.load(LargeBody.MAX_BYTES));
+    }
+
     @Override
     public void setObject(@Nullable Serializable value) throws IOException {
         clearStreamed();
         if (value == null) {
             serialised = NO_BYTES;
+            return;
+        }
+        if (value instanceof ArtemisObjects.Serialized ready) {
+            serialised = ready.bytes;
             return;
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);

@@ -1,0 +1,47 @@
+package io.reprise.broker.ra.artemis;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Proxy;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Creates objects of the server's Artemis. Class names are relative to its root package. Failures are {@code IllegalStateException}s. */
+record ArtemisClasses(ClassLoader loader) {
+
+    Class<?> load(String name) {
+        try {
+            return Class.forName("org.apache.activemq.artemis." + name, true, loader);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("Artemis has no class " + name, e);
+        }
+    }
+
+    ServerObject create(String name, @Nullable Object... arguments) {
+        try {
+            for (Constructor<?> constructor : load(name).getConstructors()) {
+                if (ServerObject.accepts(constructor, arguments)) {
+                    return new ServerObject(constructor.newInstance(arguments));
+                }
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Cannot create Artemis's " + name, e);
+        }
+        throw new IllegalStateException("Artemis's " + name + " has no suitable constructor");
+    }
+
+    ServerObject simpleString(String text) {
+        return create("api.core.SimpleString", text);
+    }
+
+    /** Returns a filter that selects messages by their numbers, which no expression can. */
+    Object filterOf(Set<Long> ids) {
+        return Proxy.newProxyInstance(
+                loader,
+                new Class<?>[] {load("core.filter.Filter")},
+                (proxy, method, arguments) -> method.getName().equals("match")
+                        ? ids.contains(new ServerObject(arguments[0])
+                                .call("getMessageID")
+                                .as(Long.class))
+                        : null);
+    }
+}

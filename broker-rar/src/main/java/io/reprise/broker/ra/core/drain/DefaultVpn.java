@@ -1,0 +1,89 @@
+package io.reprise.broker.ra.core.drain;
+
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.VpnAttributes;
+import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.management.VpnView;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.declaration.DeclarationRefresh;
+import io.reprise.broker.model.spi.transfer.EndpointKey;
+import io.reprise.broker.model.spi.transfer.Transfers;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.ra.artemis.ArtemisQueue;
+import io.reprise.broker.ra.core.message.CoreNames;
+import io.reprise.broker.ra.core.message.MessageIdAliases;
+import io.reprise.broker.ra.core.message.TemporaryNames;
+import io.reprise.broker.ra.jms.DeclaredQueues;
+import io.reprise.broker.ra.wire.WireClient;
+
+/** The VPN that takes Artemis's place, with an administrator's rights. Thread-safe. */
+record DefaultVpn(BrokerSpi broker) {
+    private static final Caller CALLER = Caller.management(Broker.DEFAULT_VPN);
+
+    VpnSpi connection() {
+        return broker.routing().open(CALLER);
+    }
+
+    Transfers transfers() {
+        return broker.administration(Broker.DEFAULT_VPN).transfers();
+    }
+
+    VpnEndpoints endpoints() {
+        return broker.routing().endpoints(CALLER);
+    }
+
+    EndpointMessages messages(EndpointKey endpoint) {
+        return broker.redelivery().messages(CALLER, endpoint.kind(), endpoint.name());
+    }
+
+    boolean has(EndpointKey endpoint) {
+        return endpoints().endpoint(endpoint.kind(), endpoint.name()).isPresent();
+    }
+
+    boolean isEnabled() {
+        return broker.administration(Broker.DEFAULT_VPN).vpn().settings().enabled();
+    }
+
+    void setEnabled(boolean enabled) {
+        AdministrationSpi administration = broker.administration(Broker.DEFAULT_VPN);
+        VpnView view = administration.vpn();
+        if (view.settings().enabled() != enabled) {
+            administration.changeVpn(view.settings().with(VpnAttributes.ENABLED, enabled), view.version());
+        }
+    }
+
+    /** Creates the counterpart of Artemis's queue, with its declared settings if it has any. */
+    void create(ArtemisQueue queue) {
+        String name = Counterparts.endpoint(queue).name();
+        if (queue.subscription()) {
+            TopicFilter topic = Counterparts.topic(queue, names());
+            DeclarationRefresh.of(broker).prepareTopic(Broker.DEFAULT_VPN, topic.text());
+            deleteIfOutdated(name, queue);
+            transfers().adoptSubscription(name, topic, Counterparts.selector(queue));
+        } else {
+            new DeclaredQueues(broker, CALLER, connection()).resolveOrCreate(name, true);
+        }
+    }
+
+    /** An earlier move may have left an empty subscription that its subscriber has changed on Artemis since. */
+    private void deleteIfOutdated(String name, ArtemisQueue queue) {
+        endpoints()
+                .endpoint(EndpointKind.TOPIC_ENDPOINT, name)
+                .filter(view -> !isEnabled() && Counterparts.differ(view, queue, names()))
+                .filter(view -> messages(new EndpointKey(view.kind(), name)).count() == 0)
+                .ifPresent(view -> endpoints().deleteEndpoint(view.kind(), name, view.version()));
+    }
+
+    CoreNames names() {
+        return new CoreNames(
+                new WireClient(Broker.DEFAULT_VPN, ClientIdentity.DEFAULT, connection()),
+                new TemporaryNames(),
+                new MessageIdAliases());
+    }
+}

@@ -1,0 +1,244 @@
+package io.reprise.broker.ra.core.drain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.AlarmView;
+import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.message.LargeBody;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.model.spi.transfer.ArtemisDrain;
+import io.reprise.broker.model.spi.transfer.ArtemisDrain.Mode;
+import io.reprise.broker.model.spi.transfer.ArtemisDrain.Progress;
+import io.reprise.broker.model.spi.transfer.ArtemisDrain.State;
+import io.reprise.broker.model.spi.transfer.EndpointKey;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.ra.artemis.ArtemisQueue;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.activemq.artemis.core.message.impl.CoreMessage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DrainTest {
+    private static final String ORDERS = "jms.queue.orders";
+
+    private final InMemoryBroker broker = InMemoryBroker.start();
+    private final DefaultVpn vpn = new DefaultVpn(broker.broker());
+    private final FakeArtemis artemis = new FakeArtemis();
+    private Drain drain = newDrain();
+
+    @BeforeEach
+    void fill() {
+        artemis.create(ORDERS, ORDERS, "");
+        Stream.of("a", "b", "c").forEach(text -> add(ORDERS, text));
+    }
+
+    @AfterEach
+    void stop() {
+        broker.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9})
+    void aCrashOnTheWayToRepriseNeitherLosesNorRepeats(int point) {
+        crashAt(point, Mode.FORWARD);
+
+        assertThat(run(Mode.FORWARD).movedMsgs()).isEqualTo(3);
+        assertThat(inReprise()).containsExactly("a", "b", "c");
+        assertThat(inArtemis(ORDERS)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+    void aCrashOnTheWayBackNeitherLosesNorRepeats(int point) {
+        run(Mode.FORWARD);
+        crashAt(point, Mode.BACK);
+
+        assertThat(run(Mode.BACK).movedMsgs()).isEqualTo(3);
+        assertThat(inArtemis(ORDERS)).containsExactly("a", "b", "c");
+        assertThat(inReprise()).isEmpty();
+        assertThat(vpn.isEnabled()).isFalse();
+    }
+
+    @Test
+    void anInterruptedMoveBackCanBeReversed() {
+        run(Mode.FORWARD);
+        crashAt(3, Mode.BACK);
+
+        run(Mode.FORWARD);
+
+        assertThat(inReprise()).containsExactly("a", "b", "c");
+        assertThat(vpn.isEnabled()).isTrue();
+    }
+
+    @Test
+    void aFullQueueTakesWhatFitsAndTheRestWaits() {
+        EndpointSettings settings = EndpointSettings.standard(EndpointKind.QUEUE);
+        vpn.endpoints()
+                .createEndpoint(
+                        EndpointKind.QUEUE,
+                        "orders",
+                        settings.with(EndpointAttributes.MAX_SPOOL_BYTES, 40L),
+                        List.of());
+
+        for (int i = 0; i < 5; i++) {
+            run(Mode.FORWARD);
+        }
+        Progress waiting = run(Mode.FORWARD);
+        assertThat(waiting.state()).isEqualTo(State.WAITING);
+        assertThat(waiting.reason()).contains("maxMsgSpoolBytes");
+        assertThat(inArtemis(ORDERS)).containsExactly("c");
+
+        vpn.endpoints().changeEndpoint(EndpointKind.QUEUE, "orders", settings, -1);
+        assertThat(run(Mode.FORWARD).state()).isEqualTo(State.DONE);
+        assertThat(inReprise()).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void aMalformedMessageStaysAndKeepsTheHoldUntilThatIsReleased() {
+        artemis.add(ORDERS, CoreMessage.OBJECT_TYPE, new byte[] {0, 0, 1, 0});
+        add(ORDERS, "d");
+
+        Progress left = run(Mode.HOLD);
+        broker.vpn()
+                .commit(WorkUnit.publishing(
+                        Message.to(TopicName.queueTopic("orders")).text("new").build()))
+                .orThrow();
+
+        assertThat(left.state()).isEqualTo(State.LEFT);
+        assertThat(left.reason()).contains("cannot be converted");
+        assertThat(inReprise()).containsExactly("a", "b", "c", "d");
+        assertThat(alarms()).containsExactlyInAnyOrder("queue 'orders'", "#HOLD/queue/orders");
+
+        run(Mode.RELEASE);
+        assertThat(inReprise()).endsWith("d", "new");
+    }
+
+    @Test
+    void aQueueThatIsConsumedOnArtemisIsLeftAlone() {
+        artemis.consumed.add(ORDERS);
+
+        assertThat(run(Mode.HOLD).state()).isEqualTo(State.LEFT);
+        assertThat(inArtemis(ORDERS)).hasSize(3);
+        assertThat(alarms()).isEmpty();
+    }
+
+    @Test
+    void nothingMovesBackToAQueueThatWouldLoseIt() {
+        run(Mode.FORWARD);
+        artemis.durable = false;
+
+        assertThat(run(Mode.BACK).reason()).contains("durable=true");
+        assertThat(inReprise()).hasSize(3);
+        assertThat(alarms()).containsExactly("queue 'orders'");
+    }
+
+    @Test
+    void aDryRunAndAnUnknownNameChangeNothing() {
+        assertThat(drain.step(new ArtemisDrain.Request(Mode.HOLD, Set.of(ORDERS), true)))
+                .extracting(Progress::artemisMsgs)
+                .containsExactly(3L);
+        assertThatThrownBy(() -> drain.step(new ArtemisDrain.Request(Mode.HOLD, Set.of("orders", "typo"), false)))
+                .hasMessageContaining("'typo'");
+
+        assertThat(vpn.endpoints().endpoints(EndpointKind.QUEUE, "", 10))
+                .extracting(EndpointView::name)
+                .containsExactly("#DEAD_MSG_QUEUE");
+    }
+
+    @Test
+    void aSubscriptionReturnsWithItsPresentSelector() {
+        artemis.create("shop.audit", "jms.topic.news", "a = 1");
+        add("shop.audit", "old");
+        run(Mode.FORWARD);
+        EndpointView view = vpn.endpoints()
+                .endpoint(EndpointKind.TOPIC_ENDPOINT, "shop.audit")
+                .orElseThrow();
+        vpn.endpoints()
+                .changeEndpoint(
+                        view.kind(),
+                        view.name(),
+                        view.settings().with(EndpointAttributes.SELECTOR, "JMSPriority > 2"),
+                        -1);
+
+        run(Mode.BACK);
+
+        assertThat(artemis.queues()).extracting(ArtemisQueue::filter).containsExactlyInAnyOrder("", "AMQPriority > 2");
+        assertThat(inArtemis("shop.audit")).containsExactly("old");
+    }
+
+    @Test
+    void aBodyInChunksCrossesBothWays() {
+        String large = "x".repeat(2 * LargeBody.CHUNK_BYTES + 1);
+        add(ORDERS, large);
+
+        run(Mode.FORWARD);
+        assertThat(inArtemis(ORDERS)).isEmpty();
+        run(Mode.BACK);
+
+        assertThat(inArtemis(ORDERS)).containsExactly("a", "b", "c", large);
+    }
+
+    private Drain newDrain() {
+        return new Drain(broker.broker(), () -> List.of(artemis), true, InstantSource.system());
+    }
+
+    private void crashAt(int point, Mode mode) {
+        artemis.pointsUntilCrash = point;
+        assertThatThrownBy(() -> run(mode)).isInstanceOf(FakeArtemis.Crash.class);
+
+        drain = newDrain();
+    }
+
+    /** Returns the state of the orders once nothing moves any more. */
+    private Progress run(Mode mode) {
+        while (true) {
+            List<Progress> rows = drain.step(new ArtemisDrain.Request(mode, Set.of(), false));
+            if (rows.stream().noneMatch(row -> row.state() == State.MOVING)) {
+                return rows.get(0);
+            }
+        }
+    }
+
+    private void add(String queue, String text) {
+        artemis.add(queue, CoreMessage.BYTES_TYPE, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private List<String> inArtemis(String queue) {
+        return artemis.in(queue).stream()
+                .map(message -> new String(FakeArtemis.body(message), StandardCharsets.UTF_8))
+                .toList();
+    }
+
+    private List<String> inReprise() {
+        EndpointMessages messages = vpn.messages(new EndpointKey(EndpointKind.QUEUE, "orders"));
+        return messages.after(0, 100).stream()
+                .map(view ->
+                        new String(messages.content(view.msgId()).orElseThrow().body(), StandardCharsets.UTF_8))
+                .toList();
+    }
+
+    private List<String> alarms() {
+        Alarms alarms = broker.broker().shared(Alarms.class, Alarms::new);
+        return alarms.list().stream()
+                .map(AlarmView::subject)
+                .filter(subject -> alarms.isActive(AlarmCode.MESSAGES_LEFT_BEHIND, Broker.DEFAULT_VPN, subject))
+                .toList();
+    }
+}
