@@ -30,7 +30,7 @@ public final class ErasureJobs implements BackgroundTask {
 
     private static final System.Logger LOG = SafeLogger.of(ErasureJobs.class);
     /** With a second between runs, this leaves a busy VPN most of a processor. */
-    private static final Duration BUSY_RUN = Duration.ofMillis(400);
+    private static final Duration BUSY_RUN = Duration.ofMillis(360);
 
     private static final Duration QUIET_RUN = Duration.ofSeconds(3);
     /** A VPN is busy once it has made this many commits since the last run. */
