@@ -7,6 +7,7 @@ import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.replay.ReplayPreview;
+import io.reprise.broker.model.replay.ReplayRange;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,8 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
     public ReplayPreview preview(EndpointConfig endpoint, ReplayPlan plan, boolean topicFilterEnabled) {
         long lastMsgId = core.summary().lastMsgId();
         long throughMsgId = Math.min(plan.throughMsgId(), lastMsgId);
+        // Taken before the count, which would otherwise exceed the range if the log is trimmed meanwhile.
+        ReplayRange range = locator.range(plan.fromMsgId(), throughMsgId);
         StartingRoutes routes = new StartingRoutes(core);
         core.callOnCommitter(state -> routes.refusal(plan, endpoint)).ifPresent(Rejected::orThrow);
         ReplayScope scope = core.callOnCommitter(state -> routes.fix(plan, endpoint));
@@ -55,7 +58,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
         }
         long removed = plan.scope().keepsBacklog() ? 0 : backlog.messages();
         return new ReplayPreview(
-                locator.range(plan.fromMsgId(), throughMsgId),
+                range,
                 matching,
                 removed,
                 Math.max(0, removed - logged),
@@ -67,6 +70,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
     /** Returns the counts for a replay of consumed messages. It reads the log only for a selector. */
     ReplayPreview preview(
             EndpointConfig endpoint, ReplayPlan plan, ConsumedMessages consumed, boolean topicFilterEnabled) {
+        ReplayRange range = locator.range(plan.fromMsgId(), plan.throughMsgId());
         Roaring64Bitmap wanted = consumed.logged().clone();
         core.submitToCommitter(state -> state.keys().forEachErased(wanted::removeLong))
                 .await()
@@ -78,7 +82,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 ? wanted.getLongCardinality()
                 : count(plan, new ReplaySelection(core, endpoint, List.of(), plan.scope(), wanted));
         return new ReplayPreview(
-                locator.range(plan.fromMsgId(), plan.throughMsgId()),
+                range,
                 matching,
                 0,
                 0,
