@@ -7,8 +7,11 @@ import io.reprise.broker.it.manual.ManualPage;
 import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.suite.SharedBroker;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -124,6 +127,28 @@ class ApplicationRecoveryIT {
 
         assertThat(bookings.recover(XA, "again")).isPositive();
         bookings.assertTablesEqual();
+    }
+
+    @Test
+    void aRecoveryPassesErasedMessages() {
+        Cli cli = bookings.cli;
+        cli.run("queue create holes").ok();
+        cli.run("restore-point create holes").ok();
+        cli.run("publish --queue holes --property forgotten=yes erased").ok();
+        cli.run("publish --queue holes kept").ok();
+        cli.run("consume holes --count 2").ok();
+        cli.run("message erase --yes --selector", "forgotten = 'yes'").ok();
+        cli.run("recover holes --queue holes --pause --yes").ok();
+
+        CompletableFuture<String> recovery = CompletableFuture.supplyAsync(
+                () -> cli.run("recover holes --queue holes --restored --yes").ok());
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> recovery.isDone()
+                        || cli.run("queue show --json holes").ok().contains("\"egressEnabled\":true"));
+
+        assertThat(cli.run("consume holes --count 1").ok()).isEqualTo("kept\n");
+        assertThat(recovery).succeedsWithin(Duration.ofMinutes(1));
     }
 
     @Test
