@@ -75,7 +75,7 @@ record ManagementService(CoreConnection connection, Rights rights) {
     private @Nullable Object invoke(ManagementRequest request) {
         String resource = request.resource();
         if (resource.equals(ResourceNames.BROKER)) {
-            return new ServerControl(connection, this::queue).invoke(request);
+            return new ServerControl(connection, rights, this::queue).invoke(request);
         }
         if (resource.startsWith(ResourceNames.QUEUE)) {
             return queue(resource.substring(ResourceNames.QUEUE.length())).invoke(request);

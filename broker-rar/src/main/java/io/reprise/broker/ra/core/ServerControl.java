@@ -13,6 +13,7 @@ import io.reprise.broker.model.spi.artemis.CoreFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.artemis.ArtemisNames;
+import io.reprise.broker.ra.artemis.Rights;
 import io.reprise.broker.ra.core.message.CoreNames;
 import io.reprise.broker.ra.wire.WireContext;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.apache.activemq.artemis.api.core.RoutingType;
 import org.jspecify.annotations.Nullable;
 
 /** The management operations of the resource {@code broker}, which create and delete destinations. They block. */
-record ServerControl(CoreConnection connection, Function<String, QueueControl> queues) {
+record ServerControl(CoreConnection connection, Rights rights, Function<String, QueueControl> queues) {
     /** WildFly looks for this code of Artemis when it deploys an application again. */
     private static final String QUEUE_EXISTS = "AMQ229019";
 
@@ -95,6 +96,12 @@ record ServerControl(CoreConnection connection, Function<String, QueueControl> q
         String plain = EndpointName.ofNew(ArtemisNames.withoutPrefix(name)).text();
         if (connection.addresses.queue(name).isPresent()) {
             throw new BrokerException(ErrorCode.ALREADY_EXISTS, QUEUE_EXISTS + ": Queue '" + name + "' already exists");
+        }
+        // A client has no explicit right to manage, and would own a queue that an application declares later.
+        if (rights.client() && !connection.client.identity().administrator()) {
+            throw new BrokerException(
+                    ErrorCode.ACCESS_DENIED,
+                    "The role reprise-client cannot create queue '" + name + "'. Let an administrator create it");
         }
         connection.vpn().requirePublish(Message.to(TopicName.queueTopic(plain)).build());
         WireContext context = connection.wire.context();

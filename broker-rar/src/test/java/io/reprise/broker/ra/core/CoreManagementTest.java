@@ -47,9 +47,26 @@ final class CoreManagementTest extends CoreFixture {
                 + Objects.toString(JMSManagementHelper.getResult(reply), "done");
     }
 
+    private JMSContext manager() {
+        securitySettings = new SecuritySettings(Map.of("#", Map.of("guest", EnumSet.allOf(Right.class))));
+        return contextOf("guest");
+    }
+
+    /** It would own the queue that an application declares later. */
+    @Test
+    void aClientCannotClaimTheNameOfAQueue() throws Exception {
+        JMSContext context = context();
+
+        assertThat(invoke(context, "broker", "createQueue", JOBS, JOBS, true, "ANYCAST"))
+                .startsWith("failed access-denied");
+        assertThat(read(context, "queue." + JOBS, "messageCount")).startsWith("failed not-found");
+        assertThat(invoke(context, "broker", "createQueue", "orders", "orders", true, "ANYCAST"))
+                .contains("AMQ229019");
+    }
+
     @Test
     void createsCountsPausesPurgesAndDestroysAQueue() throws Exception {
-        JMSContext context = context();
+        JMSContext context = manager();
         String jobs = "queue." + JOBS;
         assertThat(invoke(context, "broker", "createQueue", JOBS, JOBS, "n > 0", true, "ANYCAST"))
                 .isEqualTo("done");
@@ -81,7 +98,7 @@ final class CoreManagementTest extends CoreFixture {
 
     @Test
     void createsAQueueFromAConfigurationUnlessItHasUnsupportedAttributes() throws Exception {
-        JMSContext context = context();
+        JMSContext context = manager();
         QueueConfiguration jobs = QueueConfiguration.of("jobs").setRoutingType(RoutingType.ANYCAST);
 
         assertThat(invoke(context, "broker", "createQueue", jobs.toJSON())).isEqualTo(jobs.toJSON());

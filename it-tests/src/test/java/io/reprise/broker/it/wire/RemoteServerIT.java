@@ -40,7 +40,7 @@ class RemoteServerIT {
     private static final Duration WAIT = Duration.ofMinutes(2);
     private static final Path FOLDER = Path.of("target", "it", "remote-server").toAbsolutePath();
     private static final ApplicationUser ADMIN = SuiteUsers.SUITE;
-    private static final ApplicationUser SHOP = ApplicationUser.withGeneratedPassword("shop", "reprise-client");
+    private static final ApplicationUser SHOP = ApplicationUser.withGeneratedPassword("shop", "guest");
 
     private final List<String> sent = new ArrayList<>();
 
@@ -109,6 +109,21 @@ class RemoteServerIT {
         client.awaitReady(WAIT);
         client.awaitListener("core", WAIT);
         // The application creates the queue "out" through the management address.
+        for (String right : List.of("manage", "create-durable-queue")) {
+            broker.management()
+                    .call(Operations.createWriteAttributeOperation(
+                            Operations.createAddress(
+                                    "subsystem",
+                                    "messaging-activemq",
+                                    "server",
+                                    "default",
+                                    "security-setting",
+                                    "#",
+                                    "role",
+                                    "guest"),
+                            right,
+                            true));
+        }
         client.createQueue("in", Map.of("permission", "consume", "accessType", "non-exclusive"));
         shop.start();
         add(
