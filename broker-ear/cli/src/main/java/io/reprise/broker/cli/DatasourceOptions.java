@@ -3,9 +3,12 @@ package io.reprise.broker.cli;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The datasource of {@code server install}: from the options at first, and from the server's configuration in later runs. */
 final class DatasourceOptions {
@@ -24,7 +27,7 @@ final class DatasourceOptions {
             names = "--db-user",
             paramLabel = "NAME",
             description = "Default: reprise. The password comes from " + PASSWORD_VARIABLE + " or a prompt.")
-    private @Nullable String user;
+    private String user = "reprise";
 
     @Option(
             names = "--db-password-from-env",
@@ -34,6 +37,9 @@ final class DatasourceOptions {
 
     @Option(names = "--driver", paramLabel = "JAR", description = "MariaDB Connector/J. Default: the bundled one.")
     private @Nullable Path driver;
+
+    @Spec
+    private @Nullable CommandSpec options;
 
     private final Session session;
     private final ServerTarget target;
@@ -55,14 +61,24 @@ final class DatasourceOptions {
         compareDriver(state);
         Optional<DatabaseUrl> known =
                 given.or(() -> literal(state.databaseUrl()).flatMap(DatabaseUrl::stored));
-        Optional<String> name = Optional.ofNullable(user)
+        Optional<String> name = Optional.ofNullable(givenUser())
                 .or(() -> literal(state.credential("user-name")))
-                .or(() -> given.map(any -> "reprise"));
+                .or(() -> given.map(any -> user));
         if (known.isEmpty() || name.isEmpty()) {
             return Optional.empty();
         }
         return password(state, name.get())
                 .map(password -> new DatabaseSetup(target, known.get(), name.get(), password, driverJar()));
+    }
+
+    /** The default does not override the user that a server is set up with. */
+    private @Nullable String givenUser() {
+        return Objects.requireNonNull(options)
+                        .findOption("--db-user")
+                        .originalStringValues()
+                        .isEmpty()
+                ? null
+                : user;
     }
 
     private Optional<String> password(ServerState state, String name) {
@@ -108,7 +124,7 @@ final class DatasourceOptions {
     }
 
     private void requireSameCredentials(ServerState state) {
-        requireSame("database user", state.credential("user-name"), user);
+        requireSame("database user", state.credential("user-name"), givenUser());
         literal(state.credential("password")).ifPresent(stored -> {
             if (passwordFromEnvironment) {
                 throw conflict("the database password in its configuration");

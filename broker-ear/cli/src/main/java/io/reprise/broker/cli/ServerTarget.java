@@ -9,11 +9,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The WildFly server that {@code server install} and {@code uninstall} change, whether it is running or stopped. */
 final class ServerTarget {
@@ -29,7 +32,7 @@ final class ServerTarget {
             names = "--server-config",
             paramLabel = "FILE",
             description = "Default: standalone-full.xml, or standalone.xml on a server that has only that")
-    private @Nullable String configurationFile;
+    private String configurationFile = "standalone-full.xml";
 
     @Option(
             names = "--controller",
@@ -39,6 +42,9 @@ final class ServerTarget {
 
     @Option(names = "--dry-run", description = "Run the checks that change nothing, and list the changes.")
     private boolean dryRun;
+
+    @Spec
+    private @Nullable CommandSpec options;
 
     private final Session session;
     private @Nullable String runningAt;
@@ -57,10 +63,11 @@ final class ServerTarget {
     }
 
     String configurationFile() {
-        if (configurationFile != null) {
-            return configurationFile;
-        }
-        return Files.exists(wildFly().configuration("standalone-full.xml")) ? "standalone-full.xml" : "standalone.xml";
+        boolean given = !Objects.requireNonNull(options)
+                .findOption("--server-config")
+                .originalStringValues()
+                .isEmpty();
+        return given || Files.exists(wildFly().configuration(configurationFile)) ? configurationFile : "standalone.xml";
     }
 
     boolean isDryRun() {
