@@ -147,10 +147,17 @@ class MutatedRequestsIT extends ManagementSuite {
     private static boolean exposesInternals(Reply reply, MutatedRequest request) {
         String requestText = new String(request.bytes(), StandardCharsets.UTF_8);
         return INTERNALS
-                .matcher(withoutActivations(reply.body()))
+                .matcher(withoutActivations(withoutThreadDump(reply)))
                 .results()
                 .map(MatchResult::group)
                 .anyMatch(found -> !requestText.contains(found));
+    }
+
+    /** The field {@code threads} of an administrator's diagnostics consists of stack traces. */
+    private static String withoutThreadDump(Reply reply) {
+        return reply.status() == 200 && reply.body().startsWith("{\"data\":{\"processorCount\":")
+                ? reply.body().replaceFirst("\"threads\":\"(?:[^\"\\\\]++|\\\\.)*+\"", "")
+                : reply.body();
     }
 
     /** Removes the class names of test beans, also of earlier suites, which are the names of activations and clients. */
