@@ -32,9 +32,10 @@ class MigrateCheckIT {
     private String configuration;
 
     @BeforeEach
-    void readStockConfiguration() throws IOException {
-        configuration = Files.readString(
-                WildFlyHome.fromBuild().folder().resolve("standalone/configuration/standalone-full.xml"));
+    void readStockConfiguration(@TempDir Path base) throws IOException {
+        Path copy = Files.createDirectories(base.resolve("configuration")).resolve("standalone-full.xml");
+        WildFlyHome.fromBuild().copyFullProfileTo(base);
+        configuration = Files.readString(copy);
     }
 
     private void add(String elements) {
