@@ -62,7 +62,7 @@ public record EngineTransfers(CallScope scope) implements Transfers {
         return new EndpointBacklog(
                 endpoint.view(),
                 own.messages() + held.messages(),
-                own.reservedMessages() + own.setAsideMessages() + own.heldBackMessages() + held.reservedMessages(),
+                own.hiddenMessages() + held.reservedMessages(),
                 holding != null);
     }
 

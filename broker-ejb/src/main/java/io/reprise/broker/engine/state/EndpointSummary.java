@@ -32,6 +32,11 @@ public record EndpointSummary(
     public static final EndpointSummary NONE =
             new EndpointSummary(0, 0, 0, 0, 0, 0, EndpointReplay.NONE, 0, 0, 0, 0, UnconsumedCopies.NONE);
 
+    /** Returns what {@link #messages} leaves out: those that prepared branches will add, or that a replay keeps out of the backlog. */
+    public long hiddenMessages() {
+        return reservedMessages + setAsideMessages + heldBackMessages;
+    }
+
     /** Summarises an endpoint. Must be called on the committer thread. */
     public static EndpointSummary of(EndpointState endpoint) {
         return new EndpointSummary(

@@ -2,13 +2,19 @@ package io.reprise.broker.engine.vpn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.replay.ReplayEnd;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.spi.management.BacklogFile;
 import io.reprise.broker.model.topic.TopicName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +60,27 @@ class BacklogRecorderTest {
         recorder.runOnce();
 
         assertThat(file.read().values()).containsExactly("1 message");
+    }
+
+    @Test
+    void countsTheMessagesThatAReplayHasSetAside(@TempDir Path folder) throws IOException {
+        ReplayLogs.enable(broker);
+        broker.createQueue("q", TestVpn.queue(), "t");
+        IntStream.range(0, 100).forEach(n -> publish("t"));
+        broker.administration
+                .replays()
+                .start(
+                        EndpointKind.QUEUE,
+                        "q",
+                        new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 1, "", false));
+        broker.awaitCommitter();
+        BacklogFile file = BacklogFile.in(folder);
+
+        new BacklogRecorder(file, () -> List.of(broker.supervisor)).runOnce();
+
+        assertThat(file.read().get("VPN 'default', queue 'q'"))
+                .as("100, and the copies so far")
+                .matches("1\\d\\d messages");
     }
 
     private void publish(String topic) {
