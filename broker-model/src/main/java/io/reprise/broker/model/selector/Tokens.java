@@ -141,8 +141,9 @@ final class Tokens {
 
     private Token read(int from) {
         int offset = skipSpace(from);
+        Matcher matcher = SPACE.matcher(text);
         for (Kind kind : Kind.values()) {
-            Matcher matcher = (kind == Kind.NAME && hyphenatedNames ? HYPHENATED_NAME : kind.pattern).matcher(text);
+            matcher.usePattern(kind == Kind.NAME && hyphenatedNames ? HYPHENATED_NAME : kind.pattern);
             if (matcher.region(offset, text.length()).lookingAt()) {
                 String upper = matcher.group().toUpperCase(Locale.ROOT);
                 return KEYWORDS.contains(upper)
