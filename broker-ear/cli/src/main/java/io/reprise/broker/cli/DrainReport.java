@@ -82,7 +82,7 @@ final class DrainReport {
     void printPlan() {
         long movable =
                 in("moving").mapToLong(row -> Fields.number(row, atSource)).sum();
-        print(withCounts(names()), "Would move " + messages(movable) + " to " + target() + ".");
+        print(withCounts(names()), "Would move " + Fields.messages(movable) + " to " + target() + ".");
     }
 
     void printRelease() {
@@ -99,8 +99,8 @@ final class DrainReport {
     void printResult() {
         print(
                 withCounts(names().column("AT START", AT_START).column("MOVED", MOVED)),
-                "Moved " + messages(sum(MOVED)) + " to " + target() + ". Left in " + source() + ": " + sum(atSource)
-                        + ".");
+                "Moved " + Fields.messages(sum(MOVED)) + " to " + target() + ". Left in " + source() + ": "
+                        + sum(atSource) + ".");
         String unfinished =
                 in("moving|waiting|left").map(DrainReport::label).limit(5).collect(Collectors.joining(", "));
         if (!unfinished.isEmpty()) {
@@ -157,9 +157,5 @@ final class DrainReport {
 
     private String target() {
         return back ? "Artemis" : "Reprise";
-    }
-
-    private static String messages(long count) {
-        return count + (count == 1 ? " message" : " messages");
     }
 }

@@ -69,7 +69,10 @@ final class Fields {
 
     /** Formats a field that counts messages. */
     static String messages(JsonObject object, String name) {
-        long count = number(object, name);
+        return messages(number(object, name));
+    }
+
+    static String messages(long count) {
         return count + (count == 1 ? " message" : " messages");
     }
 }

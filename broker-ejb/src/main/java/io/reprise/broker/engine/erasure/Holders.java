@@ -28,10 +28,8 @@ final class Holders {
     Holders(VpnCore core, VpnState state) {
         this.core = core;
         this.state = state;
-        this.replaying = state.endpoints().stream()
-                .filter(endpoint -> endpoint.replayedMessages() > 0)
-                .map(EndpointState::id)
-                .toList();
+        this.replaying =
+                state.endpointsWithCopies().stream().map(EndpointState::id).toList();
     }
 
     /** Returns the message's references in all backlogs, whatever their role. */

@@ -82,23 +82,23 @@ public record MessageSlot(
 
     /** Returns a copy with a new body location, for compaction [LOG.md L16]. */
     public MessageSlot withBody(BodyLocation moved) {
-        return with(msgId, subject, placements, moved, keys);
+        return with(msgId, subject, placements, moved, alias, keys);
     }
 
     public MessageSlot withPlacements(List<Placement> remaining) {
-        return with(msgId, subject, remaining, body, keys);
+        return with(msgId, subject, remaining, body, alias, keys);
     }
 
     public MessageSlot withMsgId(long id) {
-        return with(id, subject, placements, body, keys);
+        return with(id, subject, placements, body, alias, keys);
     }
 
     public MessageSlot withPosition(SubjectPosition position) {
-        return with(msgId, position, placements, body, keys);
+        return with(msgId, position, placements, body, alias, keys);
     }
 
     public MessageSlot withKeys(MessageKeys otherKeys) {
-        return with(msgId, subject, placements, body, otherKeys);
+        return with(msgId, subject, placements, body, alias, otherKeys);
     }
 
     /** Returns the <em>hole</em> that an erasure leaves: this metadata without the body, the keys and a dead letter's exception. */
@@ -113,22 +113,7 @@ public record MessageSlot(
                         alias.firstDeath(),
                         null,
                         alias.earlierSourceIds());
-        return new MessageSlot(
-                msgId,
-                topic,
-                sizeBytes,
-                priority,
-                persistent,
-                logged,
-                spooledTimeMillis,
-                senderExpirationMillis,
-                subject,
-                placements,
-                BodyLocation.ERASED,
-                dmqEligible,
-                deliveryTimeMillis,
-                direct,
-                link);
+        return with(msgId, subject, placements, BodyLocation.ERASED, link, MessageKeys.NONE);
     }
 
     public boolean isErased() {
@@ -140,6 +125,7 @@ public record MessageSlot(
             SubjectPosition otherPosition,
             List<Placement> otherPlacements,
             BodyLocation otherBody,
+            @Nullable Alias otherAlias,
             MessageKeys otherKeys) {
         return new MessageSlot(
                 otherId,
@@ -156,7 +142,7 @@ public record MessageSlot(
                 dmqEligible,
                 deliveryTimeMillis,
                 direct,
-                alias,
+                otherAlias,
                 otherKeys);
     }
 

@@ -19,9 +19,7 @@ final class NeededEntryParts {
 
     NeededEntryParts(VpnState state) {
         this.state = state;
-        this.replaying = state.endpoints().stream()
-                .filter(endpoint -> endpoint.replayedMessages() > 0)
-                .toList();
+        this.replaying = state.endpointsWithCopies();
     }
 
     /** Returns the entry's metadata without the messages, destinations and state changes that are no longer needed. */

@@ -65,9 +65,7 @@ public record OldestMessageFinder(VpnCore core) {
     }
 
     private Optional<OldestMessage> firstKept(List<MessageSlot> slots, VpnState state) {
-        List<EndpointState> replaying = state.endpoints().stream()
-                .filter(endpoint -> endpoint.replayedMessages() > 0)
-                .toList();
+        List<EndpointState> replaying = state.endpointsWithCopies();
         return slots.stream()
                 .flatMap(slot -> onEndpoint(slot, replaying, state).or(() -> elsewhere(slot, state)).stream())
                 .findFirst();

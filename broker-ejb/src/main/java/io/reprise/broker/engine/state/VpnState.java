@@ -315,6 +315,13 @@ public final class VpnState {
         return result;
     }
 
+    /** Returns the endpoints that hold copies from a replay. */
+    public List<EndpointState> endpointsWithCopies() {
+        return endpoints().stream()
+                .filter(endpoint -> endpoint.replayedMessages() > 0)
+                .toList();
+    }
+
     /** Returns the pseudo endpoint that holds each topic's newest retained message. */
     public EndpointState snapshots() {
         return snapshots;
