@@ -1,6 +1,5 @@
 package io.reprise.broker.cli;
 
-import io.reprise.broker.cli.migrate.UnreadableInputException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -21,20 +20,18 @@ record Dependents(List<String> ofDriver, List<String> ofDatasource, List<String>
         if (state.sharesDatasource()) {
             found.ofDatasource.add("the server's configuration");
         }
-        for (DeployedContent application : state.applications()) {
-            try {
-                found.add(application);
-            } catch (UnreadableInputException unreadable) {
-                found.ofDriver.add(application.name() + " (which cannot be read)");
-            }
-        }
+        state.applications().forEach(found::add);
         return found;
     }
 
-    private void add(DeployedContent application) {
-        Set<String> names = application.mentions(List.of(ServerState.DRIVER, DATASOURCE, ServerState.EAR, FACTORIES));
+    void add(DeployedContent application) {
+        DeployedContent.Mentions mentions =
+                application.mentions(List.of(ServerState.DRIVER, DATASOURCE, ServerState.EAR, FACTORIES));
+        Set<String> names = mentions.texts();
         if (names.contains(ServerState.DRIVER)) {
             ofDriver.add(application.name());
+        } else if (!mentions.complete()) {
+            ofDriver.add(application.name() + " (which cannot be read)");
         }
         if (application.enabled() && names.contains(DATASOURCE)) {
             ofDatasource.add(application.name());

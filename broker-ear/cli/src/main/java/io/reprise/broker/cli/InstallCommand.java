@@ -110,7 +110,7 @@ final class InstallCommand implements Runnable {
                 target.wildFly(), name, session.password("REPRISE_PASSWORD", "Password of the user " + name));
     }
 
-    private static String describeDeployment(ServerState state, Path ear) throws IOException {
+    private static String describeDeployment(ServerState state, Path ear) {
         String version = new DeployedContent(ServerState.EAR, ear, true).brokerVersion();
         return state.hasBroker()
                 ? "upgrade from " + state.broker().brokerVersion() + " to " + version

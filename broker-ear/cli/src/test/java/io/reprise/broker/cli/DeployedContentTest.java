@@ -1,44 +1,66 @@
 package io.reprise.broker.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.cli.migrate.UnreadableInputException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DeployedContentTest {
-    private static final List<String> NAMES = List.of("jms/Reprise");
-    private static final byte[] TEXT = "java:/jms/Reprise".getBytes(UTF_8);
+    private static final String DATASOURCE = "java:jboss/datasources/RepriseDS";
+    private static final byte[] TEXT = DATASOURCE.getBytes(UTF_8);
+    private static final Dependents USES_DATASOURCE = new Dependents(List.of(), List.of("shop.war"), List.of());
 
     @TempDir
     Path folder;
 
     @Test
     void findsANameInADescriptorAndInANestedArchiveButNotInTheBrokersClasses() throws IOException {
-        assertThat(deployed("shop-ds.xml", TEXT).mentions(NAMES)).hasSize(1);
-        assertThat(deployed("shop.war", zip("lib/a.jar", zip("shop/A.class", TEXT)))
-                        .mentions(NAMES))
-                .hasSize(1);
-        assertThat(deployed("shop.war", zip("lib/a.jar", zip("io/reprise/broker/A.class", TEXT)))
-                        .mentions(NAMES))
+        assertThat(dependents("shop-ds.xml", TEXT).ofDatasource()).containsExactly("shop-ds.xml");
+        assertThat(dependents("shop.war", zip("lib/a.jar", zip("shop/A.class", TEXT))))
+                .isEqualTo(USES_DATASOURCE);
+        assertThat(dependents("shop.war", zip("lib/a.jar", zip("io/reprise/broker/A.class", TEXT)))
+                        .ofDatasource())
                 .isEmpty();
     }
 
     @Test
-    void aDamagedArchiveIsNotTakenForAnEmptyOne() throws IOException {
-        DeployedContent damaged = deployed("broker-ear.ear", TEXT);
+    void aLargeFileIsSearchedToItsEnd() throws IOException {
+        byte[] large = (" ".repeat((17 << 20) - 20) + DATASOURCE).getBytes(UTF_8);
 
-        assertThatThrownBy(() -> damaged.mentions(NAMES)).isInstanceOf(UnreadableInputException.class);
-        assertThat(damaged.brokerVersion()).isEqualTo("an unknown version");
+        assertThat(dependents("shop.war", zip("catalog.xml", large))).isEqualTo(USES_DATASOURCE);
+    }
+
+    @Test
+    void aFileNameNeedNotBeUtf8() throws IOException {
+        assertThat(dependents("shop.war", zip("lib/a.jar", zip("caf\u00e9.xml", TEXT))))
+                .isEqualTo(USES_DATASOURCE);
+    }
+
+    @Test
+    void aDamagedPartDoesNotHideWhatTheOthersUse() throws IOException {
+        byte[] factory = "java:/jms/RepriseConnectionFactory".getBytes(UTF_8);
+
+        assertThat(dependents("shop.war", zip(Map.of("A.class", factory, "b.jar", new byte[0], "c.xml", TEXT))))
+                .isEqualTo(new Dependents(
+                        List.of("shop.war (which cannot be read)"), List.of("shop.war"), List.of("shop.war")));
+    }
+
+    @Test
+    void aDamagedArchiveIsNotTakenForAnEmptyOne() throws IOException {
+        assertThat(dependents("shop.war", TEXT).ofDriver()).containsExactly("shop.war (which cannot be read)");
+        assertThat(deployed("broker-ear.ear", TEXT).brokerVersion()).isEqualTo("an unknown version");
     }
 
     @Test
@@ -49,15 +71,28 @@ class DeployedContentTest {
                 .contains("7.1");
     }
 
+    private Dependents dependents(String name, byte[] content) throws IOException {
+        Dependents found = new Dependents(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        found.add(deployed(name, content));
+        return found;
+    }
+
     private DeployedContent deployed(String name, byte[] content) throws IOException {
         return new DeployedContent(name, Files.write(folder.resolve("content"), content), true);
     }
 
     private static byte[] zip(String name, byte[] content) throws IOException {
+        return zip(Map.of(name, content));
+    }
+
+    /** The entries are in the order of their names. */
+    private static byte[] zip(Map<String, byte[]> files) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-            zip.putNextEntry(new ZipEntry(name));
-            zip.write(content);
+        try (ZipOutputStream zip = new ZipOutputStream(bytes, ISO_8859_1)) {
+            for (Map.Entry<String, byte[]> file : new TreeMap<>(files).entrySet()) {
+                zip.putNextEntry(new ZipEntry(file.getKey()));
+                zip.write(file.getValue());
+            }
         }
         return bytes.toByteArray();
     }

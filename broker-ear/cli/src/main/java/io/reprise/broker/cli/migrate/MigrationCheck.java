@@ -59,8 +59,13 @@ public final class MigrationCheck {
     }
 
     private void check(List<Path> applications, ApplicationChecks checks) {
-        ApplicationFiles files =
-                new ApplicationFiles(ApplicationReader.FILES, new ApplicationReader(checks, expressions)::read);
+        ApplicationReader reader = new ApplicationReader(checks, expressions);
+        ApplicationFiles files = new ApplicationFiles(
+                ApplicationReader.FILES,
+                (location, content) -> reader.read(ApplicationFiles.Entry.read(location, content)),
+                unreadable -> {
+                    throw unreadable;
+                });
         applications.forEach(path -> files.visit(path, path.toString()));
     }
 
