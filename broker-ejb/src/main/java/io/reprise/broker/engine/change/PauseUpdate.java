@@ -27,13 +27,17 @@ public record PauseUpdate(String node, PausedDestinations before, PausedDestinat
         }
     }
 
-    /** Applies a request to the management address. A resume also ends a node's pause, because in Artemis they are one state. Blocks. */
+    /**
+     * Applies a request to the management address. A resume also ends a node's pause, because in Artemis they are one state. A pause replaces
+     * a node's, which would end at a restart. Blocks.
+     */
     public static void setPaused(VpnCore core, EndpointConfig endpoint, boolean paused) {
         core.formatLevel().require(FormatLevel.TWO, "Pausing through the management address");
         ConfigurationDraft.commit(core, draft -> {
             EndpointSteps steps = new EndpointSteps(draft);
             EndpointConfig current = steps.require(endpoint.kind(), endpoint.name());
-            if (paused && current.settings().egressEnabled()) {
+            if (paused
+                    && (current.settings().egressEnabled() || current.sources().isPausedByArtemis())) {
                 pause(steps, current, "the management address");
             } else if (!paused && current.sources().isPausedByArtemis()) {
                 resume(steps, current);

@@ -400,6 +400,62 @@ class DeclarationWatchTest {
         assertThat(orders().egressEnabled()).isTrue();
     }
 
+    private void pauseThroughTheManagementAddress(boolean pause) {
+        administration().setPaused(Caller.management(VPN), EndpointKind.QUEUE, "orders", pause);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPauseThroughTheManagementAddressOutlastsARestart(boolean artemisPausedFirst) {
+        watch.runOnce(true);
+        if (artemisPausedFirst) {
+            pauseInArtemis(pauseWatch(), "jms.queue.orders");
+        }
+        pauseThroughTheManagementAddress(true);
+
+        broker = broker.restarted();
+        watch(true).runOnce(true);
+        pauseInArtemis(pauseWatch());
+        assertThat(orders().egressEnabled()).isFalse();
+
+        pauseThroughTheManagementAddress(false);
+        assertThat(orders().egressEnabled()).isTrue();
+    }
+
+    @Test
+    void theManagementAddressEndsAPauseOfArtemisButNotTheReverse() {
+        watch.runOnce(true);
+        PauseWatch pauses = pauseWatch();
+        pauseThroughTheManagementAddress(true);
+        pauseInArtemis(pauses, "jms.queue.orders");
+        pauseInArtemis(pauses);
+        assertThat(orders().egressEnabled()).isFalse();
+
+        pauseThroughTheManagementAddress(false);
+        pauseInArtemis(pauses, "jms.queue.orders");
+        assertThat(orders().egressEnabled()).isFalse();
+
+        pauseThroughTheManagementAddress(false);
+        pauseInArtemis(pauses, "jms.queue.orders", "jms.queue.DLQ");
+        assertThat(orders().egressEnabled()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theManagementAddressNeitherPausesNorResumesDuringAnUpgrade(boolean pause) {
+        broker.close();
+        broker = InMemoryBroker.startAt(FormatLevel.ONE);
+        watch(true).runOnce(true);
+
+        assertThatThrownBy(() -> pauseThroughTheManagementAddress(pause))
+                .hasMessageContaining("reprise upgrade finalize");
+        assertThat(orders().egressEnabled()).isTrue();
+
+        broker.finalizeUpgrade();
+        pauseThroughTheManagementAddress(pause);
+        assertThat(orders().egressEnabled()).isEqualTo(!pause);
+    }
+
     @Test
     void pausesAndSelectorPrefixesWaitForTheEndOfAnUpgrade() {
         broker.close();
