@@ -25,11 +25,20 @@ import java.util.List;
 record EngineBodies(CallScope scope, VpnCore core, InstantSource realTime) implements BodyStoreSpi {
     @Override
     public LargeBody.Id begin(TopicName queue) {
+        return begin(queue, false);
+    }
+
+    @Override
+    public LargeBody.Id beginDeadLetter(TopicName queue) {
+        return begin(queue, true);
+    }
+
+    private LargeBody.Id begin(TopicName queue, boolean deadLetter) {
         if (scope.caller().client() != null) {
             scope.access().requireSend(core.directory(), queue);
         }
         LargeBody.Id id = new LargeBody.Id(core.store().epoch(), core.store().newUpload());
-        open().begin(UploadRef.of(id), queue.queueName(), realTime.millis());
+        open().begin(UploadRef.of(id), queue.queueName(), deadLetter, realTime.millis());
         return id;
     }
 
@@ -57,7 +66,9 @@ record EngineBodies(CallScope scope, VpnCore core, InstantSource realTime) imple
             throw new BrokerException(ErrorCode.NO_SUCH_QUEUE, "queue '" + progress.queue() + "' does not exist");
         }
         long length = (long) progress.length() + addedBytes;
-        int maxBytes = queue.settings().maxMsgSizeBytes();
+        int maxBytes = progress.deadLetter()
+                ? queue.settings().maxDeadLetterBytes()
+                : queue.settings().maxMsgSizeBytes();
         // A queue that discards silently does so only for messages that could be sent to a topic as well.
         boolean silent =
                 queue.settings().rejectMsgToSender() == RejectToSender.NEVER && length <= LargeBody.MAX_WHOLE_BYTES;

@@ -23,14 +23,14 @@ public final class OpenUploads {
     private final Set<UploadRef> decided = new HashSet<>();
 
     /** @param queue the name of the queue that the message is for */
-    public record Progress(String queue, int length, long writtenMillis) {}
+    public record Progress(String queue, boolean deadLetter, int length, long writtenMillis) {}
 
     OpenUploads(UnusedUploads unused) {
         this.unused = unused;
     }
 
-    public synchronized void begin(UploadRef upload, String queue, long nowMillis) {
-        open.put(upload, new Progress(queue, 0, nowMillis));
+    public synchronized void begin(UploadRef upload, String queue, boolean deadLetter, long nowMillis) {
+        open.put(upload, new Progress(queue, deadLetter, 0, nowMillis));
     }
 
     /** Returns null unless the upload can be continued. */
@@ -49,7 +49,7 @@ public final class OpenUploads {
         if (before == null) {
             unused.discard(List.of(upload));
         } else {
-            open.put(upload, new Progress(before.queue(), before.length() + bytes, nowMillis));
+            open.put(upload, new Progress(before.queue(), before.deadLetter(), before.length() + bytes, nowMillis));
         }
     }
 

@@ -5,6 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.topic.TopicName;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +13,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,7 @@ public final class BodyUpload extends OutputStream {
     private final VpnSpi vpn;
     private final Message headers;
     private final boolean chunked;
+    private final Function<BodyStoreSpi, LargeBody.Id> begin;
     private final CRC32C checksum = new CRC32C();
     private ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private @Nullable Chunks chunks;
@@ -35,7 +38,12 @@ public final class BodyUpload extends OutputStream {
 
     /** @param headers the message without its body, but with the body's kind */
     public BodyUpload(VpnSpi vpn, Message headers) {
+        this(vpn, headers, store -> store.begin(headers.topic()));
+    }
+
+    private BodyUpload(VpnSpi vpn, Message headers, Function<BodyStoreSpi, LargeBody.Id> begin) {
         this.vpn = vpn;
+        this.begin = begin;
         this.headers = headers;
         this.chunked = mayBeChunked(headers);
     }
@@ -46,7 +54,17 @@ public final class BodyUpload extends OutputStream {
 
     /** Returns the message with the rest of the stream as its body. Does not close the stream. */
     public static Message read(VpnSpi vpn, Message headers, InputStream body) throws IOException {
-        try (BodyUpload upload = new BodyUpload(vpn, headers)) {
+        return read(new BodyUpload(vpn, headers), body);
+    }
+
+    /** Like {@link #read}, for a dead letter of another broker. Its topic names its source, but the limit is that of the given queue. */
+    public static Message readDeadLetter(VpnSpi vpn, TopicName queue, Message headers, InputStream body)
+            throws IOException {
+        return read(new BodyUpload(vpn, headers, store -> store.beginDeadLetter(queue)), body);
+    }
+
+    private static Message read(BodyUpload upload, InputStream body) throws IOException {
+        try (upload) {
             body.transferTo(upload);
             return upload.finish();
         }
@@ -136,7 +154,7 @@ public final class BodyUpload extends OutputStream {
         Chunks target = chunks;
         if (target == null) {
             BodyStoreSpi store = vpn.bodies();
-            target = new Chunks(store, store.begin(headers.topic()));
+            target = new Chunks(store, begin.apply(store));
             chunks = target;
         }
         target.store().append(target.id(), buffer.toByteArray());

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.cluster.body;
 
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -11,7 +12,9 @@ enum BodyRequest {
     APPEND,
     READ,
     /** A one-way frame. */
-    DISCARD;
+    DISCARD,
+    @SinceLevel(2)
+    BEGIN_DEAD_LETTER;
 
     private static final List<BodyRequest> ALL = List.of(values());
 

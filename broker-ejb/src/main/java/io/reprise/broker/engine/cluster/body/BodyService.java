@@ -58,7 +58,8 @@ public record BodyService(ClusterEngine engine) implements LinkService {
         private WireWriter answer(BodyRequest request, WireReader frame) {
             WireWriter out = new WireWriter(16);
             switch (request) {
-                case BEGIN -> BodyRequest.write(out, begin(CallerCodec.read(frame, link), frame.readString()));
+                case BEGIN, BEGIN_DEAD_LETTER ->
+                    BodyRequest.write(out, begin(request, CallerCodec.read(frame, link), frame.readString()));
                 case APPEND -> bodies().append(BodyRequest.readId(frame), frame.readBytes());
                 case READ -> out.writeBytes(bodies().read(BodyRequest.readId(frame), frame.readVarInt()));
                 case DISCARD -> throw new MalformedWireException("unexpected request");
@@ -70,9 +71,11 @@ public record BodyService(ClusterEngine engine) implements LinkService {
             return engine.connection(Caller.management(link.vpnName())).bodies();
         }
 
-        private LargeBody.Id begin(Caller caller, String queue) {
+        private LargeBody.Id begin(BodyRequest request, Caller caller, String queue) {
             BodyStoreSpi store = engine.connection(caller).bodies();
-            LargeBody.Id id = store.begin(TopicName.of(queue));
+            LargeBody.Id id = request == BodyRequest.BEGIN
+                    ? store.begin(TopicName.of(queue))
+                    : store.beginDeadLetter(TopicName.of(queue));
             synchronized (this) {
                 uploads.put(id, store);
                 if (uploads.size() > TRACKED_UPLOADS) {

@@ -22,8 +22,17 @@ public record LinkedBodies(Link link, Caller caller) implements BodyStoreSpi {
 
     @Override
     public LargeBody.Id begin(TopicName queue) {
+        return begin(BodyRequest.BEGIN, queue);
+    }
+
+    @Override
+    public LargeBody.Id beginDeadLetter(TopicName queue) {
+        return begin(BodyRequest.BEGIN_DEAD_LETTER, queue);
+    }
+
+    private LargeBody.Id begin(BodyRequest request, TopicName queue) {
         return BodyRequest.readId(
-                call(CallerCodec.write(BodyRequest.BEGIN.frame(), caller).writeString(queue.text())));
+                call(CallerCodec.write(request.frame(), caller).writeString(queue.text())));
     }
 
     @Override

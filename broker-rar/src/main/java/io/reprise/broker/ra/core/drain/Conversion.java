@@ -66,8 +66,9 @@ final class Conversion {
         try (InputStream body = compressed
                 ? new InflaterInputStream(message.body().get())
                 : message.body().get()) {
+            Message decoded = decode(headers, body, topic);
             return new ImportedMessage(
-                    decode(headers, body, topic),
+                    isStreamed(headers) ? upload(decoded, body, queue, deadFrom.isPresent()) : decoded,
                     Math.max(0, message.expirationMillis()),
                     deadFrom,
                     headers.containsProperty(CoreMessage.HDR_ACTUAL_EXPIRY_TIME));
@@ -88,8 +89,13 @@ final class Conversion {
         return message.userId() == null ? headers : headers.setUserID(new UUID(UUID.TYPE_TIME_BASED, message.userId()));
     }
 
+    private static boolean isStreamed(CoreMessage headers) {
+        return headers.getType() == CoreMessage.BYTES_TYPE;
+    }
+
+    /** Leaves a streamed body unread. */
     private Message decode(CoreMessage headers, InputStream body, TopicName topic) throws IOException {
-        boolean streamed = headers.getType() == CoreMessage.BYTES_TYPE;
+        boolean streamed = isStreamed(headers);
         byte[] whole = streamed ? new byte[0] : body.readNBytes(MAX_ENCODED_BYTES);
         if (!streamed && body.read() >= 0) {
             throw new BrokerException(
@@ -105,7 +111,15 @@ final class Conversion {
                     ErrorCode.MESSAGE_TOO_BIG,
                     "A topic's message may have at most " + LargeBody.MAX_WHOLE_BYTES + " bytes");
         }
-        return streamed ? BodyUpload.read(names.client().vpn(), message, body) : message;
+        return message;
+    }
+
+    private Message upload(Message message, InputStream body, ArtemisQueue queue, boolean deadLetter)
+            throws IOException {
+        EndpointKey target = Counterparts.endpoint(queue);
+        return deadLetter && target.isQueue()
+                ? BodyUpload.readDeadLetter(names.client().vpn(), TopicName.queueTopic(target.name()), message, body)
+                : BodyUpload.read(names.client().vpn(), message, body);
     }
 
     /** The result is persistent, because Artemis restarts before any application can receive it. */

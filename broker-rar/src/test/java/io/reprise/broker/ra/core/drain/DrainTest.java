@@ -26,6 +26,7 @@ import io.reprise.broker.ra.artemis.ArtemisQueue;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.core.message.impl.CoreMessage;
@@ -37,6 +38,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DrainTest {
     private static final String ORDERS = "jms.queue.orders";
+    private static final String DLQ = "jms.queue.DLQ";
+    private static final EndpointKey DEAD = new EndpointKey(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE");
 
     private final InMemoryBroker broker = InMemoryBroker.start();
     private final DefaultVpn vpn = new DefaultVpn(broker.broker());
@@ -193,6 +196,47 @@ class DrainTest {
         run(Mode.BACK);
 
         assertThat(inArtemis(ORDERS)).containsExactly("a", "b", "c", large);
+    }
+
+    @Test
+    void aStreamedDeadLetterMayExceedTheLimitOfItsSourceAndTheDefaultOne() {
+        addDeadLetter(EndpointSettings.defaults(EndpointKind.QUEUE).maxMsgSizeBytes() + 1);
+
+        run(Mode.FORWARD);
+
+        assertThat(artemis.in(DLQ)).isEmpty();
+        assertThat(vpn.messages(DEAD).after(0, 10))
+                .singleElement()
+                .satisfies(view -> assertThat(view.deadLetter()).isNotNull());
+    }
+
+    @Test
+    void aStreamedDeadLetterThatExceedsTheLimitOfItsTargetStays() {
+        addDeadLetter(2 * LargeBody.CHUNK_BYTES);
+        limitMessages(DEAD.name());
+
+        assertThat(drain.step(new ArtemisDrain.Request(Mode.FORWARD, Set.of(DLQ), false)))
+                .singleElement()
+                .satisfies(left -> assertThat(left.reason()).contains(DEAD.name(), "maxMsgSize=1000"));
+        assertThat(artemis.in(DLQ)).hasSize(1);
+    }
+
+    /** Its source, the orders, takes only small messages. */
+    private void addDeadLetter(int bytes) {
+        run(Mode.FORWARD);
+        limitMessages("orders");
+        artemis.create(DLQ, DLQ, "");
+        artemis.add(
+                DLQ,
+                CoreMessage.BYTES_TYPE,
+                new byte[bytes],
+                Map.of("_AMQ_ORIG_ADDRESS", ORDERS, "_AMQ_ORIG_QUEUE", ORDERS));
+    }
+
+    private void limitMessages(String queue) {
+        EndpointView view = vpn.endpoints().endpoint(EndpointKind.QUEUE, queue).orElseThrow();
+        vpn.endpoints()
+                .changeEndpoint(view.kind(), queue, view.settings().with(EndpointAttributes.MAX_MSG_SIZE, 1_000L), -1);
     }
 
     private Drain newDrain() {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Artemis's queues in memory. A crash can be set before or after any write. */
 final class FakeArtemis implements ArtemisStore {
@@ -30,6 +31,10 @@ final class FakeArtemis implements ArtemisStore {
     }
 
     void add(String queue, byte type, byte[] body) {
+        add(queue, type, body, Map.of());
+    }
+
+    void add(String queue, byte type, byte[] body, Map<String, @Nullable Object> properties) {
         in(queue)
                 .add(new ArtemisMessage(
                         ++lastId,
@@ -40,7 +45,7 @@ final class FakeArtemis implements ArtemisStore {
                         1,
                         0,
                         null,
-                        Map.of(),
+                        properties,
                         () -> new ByteArrayInputStream(body)));
     }
 
