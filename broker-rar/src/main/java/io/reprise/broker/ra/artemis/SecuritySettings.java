@@ -37,6 +37,7 @@ public record SecuritySettings(Map<String, Map<String, Set<Right>>> rolesByMatch
     }
 
     private static SecuritySettings read() {
+        LOG.log(System.Logger.Level.DEBUG, "Reading the security settings of Artemis");
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();
         Map<String, Map<String, Set<Right>>> settings = new HashMap<>();
         try {

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @ArquillianTest
 @RunAsClient
-class OnRepriseIT extends PortableApplications implements DeclarationCases {
+class OnRepriseIT extends PortableApplications implements DeclarationCases, LoginCases {
     private static final int RELOADS = 50;
     private static final Duration ALARM_TIMEOUT = Duration.ofSeconds(30);
     private static final String[] BRIDGE = {

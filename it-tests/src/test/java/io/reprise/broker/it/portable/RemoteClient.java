@@ -33,7 +33,7 @@ public enum RemoteClient {
     /** WildFly 26, with Artemis 2.19 and {@code javax.jms}. */
     JAVAX(Path.of("target", "old-client", "jboss-client-javax.jar"));
 
-    private static final ApplicationUser GUEST = ApplicationUser.withGeneratedPassword("visitor", "guest");
+    static final ApplicationUser GUEST = ApplicationUser.withGeneratedPassword("visitor", "guest");
 
     /** What the program prints with Artemis. */
     private static final List<String> EXPECTED = List.of(
@@ -98,7 +98,7 @@ public enum RemoteClient {
         management.call(add("security-setting", "jms.topic.closed", "role", "other"));
     }
 
-    private static ModelNode add(String... path) {
+    static ModelNode add(String... path) {
         return Operations.createAddOperation(Operations.createAddress(
                 Stream.concat(Stream.of("subsystem", "messaging-activemq", "server", "default"), Stream.of(path))
                         .toList()));
