@@ -50,10 +50,19 @@ public final class DeliveryTokens {
     }
 
     void add(EngineDelivery delivery) {
+        forgetUnreachable();
+        entries.put(delivery.token(), new Entry(delivery));
+    }
+
+    /** Removes the entries of collected deliveries. A background task calls it too, because no delivery may follow a burst of failures. */
+    public void forgetUnreachable() {
         for (Reference<?> gone = unreachable.poll(); gone != null; gone = unreachable.poll()) {
             remove(((Entry) gone).token);
         }
-        entries.put(delivery.token(), new Entry(delivery));
+    }
+
+    int size() {
+        return entries.size();
     }
 
     void remove(long token) {

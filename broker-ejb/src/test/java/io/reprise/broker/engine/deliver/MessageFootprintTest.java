@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.state.EntryIndex;
 import io.reprise.broker.engine.vpn.TestVpn;
@@ -79,6 +80,20 @@ class MessageFootprintTest {
         assertThat(broker.administration.messages(EndpointKind.QUEUE, "q").deadLetter(""))
                 .isEqualTo(MESSAGES);
         assertThat(footprint() - plain).isLessThan(32L * MESSAGES);
+    }
+
+    @Test
+    void failedDeliveriesAreForgottenAlthoughNoDeliveryFollows() {
+        broker.createQueue("q", "q");
+        try (DeliverySession session = broker.consume("q")) {
+            broker.vpn.fail(broker.publishAndReceive(session, "q", "m")).await().orThrow();
+        }
+
+        await().atMost(TestVpn.SOON).until(() -> {
+            System.gc();
+            broker.backgroundTasks.runAll();
+            return broker.core().dispatch().tokens().size() == 0;
+        });
     }
 
     @ParameterizedTest
