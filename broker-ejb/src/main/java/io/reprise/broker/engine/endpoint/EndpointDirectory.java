@@ -8,6 +8,8 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.management.VpnAttributes;
+import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.store.Vpn;
@@ -57,6 +59,16 @@ public final class EndpointDirectory {
     /** Returns the VPN's other configuration objects, such as ACL profiles and client usernames. */
     public ObjectDirectory objects() {
         return objects;
+    }
+
+    /**
+     * Returns whether the endpoint's messages are removed when their time to live ends. A move back suspends that, because a message that it
+     * has copied would expire in both brokers (docs/design/DRAIN.md).
+     */
+    public boolean removesExpired(EndpointConfig endpoint) {
+        VpnSettings settings = vpn.settings();
+        return endpoint.settings().respectTtlEnabled()
+                && (settings.enabled() || settings.values().get(VpnAttributes.EXPIRE_WHILE_DISABLED));
     }
 
     public HoldingQueues holdingQueues() {

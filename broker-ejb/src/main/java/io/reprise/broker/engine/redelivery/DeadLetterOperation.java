@@ -7,7 +7,6 @@ import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeathReason;
-import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import java.util.ArrayList;
@@ -54,9 +53,9 @@ final class DeadLetterOperation extends Operation {
         }
     }
 
-    /** The endpoint may have stopped respecting time to live since the messages were found expired. */
+    /** The settings may have changed since the messages were found expired. */
     private boolean isExpirySuspended() {
-        return reason == DeathReason.TTL && !source.config().settings().respectTtlEnabled();
+        return reason == DeathReason.TTL && !core.directory().removesExpired(source.config());
     }
 
     /** A replay may have started since the excess was measured, so that the oldest messages are now its copies. */
@@ -77,13 +76,6 @@ final class DeadLetterOperation extends Operation {
 
     @Override
     protected boolean decide(Draft draft) {
-        // A move back disables the VPN. A message that it has copied would otherwise expire in both brokers
-        // (docs/design/DRAIN.md).
-        if (reason == DeathReason.TTL && !core.directory().vpn().settings().enabled()) {
-            settle(new CommitOutcome.Rejected(
-                    ErrorCode.NOT_STORED, "Messages do not expire while the VPN is disabled"));
-            return true;
-        }
         int removed = 0;
         for (MessageSlot slot : messages) {
             AckRef ref = source.ref(slot.msgId(), slot.sizeBytes());

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.redelivery;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.endpoint.VpnConfig;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.state.EndpointReplay;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Removes expired messages without waiting for a consumer to reach them [LOG.md L19]. It keeps the
@@ -32,7 +34,9 @@ public final class ExpirySweeper implements BackgroundTask {
     private final TreeSet<ExpiringLane> schedule = new TreeSet<>(Comparator.comparingLong(ExpiringLane::dueMillis)
             .thenComparingLong(ExpiringLane::endpointId)
             .thenComparingInt(ExpiringLane::number));
-    private boolean started;
+
+    /** The VPN's settings decide for all endpoints. Null before the first run. */
+    private @Nullable VpnConfig seenVpn;
 
     public ExpirySweeper(VpnCore core, InstantSource clock) {
         this.core = core;
@@ -48,12 +52,10 @@ public final class ExpirySweeper implements BackgroundTask {
 
     @Override
     public void runOnce() {
-        if (!core.directory().vpn().settings().enabled()) {
-            return; // See DeadLetterOperation.
-        }
-        if (!started) {
+        VpnConfig vpn = core.directory().vpn();
+        if (!vpn.equals(seenVpn)) {
             core.directory().all().forEach(endpoint -> changed(endpoint.id()));
-            started = true;
+            seenVpn = vpn;
         }
         if (!changed.isEmpty()) {
             refreshChanged();
@@ -85,7 +87,7 @@ public final class ExpirySweeper implements BackgroundTask {
     private Backlog expiringLanes(VpnState state, long endpointId) {
         EndpointConfig config = core.directory().byId(endpointId);
         EndpointState endpoint = state.endpoint(endpointId);
-        return config == null || endpoint == null || !config.settings().respectTtlEnabled()
+        return config == null || endpoint == null || !core.directory().removesExpired(config)
                 ? new Backlog(Set.of(), EndpointReplay.NONE)
                 : new Backlog(
                         Arrays.stream(endpoint.laneNumbers())

@@ -268,13 +268,26 @@ class TimeToLiveTest {
         assertThat(broker.spooled("q")).isZero();
     }
 
+    @Test
+    void messagesExpireWhileTheVpnIsDisabled() {
+        broker.createQueue("q", "q");
+        broker.publish(message("m", Duration.ofSeconds(5)));
+        broker.administration.changeVpn(VpnSettings.DEFAULTS.with(VpnAttributes.ENABLED, false), -1);
+        broker.clock.advance(Duration.ofSeconds(5));
+
+        new ExpirySweeper(broker.core(), broker.clock).runOnce();
+
+        assertThat(broker.spooled("q")).isZero();
+    }
+
     /** A move back to Artemis relies on it. */
     @Test
-    void nothingExpiresWhileTheVpnIsDisabled() {
+    void suspendedExpiryResumesWhenTheVpnIsEnabled() {
         broker.createQueue("q", "q");
         broker.publish(message("m", Duration.ofSeconds(5)));
         ExpirySweeper sweeper = new ExpirySweeper(broker.core(), broker.clock);
-        VpnSettings enabled = broker.administration.vpn().settings();
+        sweeper.runOnce();
+        VpnSettings enabled = VpnSettings.DEFAULTS.with(VpnAttributes.EXPIRE_WHILE_DISABLED, false);
         broker.administration.changeVpn(enabled.with(VpnAttributes.ENABLED, false), -1);
         broker.clock.advance(Duration.ofSeconds(5));
 

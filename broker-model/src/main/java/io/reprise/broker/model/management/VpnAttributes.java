@@ -1,5 +1,6 @@
 package io.reprise.broker.model.management;
 
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
@@ -99,6 +100,14 @@ public final class VpnAttributes {
             "s",
             604_800L,
             "How long the events of a message's history are kept.");
+
+    public static final Attribute<Boolean> EXPIRE_WHILE_DISABLED = ALL.declare(
+                    "expireWhileDisabled",
+                    new AttributeType.Flag(),
+                    "",
+                    true,
+                    "Whether messages expire while the VPN is disabled. A move back to Artemis turns it off, and the next move to Reprise turns it on.")
+            .since(FormatLevel.TWO);
 
     private VpnAttributes() {}
 }

@@ -183,14 +183,28 @@ final class EmbeddedStore implements ArtemisStore {
         }
     }
 
-    /** The copies in Reprise expire too, so these would reach the expiry queue twice. */
+    /**
+     * The copies in Reprise expire too, so these would reach the expiry queue twice. Artemis can find them only by reading that whole queue.
+     * It expires messages that have no consumer once per {@code message-expiry-scan-period}, so few batches come here.
+     */
     private void removeExpired(ServerObject queue, Set<Long> missing) {
-        awaitExpiry(queue);
-        String name = queue.call("getName").text();
         String expiryAddress = server.call("getAddressSettingsRepository")
                 .call("getMatch", queue.call("getAddress").text())
                 .call("getExpiryAddress")
                 .text();
+        List<ServerObject> targets = localQueues(server)
+                .filter(target -> target.call("getAddress").text().equals(expiryAddress))
+                .toList();
+        boolean mayBeUnderway = !targets.isEmpty() && isDelivering(queue);
+        removeCopies(queue, targets, missing);
+        if (mayBeUnderway && !missing.isEmpty()) {
+            awaitExpiry(queue);
+            removeCopies(queue, targets, missing);
+        }
+    }
+
+    private void removeCopies(ServerObject queue, List<ServerObject> expiryQueues, Set<Long> missing) {
+        String name = queue.call("getName").text();
         Set<Long> expired = ConcurrentHashMap.newKeySet();
         Object filter = classes.filterOf(message -> {
             if (message.call("getObjectProperty", "_AMQ_ORIG_MESSAGE_ID").value() instanceof Long id
@@ -203,22 +217,22 @@ final class EmbeddedStore implements ArtemisStore {
             }
             return false;
         });
-        localQueues(server)
-                .filter(target -> target.call("getAddress").text().equals(expiryAddress))
-                .forEach(target -> {
-                    load(target);
-                    target.call("deleteMatchingReferences", filter);
-                });
+        expiryQueues.forEach(target -> {
+            load(target);
+            target.call("deleteMatchingReferences", filter);
+        });
         missing.removeAll(expired);
     }
 
     /** An expiring message is in neither queue until its move is on disk. It counts as delivering, as one in a prepared transaction does. */
     private static void awaitExpiry(ServerObject queue) {
-        for (int polls = 0;
-                polls < EXPIRY_POLLS && queue.call("getDeliveringCount").as(Integer.class) > 0;
-                polls++) {
+        for (int polls = 0; polls < EXPIRY_POLLS && isDelivering(queue); polls++) {
             LockSupport.parkNanos(EXPIRY_POLL_INTERVAL.toNanos());
         }
+    }
+
+    private static boolean isDelivering(ServerObject queue) {
+        return queue.call("getDeliveringCount").as(Integer.class) > 0;
     }
 
     @Override

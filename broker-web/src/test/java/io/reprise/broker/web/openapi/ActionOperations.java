@@ -159,7 +159,7 @@ final class ActionOperations {
                         .failsWith(ErrorCode.MISSING_PARAMETER),
                 Description.of(
                                 "ConnectionResource.disconnect",
-                                "Closes an AMQP or MQTT connection. The client may reconnect.")
+                                "Closes an AMQP, MQTT or core connection. The client may reconnect.")
                         .accepts("Nothing", EMPTY)
                         .returns("MonitorMsgVpnConnection"),
                 Description.of(

@@ -370,11 +370,13 @@ final class ManagementOperations {
                         .object("MonitorMsgVpnTransaction"),
                 Description.of(
                                 "ConnectionResource.listeners",
-                                "Lists the open AMQP and MQTT ports, which all VPNs share.")
+                                "Lists the open AMQP, MQTT and core ports, which all VPNs share.")
                         .list("MonitorMsgVpnListener"),
-                Description.of("ConnectionResource.list", "Lists a VPN's AMQP and MQTT connections on this server.")
+                Description.of(
+                                "ConnectionResource.list",
+                                "Lists a VPN's AMQP, MQTT and core connections on this server.")
                         .list("MonitorMsgVpnConnection"),
-                Description.of("ConnectionResource.read", "An AMQP or MQTT connection.")
+                Description.of("ConnectionResource.read", "An AMQP, MQTT or core connection.")
                         .object("MonitorMsgVpnConnection"),
                 Description.of("RecentTrafficResource.ofVpn", "The last hour of a VPN's traffic.")
                         .returns("RecentTraffic"),

@@ -5,6 +5,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
@@ -50,11 +51,23 @@ record DefaultVpn(BrokerSpi broker) {
         return broker.administration(Broker.DEFAULT_VPN).vpn().settings().enabled();
     }
 
-    void setEnabled(boolean enabled) {
+    /** Keeps clients and expiry from taking a message that a move back has copied. */
+    void close() {
+        configure(false, false);
+    }
+
+    void reopen(boolean enable) {
+        configure(enable || isEnabled(), true);
+    }
+
+    private void configure(boolean enabled, boolean expireWhileDisabled) {
         AdministrationSpi administration = broker.administration(Broker.DEFAULT_VPN);
         VpnView view = administration.vpn();
-        if (view.settings().enabled() != enabled) {
-            administration.changeVpn(view.settings().with(VpnAttributes.ENABLED, enabled), view.version());
+        VpnSettings wanted = view.settings()
+                .with(VpnAttributes.ENABLED, enabled)
+                .with(VpnAttributes.EXPIRE_WHILE_DISABLED, expireWhileDisabled);
+        if (!wanted.equals(view.settings())) {
+            administration.changeVpn(wanted, view.version());
         }
     }
 

@@ -102,14 +102,14 @@ final class Drain implements ArtemisDrain {
     private void closeVpn(ArtemisStore store) {
         if (vpn.isEnabled()) {
             store.writeNote(DrainNote.of(store).withDisabledVpn(true).encode());
-            vpn.setEnabled(false);
         }
+        vpn.close();
     }
 
     private void reopenVpn(ArtemisStore store) {
         DrainNote note = DrainNote.of(store);
+        vpn.reopen(note.disabledVpn());
         if (note.disabledVpn()) {
-            vpn.setEnabled(true);
             store.writeNote(note.withDisabledVpn(false).encode());
         }
     }

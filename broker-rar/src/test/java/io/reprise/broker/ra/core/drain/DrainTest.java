@@ -11,6 +11,8 @@ import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.management.VpnAttributes;
+import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -88,6 +90,22 @@ class DrainTest {
 
         assertThat(inReprise()).containsExactly("a", "b", "c");
         assertThat(vpn.isEnabled()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void expiryIsSuspendedFromAMoveBackUntilTheNextMove(boolean enabled) {
+        run(Mode.FORWARD);
+        VpnSettings before = VpnSettings.DEFAULTS.with(VpnAttributes.ENABLED, enabled);
+        broker.administration().changeVpn(before, -1);
+
+        crashAt(3, Mode.BACK);
+        assertThat(broker.administration().vpn().settings().toMap())
+                .containsEntry("enabled", false)
+                .containsEntry("expireWhileDisabled", false);
+
+        run(Mode.FORWARD);
+        assertThat(broker.administration().vpn().settings()).isEqualTo(before);
     }
 
     @Test
