@@ -66,7 +66,7 @@ public final class DraftKeys {
         if (keys.duplicateId() != null) {
             draft.duplicateIds().accept(keys.duplicateId(), directory.vpn().settings());
         }
-        if (keys.schedule() != null) {
+        if (keys.schedule() != null && slot.alias() == null) {
             withdraw(keys.schedule());
             // A message that waits for live subscribers keeps its key there, whatever the endpoints do.
             if (slot.logged() && !DelayedSlots.isDelayed(slot)) {

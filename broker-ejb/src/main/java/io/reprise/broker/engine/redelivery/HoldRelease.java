@@ -147,8 +147,18 @@ public final class HoldRelease extends Operation {
                 slot.senderExpirationMillis(),
                 draft.nowMillis());
         Alias alias = new Alias(slot.rootMsgId(), false, endpoint.id(), endpoint.name(), null);
+        // Its sender can still replace or cancel a scheduled message.
+        MessageKeys keys = new MessageKeys(
+                slot.keys().group(),
+                null,
+                slot.keys().schedule(),
+                false,
+                slot.keys().lastValues());
         MessagePlacer.place(
-                slot.movedTo(placement, slot.senderExpirationMillis(), alias), draft.state(), core.directory(), draft);
+                slot.movedTo(placement, slot.senderExpirationMillis(), alias).withKeys(keys),
+                draft.state(),
+                core.directory(),
+                draft);
         draft.remove(ref, Effect.Removal.PURGED);
     }
 

@@ -14,12 +14,16 @@ import org.jspecify.annotations.Nullable;
 final class HoldRouting {
     private HoldRouting() {}
 
-    /** Returns null if the message goes to the endpoint. A scheduled one does: it has no place in the order. */
+    /**
+     * Returns null if the message goes to the endpoint. A scheduled one does, because it has no place in the order, except on a last-value
+     * queue: there an older held message would replace it.
+     */
     static @Nullable EndpointConfig holdingQueue(
             EndpointConfig endpoint, Message message, EndpointDirectory directory, Draft draft) {
         EndpointConfig holding = directory.holdingQueues().of(endpoint);
         return holding == null
-                        || message.deliveryTimeMillis() > draft.nowMillis()
+                        || (message.deliveryTimeMillis() > draft.nowMillis()
+                                && !endpoint.settings().isLastValueQueue())
                         || emptiedInto(holding.id(), directory, draft) != null
                 ? null
                 : holding;

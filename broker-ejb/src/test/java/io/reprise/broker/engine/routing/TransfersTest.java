@@ -22,6 +22,9 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.MessageState;
+import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
@@ -137,6 +140,20 @@ class TransfersTest {
 
         transfers.release(ORDERS);
         assertThat(texts(ORDERS)).containsExactly("fourth");
+    }
+
+    @Test
+    void aHeldValueDoesNotReplaceALaterScheduledOneWhichCanStillBeCancelled() {
+        createOrders(Map.of("maxMsgSpoolUsage", 0));
+        transfers.hold(ORDERS);
+        publish(order("older"));
+        publish(order("newer").deliveryTimeMillis(Long.MAX_VALUE / 2).property(KeyProperties.SCHEDULE_KEY, "k"));
+
+        transfers.release(ORDERS);
+        assertThat(messages(ORDERS).after(0, 10)).singleElement().returns(MessageState.DELAYED, MessageView::state);
+
+        publish(order("").property(KeyProperties.CANCEL_SCHEDULED, "k"));
+        assertThat(messages(ORDERS).count()).isZero();
     }
 
     @Test
