@@ -241,6 +241,8 @@ final class Audit implements Invariant {
             AuditedEndpoint endpoint = endpoints.get(ended.endpointId());
             endpoint.replay.ended(ended.failure()).forEach(message -> endpoint.remove(message, ledger.step()));
             endpoint.replay = null;
+        } else if (effect instanceof Effect.EpochOpened) {
+            endpoints.values().forEach(endpoint -> endpoint.releasing = false);
         } else if (effect instanceof Effect.EndpointDeleted deleted) {
             endpoints.remove(deleted.endpointId()).checkDeletion();
         } else if (effect instanceof Effect.Erased erased) {

@@ -145,6 +145,12 @@ final class AuditedCatalog {
         if (choices.uses("drains")) {
             add.accept(7, () -> TransferSteps.draw(choices));
         }
+        if (choices.uses("failures")) {
+            add.accept(1, () -> AuditedClientSteps.Return.drawUntilPaused(choices));
+        }
+        if (choices.uses("disabled VPN")) {
+            add.accept(1, () -> ExpireWhileDisabled.draw(choices));
+        }
         if (choices.uses("pauses")) {
             add.accept(3, () -> AuditedPauses.draw(choices));
         }

@@ -6,6 +6,7 @@ import io.reprise.broker.model.definition.Definitions;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.ArrayList;
 import java.util.List;
 
 /** What clients do in an audited trace. The configuration may make the broker refuse any of it, except the decision of a transaction. */
@@ -49,6 +50,20 @@ final class AuditedClientSteps {
                     choices.slot(), choices.pick(Outcome.FAIL, Outcome.FAIL, Outcome.RELEASE, Outcome.REJECT));
         }
 
+        /** Takes a new consumer into its first pause after failures, and then up to or past the end of that. */
+        static Step drawUntilPaused(RandomChoices choices) {
+            int slot = choices.slot();
+            Client.Kind kind = choices.pick(Client.Kind.PUSHED, Client.Kind.REMOTE);
+            List<Step> steps = new ArrayList<>(List.of(new Consume(
+                    new ConsumerSteps.Bind(slot, choices.endpoint(), kind, Selection.ALL, 1, choices.node(), false))));
+            for (int i = 0; i < FailRepeatedly.FIRST_PAUSED_ATTEMPT; i++) {
+                steps.add(new Return(slot, Outcome.FAIL));
+                steps.add(new ConsumerSteps.Credit(slot, 1));
+            }
+            steps.add(new TimeSteps.Advance(choices.pick(9, 10, 10), false));
+            return new Step.Series(steps);
+        }
+
         @Override
         public void apply(World world) {
             world.onClient(
@@ -56,6 +71,8 @@ final class AuditedClientSteps {
                     client -> world.audit.consumers.take(client, 1).forEach(open -> {
                         if (outcome == Outcome.REJECT) {
                             open.message().requested.add(RemovalCause.REJECTED);
+                        } else if (outcome == Outcome.FAIL) {
+                            open.failed();
                         }
                         client.settle(open.delivery(), outcome).await().orThrow();
                     }));
@@ -110,6 +127,7 @@ final class AuditedClientSteps {
             if (work != null && commit) {
                 work.decided(world.connect(0, false).commitPrepared(Transaction.xid(branch)));
             } else if (work != null) {
+                work.failed();
                 world.connect(0, false)
                         .rollbackPrepared(Transaction.xid(branch))
                         .orThrow();

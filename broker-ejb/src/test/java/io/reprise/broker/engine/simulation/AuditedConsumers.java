@@ -15,7 +15,15 @@ import java.util.Map;
 
 /** The consumers of an audited trace, with their unsettled deliveries. */
 final class AuditedConsumers {
-    record Unsettled(Client client, Delivery delivery, AuditedMessage message) {}
+    record Unsettled(Client client, Delivery delivery, AuditedMessage message, AuditedEndpoint endpoint) {
+        /** Notes until when the failure may pause its consumer. */
+        void failed() {
+            endpoint.pausedUntilMillis.merge(
+                    client.slot,
+                    client.binding.endpoint.ledger.nowMillis() + FailRepeatedly.pauseMillis(delivery.deliveryCount()),
+                    Math::max);
+        }
+    }
 
     private final Map<Client, AuditedEndpoint> endpoints = new HashMap<>();
     private final List<Unsettled> unsettled = new ArrayList<>();
@@ -36,7 +44,7 @@ final class AuditedConsumers {
         client.binding.close();
         world.clients.remove(client.slot);
         endpoints.remove(client);
-        take(client, Integer.MAX_VALUE);
+        take(client, Integer.MAX_VALUE).forEach(Unsettled::failed);
     }
 
     /** Returns a consumer's oldest deliveries, which the caller must settle. */
@@ -74,7 +82,7 @@ final class AuditedConsumers {
                         client,
                         message);
                 message.deliveries++;
-                unsettled.add(new Unsettled(client, delivery, message));
+                unsettled.add(new Unsettled(client, delivery, message, endpoints.get(client)));
             }
         }
     }
@@ -87,7 +95,6 @@ final class AuditedConsumers {
         if (!clients.isEmpty()
                 && clients.stream().allMatch(this::takesAnything)
                 && !world.audit.pauses.isPaused(endpoint)
-                && endpoint.messages.stream().allMatch(message -> FailRepeatedly.pauseMillis(message.deliveries) == 0)
                 && world.audit.branches.isEmpty()) {
             List<MessageView> listing = endpoint.on(world.monitor()).after(0, 1_000);
             Violation.check(
@@ -108,6 +115,7 @@ final class AuditedConsumers {
                 !client.binding.request.restricted() || client.binding.endpoint.kind() == EndpointKind.QUEUE;
         return client.credit > 0
                 && mayReadAllTopics
+                && !Progress.mayBePausedAfterFailure(client, endpoints.get(client).pausedUntilMillis)
                 && client.binding.request.selection() == Selection.ALL
                 && client.binding.flow.end().isEmpty()
                 && unsettled.stream().noneMatch(open -> open.client == client);

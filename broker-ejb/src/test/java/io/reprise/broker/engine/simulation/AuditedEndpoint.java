@@ -8,8 +8,10 @@ import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.management.VpnAdministration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class AuditedEndpoint {
     /** Includes the messages that a replay has set aside or holds back. */
     final Set<AuditedMessage> messages = new LinkedHashSet<>();
+
+    /** The latest end of each consumer's pause after a failure, by the slot in its name. */
+    final Map<Integer, Long> pausedUntilMillis = new HashMap<>();
 
     EndpointConfig config;
 
@@ -34,7 +39,7 @@ final class AuditedEndpoint {
     /** The last step in which it was above its quota with {@code discardOld}. */
     int overflowStep = -1;
 
-    /** Whether it is a holding queue whose release has begun. */
+    /** Whether it is a holding queue whose release has begun under the present owner. */
     boolean releasing;
 
     /** The last step in which it was not paused throughout. */
@@ -54,6 +59,11 @@ final class AuditedEndpoint {
     void remove(AuditedMessage message, int step) {
         messages.remove(message);
         message.leftStep = Math.min(message.leftStep, step);
+    }
+
+    /** Whether it is a holding queue that new messages skip. */
+    boolean isEmptiedByRelease() {
+        return releasing && messages.isEmpty();
     }
 
     /** Returns every message that it has had, in the order of arrival. */

@@ -8,8 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 /** A message of an audited trace, and where the configuration at the time of its send lets it go. */
 final class AuditedSend {
@@ -32,12 +30,18 @@ final class AuditedSend {
     /** The start of its encoding, which includes its unique number, as a dump shows it. */
     final String storedPrefix;
 
+    /** The messages of the transactions that were prepared and undecided when it was sent. */
+    private final List<AuditedSend> preparedEarlier;
+
     private AuditedSend(World world, Send send) {
         this.send = send;
         byte[] withoutBody = MessageCodec.encode(
                 send.message(world.ledger.nowMillis()).bytes(new byte[0]).build());
         storedPrefix = new String(withoutBody, 0, withoutBody.length - 2, StandardCharsets.ISO_8859_1);
         world.audit.erasures.sends.add(this);
+        preparedEarlier = world.audit.branches.values().stream()
+                .flatMap(work -> work.sends.stream())
+                .toList();
         deliveryTimeMillis = send.deliveryTimeMillis(world.ledger.nowMillis());
     }
 
@@ -47,15 +51,20 @@ final class AuditedSend {
             if (endpoint.matches(send)) {
                 EndpointConfig config = world.audit.endpoint(endpoint.name).orElseThrow().config;
                 sent.routes.put(config.id(), endpoint.settings);
-                if (send.delayMillis() == 0) {
-                    world.audit.holdingQueue(config).ifPresent(holding -> {
-                        sent.holds.put(config.id(), holding);
-                        sent.routes.put(holding.config.id(), holding.config.settings());
-                    });
+                if (send.delayMillis() == 0 || endpoint.settings.isLastValueQueue()) {
+                    world.audit
+                            .holdingQueue(config)
+                            .filter(holding -> !holding.isEmptiedByRelease())
+                            .ifPresent(holding -> sent.hold(config, holding));
                 }
             }
         }
         return sent;
+    }
+
+    private void hold(EndpointConfig endpoint, AuditedEndpoint holding) {
+        holds.put(endpoint.id(), holding);
+        routes.put(holding.config.id(), holding.config.settings());
     }
 
     static AuditedSend imported(World world, Send send, AuditedEndpoint endpoint) {
@@ -74,29 +83,25 @@ final class AuditedSend {
 
     /**
      * Checks that the endpoint got the confirmed message exactly if it matches, unless its settings let it be skipped. During a hold, its
-     * holding queue must get the message instead, until a release has emptied that.
+     * holding queue must get the message instead, until a release has emptied that. Only the settings of the queue that took the message
+     * at its send apply.
      */
     void checkArrival(EndpointConfig endpoint, MessageSlot slot) {
         AuditedEndpoint holding = holds.get(endpoint.id());
         boolean direct = slot.isPlacedOn(endpoint.id());
         boolean held = holding != null && slot.isPlacedOn(holding.config.id());
         Violation.check(
-                !direct || holding == null || (!held && holding.releasing && holding.messages.isEmpty()),
+                !direct || holding == null || (!held && holding.isEmptiedByRelease()),
                 "hold overtaken",
                 "%s on %s",
                 send,
                 endpoint.name());
-        List<EndpointSettings> settings = Stream.of(
-                        routes.get(endpoint.id()), holding == null ? null : routes.get(holding.config.id()))
-                .filter(Objects::nonNull)
-                .toList();
+        EndpointSettings admitting = routes.get(holding == null ? endpoint.id() : holding.config.id());
         boolean arrived = direct || held;
         Violation.check(
                 arrived
-                        ? settings.stream().anyMatch(this::isAllowed)
-                        : settings.isEmpty()
-                                || endpoint.isHoldingQueue()
-                                || !settings.stream().allMatch(AuditedSend::isRequired),
+                        ? admitting != null && isAllowed(admitting)
+                        : admitting == null || endpoint.isHoldingQueue() || !isRequired(admitting),
                 "routing",
                 "%s on %s: arrived=%s",
                 send,
@@ -104,9 +109,13 @@ final class AuditedSend {
                 arrived);
     }
 
-    /** A hold puts its messages behind the imported ones, and behind those of transactions that were prepared before it. */
+    /**
+     * A hold puts this message behind two kinds of message with a higher id: imported ones, and those that a transaction had already
+     * prepared for the endpoint itself. Both were sent earlier, so this one is the newer value.
+     */
     boolean wasHeldBehind(AuditedSend other, EndpointConfig endpoint) {
-        return holds.containsKey(endpoint.id()) && (other.imported || other.send.number() < send.number());
+        return holds.containsKey(endpoint.id())
+                && (other.imported || (preparedEarlier.contains(other) && !other.holds.containsKey(endpoint.id())));
     }
 
     private boolean isAllowed(EndpointSettings settings) {

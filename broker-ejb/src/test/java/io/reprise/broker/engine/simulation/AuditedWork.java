@@ -9,9 +9,9 @@ import java.util.Optional;
 /** A work unit of an audited trace. */
 final class AuditedWork {
     final WorkUnit unit = new WorkUnit();
+    final List<AuditedSend> sends;
 
     private final Audit audit;
-    private final List<AuditedSend> sends;
     private final List<AuditedConsumers.Unsettled> acknowledged;
 
     AuditedWork(World world, List<Send> sends, List<AuditedConsumers.Unsettled> acknowledged) {
@@ -27,9 +27,14 @@ final class AuditedWork {
     /** Runs a call that submits the unit. If the broker refuses it, the consumer fails its deliveries. */
     void attempt(Runnable call) {
         if (!unit.isEmpty() && !Refusals.OF_CLIENTS.attempt(call)) {
+            failed();
             acknowledged.forEach(
                     open -> open.client().settle(open.delivery(), Outcome.FAIL).await());
         }
+    }
+
+    void failed() {
+        acknowledged.forEach(AuditedConsumers.Unsettled::failed);
     }
 
     void committed(CommitOutcome.Stored stored) {

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.simulation;
 import io.reprise.broker.engine.commit.PartitionKey;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
+import java.util.Map;
 
 /** Checks that a waiting consumer receives every message for which it is eligible. */
 final class Progress implements Invariant {
@@ -63,17 +64,16 @@ final class Progress implements Invariant {
                         .anyMatch(other -> binding.waitsFor(other.binding));
         return endpoint.activeBindings().contains(binding)
                 && binding.remainingCapacity() > 0
-                && !mayBePausedAfterFailure(client)
+                && !mayBePausedAfterFailure(client, endpoint.pausedUntilMillis)
                 && !predecessorIsBusy
                 && !(endpoint.isExclusive() && endpoint.copies.stream().anyMatch(copy -> copy.inLockedSlot))
                 && !lastAttemptMayRunAlone(client);
     }
 
-    private static boolean mayBePausedAfterFailure(Client client) {
-        EndpointLedger endpoint = client.binding.endpoint;
+    static boolean mayBePausedAfterFailure(Client client, Map<Integer, Long> pausedUntilMillis) {
         return !(client instanceof PollingClient)
-                && endpoint.ledger.nowMillis()
-                        < endpoint.pausedUntilMillis.getOrDefault(client.binding.request.slot(), 0L);
+                && client.binding.endpoint.ledger.nowMillis()
+                        < pausedUntilMillis.getOrDefault(client.binding.request.slot(), 0L);
     }
 
     private static boolean lastAttemptMayRunAlone(Client client) {

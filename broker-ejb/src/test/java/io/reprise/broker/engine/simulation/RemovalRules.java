@@ -57,7 +57,10 @@ record RemovalRules(EntryHead commit, EndpointDirectory directory, long nowMilli
                         && (message.deletable || moved(message).findAny().isPresent());
             case DELIVERY_LIMIT -> settings.maxRedelivery() > 0 && message.deliveries >= settings.maxRedelivery();
             case EXPIRED ->
-                settings.respectTtlEnabled() && message.expiresMillis != 0 && message.expiresMillis <= nowMillis;
+                settings.respectTtlEnabled()
+                        && ExpireWhileDisabled.mayExpire(directory.vpn().settings())
+                        && message.expiresMillis != 0
+                        && message.expiresMillis <= nowMillis;
             case AGE_LIMIT ->
                 !settings.maxMsgAge().isZero()
                         && !message.isCopy()
