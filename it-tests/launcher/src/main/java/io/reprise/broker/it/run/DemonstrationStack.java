@@ -213,6 +213,8 @@ final class DemonstrationStack {
                 .withData(options.data().resolve(folder + "-data"), transactionNodeId)
                 .withJavaOptions(options.serverOptions())
                 .withDatabase(access.url(), access.user(), access.password())
+                // Any free port, because two nodes cannot both have 8443.
+                .withProperty("jboss.https.port", "0")
                 .withUser(ADMIN);
     }
 
