@@ -155,7 +155,10 @@ test("a message that the only consumer's selector skips needs attention", async 
 
   await ui.signIn("monitor", "queues/exports/consumers");
   await ui.sees("1 message waits, and no active consumer's selector matches.");
+  await expect(ui.main.locator(".heading .badge")).toHaveText("No selector match");
   await expect(ui.card("Bound consumers")).toContainText("Selector: JMSCorrelationID IS NULL");
   await ui.inspect("selector-matches-nothing");
+  await ui.open("overview");
+  await expect(attention(ui, "exports")).toContainText(/No selector match.*no active consumer's selector matches/);
   await act("queues/exports/deleteMsgs");
 });

@@ -12,10 +12,10 @@ import picocli.CommandLine.Command;
 @Command(
         name = "status",
         description =
-                "Show health, versions, the format level, totals, queues in trouble and the active alarms of all VPNs. Exits with 4 if the broker or the VPN is not ready.")
+                "Show health, versions, the format level, totals, endpoints in trouble and the active alarms of all VPNs. Exits with 4 if the broker or the VPN is not ready.")
 record StatusCommand(Session session) implements Callable<Integer> {
 
-    private static final int MAX_QUEUES = 100;
+    private static final int MAX_ENDPOINTS = 100;
     private static final List<String> SEVERITIES = List.of("critical", "warning", "info");
 
     @Override
@@ -32,7 +32,8 @@ record StatusCommand(Session session) implements Callable<Integer> {
             fields.put("nodes", NodeVersions.read(session).nodes());
             fields.put("alarms", alarms());
             fields.put("vpn", session.semp().monitor(""));
-            fields.put("queues", session.semp().list("/queues", "condition!=ok", MAX_QUEUES));
+            fields.put("queues", session.semp().list("/queues", "condition!=ok", MAX_ENDPOINTS));
+            fields.put("topicEndpoints", session.semp().list("/topicEndpoints", "condition!=ok", MAX_ENDPOINTS));
             if (ready) {
                 DatabaseTimes.measure(session.http()).ifPresent(times -> fields.put("databaseLatency", times.fields()));
             }
@@ -86,11 +87,8 @@ record StatusCommand(Session session) implements Callable<Integer> {
                     .column("REPLAYS", "runningReplays")
                     .append(List.of(Fields.child(status, "vpn")), terminal);
         }
-        new Table()
-                .column("QUEUE", "queueName")
-                .column("CONDITION", "condition")
-                .column("NOTE", "conditionReason")
-                .append(Fields.rows(status, "queues"), terminal);
+        conditions("QUEUE", "queueName").append(Fields.rows(status, "queues"), terminal);
+        conditions("TOPIC ENDPOINT", "topicEndpointName").append(Fields.rows(status, "topicEndpoints"), terminal);
         for (JsonObject alarm : Fields.rows(status, "alarms")) {
             terminal.line("");
             new Table()
@@ -106,6 +104,13 @@ record StatusCommand(Session session) implements Callable<Integer> {
                     .describe(alarm, terminal);
         }
         describeAcceptors(Fields.text(status, "artemisAcceptors"), terminal);
+    }
+
+    private static Table conditions(String heading, String nameField) {
+        return new Table()
+                .column(heading, nameField)
+                .column("CONDITION", "condition")
+                .column("NOTE", "conditionReason");
     }
 
     private static void describeAcceptors(String addresses, Terminal terminal) {

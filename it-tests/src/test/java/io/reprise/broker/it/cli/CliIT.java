@@ -439,6 +439,36 @@ class CliIT {
     }
 
     @Test
+    void statusNamesASelectorThatMatchesNothing() {
+        cli.run("queue create picky").ok();
+        cli.run("publish -q picky x").ok();
+
+        try (JMSContext amqp = new JmsConnectionFactory("admin", SuiteUsers.password("admin"), Listeners.uri("amqp"))
+                .createContext()) {
+            amqp.createConsumer(amqp.createQueue("picky"), "region = 'eu'");
+
+            eventually(() -> assertThat(cli.run("status").out())
+                    .containsPattern("picky +no-selector-match .*no active consumer's selector matches"));
+            assertThat(cli.run("queue show picky").ok()).containsPattern("Condition: +no-selector-match");
+        }
+        cli.run("queue delete --yes picky").ok();
+    }
+
+    @Test
+    void statusListsADurableSubscriptionInTrouble() {
+        try (JMSContext amqp = new JmsConnectionFactory("admin", SuiteUsers.password("admin"), Listeners.uri("amqp"))
+                .createContext()) {
+            amqp.setClientID("absent");
+            amqp.createDurableConsumer(amqp.createTopic("status/unread"), "unread")
+                    .close();
+            amqp.createProducer().send(amqp.createTopic("status/unread"), "x");
+
+            eventually(() -> assertThat(cli.run("status").out()).containsPattern("unread\\S* +no-consumer "));
+            amqp.unsubscribe("unread");
+        }
+    }
+
+    @Test
     void rawOutputHasTheExactBytes() {
         byte[] binary = {0, -1, 10, 13};
         cli.run("queue create raw").ok();
