@@ -15,6 +15,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
+import jakarta.jms.Queue;
 import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
 import java.lang.management.ManagementFactory;
@@ -159,11 +160,22 @@ class DeliveryScalingTest extends EmbeddedFixture {
     private double bytesPerFailure(String kind, UnaryOperator<EndpointSettings> change) throws JMSException {
         useQueue(change);
         sendAndFail(6_000);
-        long before = heapBytes();
+        long before = heapBytesAfterFailures();
         sendAndFail(6_000);
-        report("B per " + kind + " message, 6000", (heapBytes() - before) / 6_000.0);
+        report("B per " + kind + " message, 6000", (heapBytesAfterFailures() - before) / 6_000.0);
         sendAndFail(54_000);
-        return report("B per " + kind + " message, 60000", (heapBytes() - before) / 60_000.0);
+        return report("B per " + kind + " message, 60000", (heapBytesAfterFailures() - before) / 60_000.0);
+    }
+
+    /** The broker drops the tokens of failed deliveries after a collection: in a background task, or at once with the next delivery. */
+    private long heapBytesAfterFailures() throws JMSException {
+        heapBytes();
+        try (Session session = session(Session.AUTO_ACKNOWLEDGE)) {
+            Queue other = session.createTemporaryQueue();
+            session.createProducer(other).send(session.createMessage());
+            assertThat(session.createConsumer(other).receive(TIMEOUT_MILLIS)).isNotNull();
+        }
+        return heapBytes();
     }
 
     private void sendAndFail(int count) throws JMSException {
