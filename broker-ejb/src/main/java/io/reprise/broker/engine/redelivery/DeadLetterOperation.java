@@ -43,9 +43,13 @@ final class DeadLetterOperation extends Operation {
         return 64 + Draft.moveBytes(messages) + failureBytes;
     }
 
-    /** Withholds exhausted or expired messages. Those chosen by overflow or an administrator are offered again. */
+    /**
+     * Withholds exhausted or expired messages, which a consumer would only find and refuse again. Those chosen by overflow or an
+     * administrator are offered again.
+     */
     private void holdOrRestoreUnmoved() {
-        if (reason == DeathReason.REDELIVERY || (reason == DeathReason.TTL && !isExpirySuspended())) {
+        if (reason == DeathReason.REDELIVERY
+                || (reason == DeathReason.TTL && source.config().settings().respectTtlEnabled())) {
             deadLetters.hold(source, unmoved, reason);
         } else {
             source.reservations()
