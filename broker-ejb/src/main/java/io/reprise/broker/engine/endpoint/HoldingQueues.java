@@ -22,8 +22,8 @@ public final class HoldingQueues {
         releasing.put(holding.id(), endpoint.id());
     }
 
-    public boolean isAnyReleasing() {
-        return !releasing.isEmpty();
+    public boolean isEmpty() {
+        return byName.isEmpty();
     }
 
     /** Returns the id of the endpoint to which a queue is being released, or null. */

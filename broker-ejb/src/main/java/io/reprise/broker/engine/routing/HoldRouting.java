@@ -7,7 +7,6 @@ import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.redelivery.HoldRelease;
 import io.reprise.broker.engine.state.EndpointState;
-import io.reprise.broker.model.message.Message;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a new message waits on its endpoint's holding queue (docs/design/DRAIN.md). Used only by the committer thread. */
@@ -19,30 +18,44 @@ final class HoldRouting {
      * queue: there an older held message would replace it.
      */
     static @Nullable EndpointConfig holdingQueue(
-            EndpointConfig endpoint, Message message, EndpointDirectory directory, Draft draft) {
+            EndpointConfig endpoint, long deliveryTimeMillis, EndpointDirectory directory, Draft draft) {
         EndpointConfig holding = directory.holdingQueues().of(endpoint);
         return holding == null
-                        || (message.deliveryTimeMillis() > draft.nowMillis()
+                        || (deliveryTimeMillis > draft.nowMillis()
                                 && !endpoint.settings().isLastValueQueue())
                         || emptiedInto(holding.id(), directory, draft) != null
                 ? null
                 : holding;
     }
 
-    /** Lets a message that was prepared during a hold skip the emptied queue. Otherwise overlapping transactions would keep refilling it. */
-    static MessageSlot skipEmptied(MessageSlot slot, EndpointDirectory directory, Draft draft) {
-        if (!directory.holdingQueues().isAnyReleasing()) {
+    /**
+     * Applies the holds as they are at a message's commit, which for a prepared message is later than its routing. The message joins a
+     * holding queue so that it overtakes nothing. It skips an emptied one, which overlapping transactions would otherwise keep refilling.
+     */
+    static MessageSlot atCommit(MessageSlot slot, EndpointDirectory directory, Draft draft) {
+        if (directory.holdingQueues().isEmpty()) {
             return slot;
         }
         return slot.withPlacements(slot.placements().stream()
                 .map(placement -> {
-                    EndpointConfig endpoint = emptiedInto(placement.endpointId(), directory, draft);
-                    return endpoint == null || HoldRelease.needsContent(endpoint)
+                    EndpointConfig target = otherTarget(slot, placement.endpointId(), directory, draft);
+                    return target == null
                             ? placement
                             : AdmissionCheck.placement(
-                                    endpoint, 0, slot.priority(), slot.senderExpirationMillis(), draft.nowMillis());
+                                    target, 0, slot.priority(), slot.senderExpirationMillis(), draft.nowMillis());
                 })
                 .toList());
+    }
+
+    /** Returns null if the message stays where it was routed. */
+    private static @Nullable EndpointConfig otherTarget(
+            MessageSlot slot, long routedId, EndpointDirectory directory, Draft draft) {
+        EndpointConfig released = emptiedInto(routedId, directory, draft);
+        if (released != null) {
+            return HoldRelease.needsContent(released) ? null : released;
+        }
+        EndpointConfig routed = directory.byId(routedId);
+        return routed == null ? null : holdingQueue(routed, slot.deliveryTimeMillis(), directory, draft);
     }
 
     /** Returns the endpoint to which all the messages of a holding queue have been released; otherwise null. */

@@ -300,7 +300,8 @@ final class PublishPlanner {
         if (!encoded.message().deliveryMode().isGuaranteed() && !endpoint.acceptsDirect()) {
             return null;
         }
-        EndpointConfig holding = HoldRouting.holdingQueue(endpoint, encoded.message(), directory, draft);
+        EndpointConfig holding =
+                HoldRouting.holdingQueue(endpoint, encoded.message().deliveryTimeMillis(), directory, draft);
         if (holding != null) {
             return place(holding.id(), encoded, expirationMillis, draft, totals, placements, lastValues);
         }

@@ -213,6 +213,23 @@ class TransfersTest {
     }
 
     @Test
+    void aMessageThatWasPreparedBeforeAHoldArrivesInTheOrderOfItsCommit() {
+        createOrders(Map.of());
+        BranchId branch = BranchId.parse("1:01:01");
+        broker.vpn()
+                .prepare(branch, WorkUnit.publishing(order("prepared").build()))
+                .orThrow();
+        transfers.hold(ORDERS);
+        publish(order("held"));
+
+        broker.vpn().commitPrepared(branch).orThrow();
+
+        assertThat(texts(ORDERS)).isEmpty();
+        transfers.release(ORDERS);
+        assertThat(texts(ORDERS)).containsExactly("held", "prepared");
+    }
+
+    @Test
     void deletingAnEndpointDeletesItsHoldingQueue() {
         createOrders(Map.of());
         transfers.hold(ORDERS);

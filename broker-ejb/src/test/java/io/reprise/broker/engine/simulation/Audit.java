@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,8 +52,10 @@ final class Audit implements Invariant {
     private final Map<BranchId, List<MessageSlot>> reserved = new HashMap<>();
     private List<Object> configurationRows = List.of();
     private EndpointDirectory directory = new EndpointDirectory();
+    private LongSupplier latestEpoch = () -> 0;
+    private long epoch;
 
-    private record Commit(byte[] head, List<Object> configurationRows, long timeMillis) {}
+    private record Commit(long epoch, byte[] head, List<Object> configurationRows, long timeMillis) {}
 
     Audit(Ledger ledger) {
         this.ledger = ledger;
@@ -61,8 +64,9 @@ final class Audit implements Invariant {
     /** Starts reading the commits of a VPN that has no messages yet. */
     void watch(InMemoryVpnStore store) {
         configure(store.configuration(Object.class));
-        store.onAppend(
-                entry -> unread.add(new Commit(entry.head(), store.configuration(Object.class), ledger.nowMillis())));
+        latestEpoch = store::latestEpoch;
+        store.onAppend(entry -> unread.add(
+                new Commit(entry.epoch(), entry.head(), store.configuration(Object.class), ledger.nowMillis())));
     }
 
     Collection<AuditedEndpoint> endpoints() {
@@ -125,6 +129,7 @@ final class Audit implements Invariant {
     void catchUp() {
         noteOverflows();
         for (Commit commit = unread.poll(); commit != null; commit = unread.poll()) {
+            noteEpoch(commit.epoch);
             configure(commit.configurationRows);
             EntryHead head = EntryCodec.decode(commit.head);
             for (MessageSlot slot : head.messages()) {
@@ -135,6 +140,15 @@ final class Audit implements Invariant {
             remove(new RemovalRules(head, directory, commit.timeMillis, ledger.step()));
             head.effects().forEach(this::apply);
             noteOverflows();
+        }
+        noteEpoch(latestEpoch.getAsLong());
+    }
+
+    /** A new owner does not know that a release had begun. */
+    private void noteEpoch(long seen) {
+        if (seen > epoch) {
+            epoch = seen;
+            endpoints.values().forEach(endpoint -> endpoint.releasing = false);
         }
     }
 
@@ -190,6 +204,12 @@ final class Audit implements Invariant {
     }
 
     private void publish(AuditedSend sent, MessageSlot slot, long nowMillis) {
+        for (AuditedEndpoint endpoint : endpoints.values()) {
+            EndpointConfig holding = directory.holdingQueues().of(endpoint.config);
+            if (holding != null) {
+                sent.holdAtCommit(endpoint.config, endpoints.get(holding.id()), nowMillis);
+            }
+        }
         endpoints.values().forEach(endpoint -> sent.checkArrival(endpoint.config, slot));
         if (slot.logged()) {
             logged.put(slot.msgId(), slot);
@@ -241,8 +261,6 @@ final class Audit implements Invariant {
             AuditedEndpoint endpoint = endpoints.get(ended.endpointId());
             endpoint.replay.ended(ended.failure()).forEach(message -> endpoint.remove(message, ledger.step()));
             endpoint.replay = null;
-        } else if (effect instanceof Effect.EpochOpened) {
-            endpoints.values().forEach(endpoint -> endpoint.releasing = false);
         } else if (effect instanceof Effect.EndpointDeleted deleted) {
             endpoints.remove(deleted.endpointId()).checkDeletion();
         } else if (effect instanceof Effect.Erased erased) {

@@ -6,7 +6,6 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.message.MessageCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /** A message of an audited trace, and where the configuration at the time of its send lets it go. */
@@ -30,18 +29,12 @@ final class AuditedSend {
     /** The start of its encoding, which includes its unique number, as a dump shows it. */
     final String storedPrefix;
 
-    /** The messages of the transactions that were prepared and undecided when it was sent. */
-    private final List<AuditedSend> preparedEarlier;
-
     private AuditedSend(World world, Send send) {
         this.send = send;
         byte[] withoutBody = MessageCodec.encode(
                 send.message(world.ledger.nowMillis()).bytes(new byte[0]).build());
         storedPrefix = new String(withoutBody, 0, withoutBody.length - 2, StandardCharsets.ISO_8859_1);
         world.audit.erasures.sends.add(this);
-        preparedEarlier = world.audit.branches.values().stream()
-                .flatMap(work -> work.sends.stream())
-                .toList();
         deliveryTimeMillis = send.deliveryTimeMillis(world.ledger.nowMillis());
     }
 
@@ -65,6 +58,16 @@ final class AuditedSend {
     private void hold(EndpointConfig endpoint, AuditedEndpoint holding) {
         holds.put(endpoint.id(), holding);
         routes.put(holding.config.id(), holding.config.settings());
+    }
+
+    /** A hold also takes a message that the endpoint itself had admitted to a transaction. */
+    void holdAtCommit(EndpointConfig endpoint, AuditedEndpoint holding, long nowMillis) {
+        if (routes.containsKey(endpoint.id())
+                && !holding.isEmptiedByRelease()
+                && (deliveryTimeMillis <= nowMillis || endpoint.settings().isLastValueQueue())
+                && holds.putIfAbsent(endpoint.id(), holding) == null) {
+            routes.put(holding.config.id(), routes.get(endpoint.id()));
+        }
     }
 
     static AuditedSend imported(World world, Send send, AuditedEndpoint endpoint) {
@@ -109,13 +112,9 @@ final class AuditedSend {
                 arrived);
     }
 
-    /**
-     * A hold puts this message behind two kinds of message with a higher id: imported ones, and those that a transaction had already
-     * prepared for the endpoint itself. Both were sent earlier, so this one is the newer value.
-     */
+    /** A hold puts its messages behind the imported ones, which have higher ids. */
     boolean wasHeldBehind(AuditedSend other, EndpointConfig endpoint) {
-        return holds.containsKey(endpoint.id())
-                && (other.imported || (preparedEarlier.contains(other) && !other.holds.containsKey(endpoint.id())));
+        return holds.containsKey(endpoint.id()) && other.imported;
     }
 
     private boolean isAllowed(EndpointSettings settings) {

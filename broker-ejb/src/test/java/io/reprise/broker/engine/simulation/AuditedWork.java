@@ -9,9 +9,9 @@ import java.util.Optional;
 /** A work unit of an audited trace. */
 final class AuditedWork {
     final WorkUnit unit = new WorkUnit();
-    final List<AuditedSend> sends;
 
     private final Audit audit;
+    private final List<AuditedSend> sends;
     private final List<AuditedConsumers.Unsettled> acknowledged;
 
     AuditedWork(World world, List<Send> sends, List<AuditedConsumers.Unsettled> acknowledged) {

@@ -122,6 +122,13 @@ public final class InMemoryVpnStore implements VpnStore {
         }
     }
 
+    /** Returns the epoch of the present owner, which may be a later one. */
+    public long latestEpoch() {
+        synchronized (rows) {
+            return rows.epoch;
+        }
+    }
+
     /** Makes the next call of the given kind fail. */
     public void failNext(Call call, Fault fault) {
         synchronized (rows) {
