@@ -10,6 +10,8 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.BodyUpload;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.model.spi.transfer.ImportedMessage;
 import io.reprise.broker.model.spi.transfer.Transfers;
@@ -147,9 +149,12 @@ final class TransferSteps {
 
         private void submit(World world, AuditedEndpoint endpoint, CommitTicket ticket) {
             long nowMillis = world.ledger.nowMillis();
+            VpnSpi vpn = world.deployment.spi(1).vpn(Broker.DEFAULT_VPN);
             List<ImportedMessage> messages = batch(world, endpoint).stream()
                     .map(send -> new ImportedMessage(
-                            send.build(nowMillis),
+                            BodyUpload.complete(vpn, WorkUnit.publishing(send.build(nowMillis)))
+                                    .publishes()
+                                    .get(0),
                             send.ttlMillis() == 0 ? 0 : nowMillis + send.ttlMillis(),
                             queueOf(send)
                                     .filter(queue -> !queue.equals(name))

@@ -28,6 +28,7 @@ public interface Transfers {
      * Adds all the messages to the end of one endpoint, or none. They were routed before, so they pass no selector, divert or duplicate
      * detection, and reach neither live subscribers nor the replay log. A full endpoint refuses them, whatever its overflow policy.
      *
+     * @param messages their large bodies must have been uploaded, because a link carries only a reference
      * @param ticket finds the outcome after any failure
      */
     @SinceLevel(2)
