@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,6 +94,7 @@ public record EndpointSteps(ConfigurationDraft draft) {
 
     private EndpointConfig put(EndpointConfig after) {
         draft.put(after);
+        new HoldSteps(draft).follow(after);
         return after;
     }
 
@@ -130,7 +132,9 @@ public record EndpointSteps(ConfigurationDraft draft) {
     EndpointConfig change(EndpointConfig before, EndpointSettings settings, SettingSources sources) {
         EndpointKind kind = before.kind();
         rejectTypeChangeDuringReplay(before, settings, draft.endpointState(before));
-        rejectLastValueQueueWithBacklog(before, settings, draft.endpointState(before));
+        if (settings.isLastValueQueue() && !before.settings().isLastValueQueue()) {
+            rejectLastValueQueueWithBacklog(before);
+        }
         PartitionedQueues.rejectChangeWithMessages(before, settings, draft.endpointState(before));
         draft.deferCheck(() -> DeadMessageQueues.check(this::queue, kind, before.name(), before.settings(), settings));
         return put(before.withSettings(settings).withSources(sources));
@@ -151,18 +155,19 @@ public record EndpointSteps(ConfigurationDraft draft) {
     }
 
     /** A last-value queue holds one message. A queue with several cannot become one: the broker does not choose which to keep. */
-    private static void rejectLastValueQueueWithBacklog(
-            EndpointConfig before, EndpointSettings after, @Nullable EndpointState state) {
-        boolean becomesLastValueQueue =
-                after.isLastValueQueue() && !before.settings().isLastValueQueue();
-        if (becomesLastValueQueue && state != null && state.messages() + state.reservedMessages() > 1) {
+    private void rejectLastValueQueueWithBacklog(EndpointConfig queue) {
+        List<EndpointState> contents = withHoldingQueue(queue).stream()
+                .flatMap(each -> Stream.ofNullable(draft.endpointState(each)))
+                .toList();
+        long messages = contents.stream().mapToLong(EndpointState::messages).sum();
+        long prepared =
+                contents.stream().mapToLong(EndpointState::reservedMessages).sum();
+        if (messages + prepared > 1) {
             throw BrokerException.refused(
                     ErrorCode.NOT_ALLOWED,
-                    before.label() + " to become a last-value queue",
-                    state.messages() + " messages on it"
-                            + (state.reservedMessages() == 0
-                                    ? ""
-                                    : ", and " + state.reservedMessages() + " in prepared transactions"),
+                    queue.label() + " to become a last-value queue",
+                    messages + " messages on it" + (contents.size() == 1 ? "" : " and its holding queue")
+                            + (prepared == 0 ? "" : ", and " + prepared + " in prepared transactions"),
                     "at most 1: purge it first");
         }
     }
@@ -173,9 +178,9 @@ public record EndpointSteps(ConfigurationDraft draft) {
         withHoldingQueue(requireAtVersion(kind, name, expectedVersion)).forEach(draft::remove);
     }
 
-    /** Returns what deleting an endpoint deletes. Its held messages are its own, and could otherwise never be released. */
+    /** Returns the queues that have an endpoint's messages. They are deleted together, or the held ones could never be released. */
     List<EndpointConfig> withHoldingQueue(EndpointConfig endpoint) {
-        EndpointConfig holding = draft.directory().holdingQueues().of(endpoint);
+        EndpointConfig holding = new HoldSteps(draft).holdingQueue(endpoint);
         return holding == null ? List.of(endpoint) : List.of(endpoint, holding);
     }
 

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.change.ConfigurationDraft;
 import io.reprise.broker.engine.change.EndpointSteps;
+import io.reprise.broker.engine.change.HoldSteps;
 import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
@@ -12,11 +13,7 @@ import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.store.StoreUnavailableException;
-import io.reprise.broker.model.endpoint.EndpointAttribute;
-import io.reprise.broker.model.endpoint.EndpointAttributes;
-import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.Idempotent;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.CommitTicket;
@@ -31,14 +28,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Imports, exports and holds for a move between brokers. Stateless and thread-safe. */
 public record EngineTransfers(CallScope scope) implements Transfers {
-    /** What a holding queue copies from its endpoint, so that senders meet the same limits. */
-    private static final List<EndpointAttribute<?>> LIMITS = List.of(
-            EndpointAttributes.INGRESS_ENABLED,
-            EndpointAttributes.MAX_SPOOL_USAGE,
-            EndpointAttributes.MAX_SPOOL_BYTES,
-            EndpointAttributes.MAX_MSG_SIZE,
-            EndpointAttributes.REJECT_MSG_TO_SENDER);
-
     private VpnCore core() {
         VpnCore core = scope.core();
         core.formatLevel().require(FormatLevel.TWO, "Moving messages from or to Artemis");
@@ -73,13 +62,10 @@ public record EngineTransfers(CallScope scope) implements Transfers {
 
     @Override
     public void adoptSubscription(String name, TopicFilter topic, String selector) {
-        create(name, AdoptedSubscriptions.settings(selector), List.of(topic));
-    }
-
-    private void create(String name, EndpointSettings settings, List<TopicFilter> topics) {
+        EndpointSettings settings = AdoptedSubscriptions.settings(selector);
         EndpointSteps.requireValid(settings.kind(), name, settings);
         Idempotent.create(() -> ConfigurationDraft.commit(
-                core(), draft -> new EndpointSteps(draft).create(settings.kind(), name, settings, topics)));
+                core(), draft -> new EndpointSteps(draft).create(settings.kind(), name, settings, List.of(topic))));
     }
 
     @Override
@@ -108,23 +94,7 @@ public record EngineTransfers(CallScope scope) implements Transfers {
 
     @Override
     public void hold(EndpointKey endpoint) {
-        EndpointSettings settings = EndpointSettings.defaults(EndpointKind.QUEUE)
-                .with(EndpointAttributes.EGRESS_ENABLED, false)
-                .with(EndpointAttributes.RESPECT_TTL_ENABLED, false)
-                .with(EndpointAttributes.PERMISSION, Permission.NO_ACCESS);
-        EndpointConfig existing = core().directory().byName(endpoint.kind(), endpoint.name());
-        for (EndpointAttribute<?> limit : LIMITS) {
-            settings = copy(
-                    limit,
-                    existing == null ? EndpointSettings.standard(endpoint.kind()) : existing.settings(),
-                    settings);
-        }
-        create(endpoint.holdingQueue(), settings, List.of());
-    }
-
-    private static <T> EndpointSettings copy(
-            EndpointAttribute<T> attribute, EndpointSettings from, EndpointSettings to) {
-        return to.with(attribute, from.get(attribute));
+        Idempotent.create(() -> ConfigurationDraft.commit(core(), draft -> new HoldSteps(draft).hold(endpoint)));
     }
 
     @Override

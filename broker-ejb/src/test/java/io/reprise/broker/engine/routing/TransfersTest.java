@@ -49,6 +49,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class TransfersTest {
     private static final EndpointKey ORDERS = new EndpointKey(EndpointKind.QUEUE, "orders");
@@ -227,6 +229,73 @@ class TransfersTest {
         assertThat(texts(ORDERS)).isEmpty();
         transfers.release(ORDERS);
         assertThat(texts(ORDERS)).containsExactly("held", "prepared");
+    }
+
+    @ParameterizedTest
+    @MethodSource("limits")
+    void aLimitThatChangesDuringAHoldAppliesAtOnce(Map<String, ?> limit) {
+        createOrders(Map.of());
+        transfers.hold(ORDERS);
+        publish(order("a"));
+        MessageBuilder large = order("b".repeat(3_000)).priority(0);
+
+        changeOrders(limit);
+        assertThatThrownBy(() -> publish(large)).hasMessageContaining("orders' refused");
+
+        changeOrders(Map.of());
+        publish(large);
+        transfers.release(ORDERS);
+        assertThat(texts(ORDERS)).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @MethodSource("limits")
+    void aHoldGetsTheLimitsOfAnEndpointThatIsCreatedLater(Map<String, ?> limit) {
+        transfers.hold(ORDERS);
+        createOrders(limit);
+        broker.reopen("default");
+
+        assertThatThrownBy(() -> publish(order("b".repeat(3_000)).priority(0))).hasMessageContaining("orders' refused");
+    }
+
+    static Stream<Map<String, ?>> limits() {
+        return Stream.of(
+                Map.of("ingressEnabled", false, "rejectMsgToSenderOnDiscardBehavior", "always"),
+                Map.of("maxMsgSize", 2_000),
+                Map.of("maxMsgSpoolBytes", 2_000),
+                Map.of("rejectLowPriorityMsgEnabled", true, "rejectLowPriorityMsgLimit", 0));
+    }
+
+    @Test
+    void aHeldQueueThatStopsBeingALastValueQueueKeepsEveryLaterMessage() {
+        createOrders(Map.of("maxMsgSpoolUsage", 0));
+        transfers.hold(ORDERS);
+        changeOrders(Map.of());
+
+        publish(order("a"));
+        publish(order("b"));
+        transfers.release(ORDERS);
+
+        assertThat(texts(ORDERS)).containsExactly("a", "b");
+    }
+
+    @Test
+    void aQueueWithHeldMessagesCannotBecomeALastValueQueue() {
+        createOrders(Map.of());
+        publish(order("a"));
+        transfers.hold(ORDERS);
+        publish(order("b"));
+
+        assertThatThrownBy(() -> changeOrders(Map.of("maxMsgSpoolUsage", 0))).hasMessageContaining("2 messages");
+    }
+
+    private void changeOrders(Map<String, ?> attributes) {
+        broker.administration()
+                .changeEndpoint(
+                        ORDERS.kind(),
+                        "orders",
+                        EndpointSettings.standard(ORDERS.kind()).with(attributes),
+                        -1);
     }
 
     @Test

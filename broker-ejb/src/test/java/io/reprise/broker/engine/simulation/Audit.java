@@ -207,7 +207,7 @@ final class Audit implements Invariant {
         for (AuditedEndpoint endpoint : endpoints.values()) {
             EndpointConfig holding = directory.holdingQueues().of(endpoint.config);
             if (holding != null) {
-                sent.holdAtCommit(endpoint.config, endpoints.get(holding.id()), nowMillis);
+                sent.applyHold(endpoint.config, endpoints.get(holding.id()), nowMillis);
             }
         }
         endpoints.values().forEach(endpoint -> sent.checkArrival(endpoint.config, slot));

@@ -44,24 +44,16 @@ final class AuditedSend {
             if (endpoint.matches(send)) {
                 EndpointConfig config = world.audit.endpoint(endpoint.name).orElseThrow().config;
                 sent.routes.put(config.id(), endpoint.settings);
-                if (send.delayMillis() == 0 || endpoint.settings.isLastValueQueue()) {
-                    world.audit
-                            .holdingQueue(config)
-                            .filter(holding -> !holding.isEmptiedByRelease())
-                            .ifPresent(holding -> sent.hold(config, holding));
-                }
+                world.audit
+                        .holdingQueue(config)
+                        .ifPresent(holding -> sent.applyHold(config, holding, world.ledger.nowMillis()));
             }
         }
         return sent;
     }
 
-    private void hold(EndpointConfig endpoint, AuditedEndpoint holding) {
-        holds.put(endpoint.id(), holding);
-        routes.put(holding.config.id(), holding.config.settings());
-    }
-
-    /** A hold also takes a message that the endpoint itself had admitted to a transaction. */
-    void holdAtCommit(EndpointConfig endpoint, AuditedEndpoint holding, long nowMillis) {
+    /** A hold applies at the send, and again at the commit of its transaction. */
+    void applyHold(EndpointConfig endpoint, AuditedEndpoint holding, long nowMillis) {
         if (routes.containsKey(endpoint.id())
                 && !holding.isEmptiedByRelease()
                 && (deliveryTimeMillis <= nowMillis || endpoint.settings().isLastValueQueue())
@@ -86,8 +78,7 @@ final class AuditedSend {
 
     /**
      * Checks that the endpoint got the confirmed message exactly if it matches, unless its settings let it be skipped. During a hold, its
-     * holding queue must get the message instead, until a release has emptied that. Only the settings of the queue that took the message
-     * at its send apply.
+     * holding queue must get the message instead, until a release has emptied that. The endpoint's settings at the send apply.
      */
     void checkArrival(EndpointConfig endpoint, MessageSlot slot) {
         AuditedEndpoint holding = holds.get(endpoint.id());
@@ -99,7 +90,7 @@ final class AuditedSend {
                 "%s on %s",
                 send,
                 endpoint.name());
-        EndpointSettings admitting = routes.get(holding == null ? endpoint.id() : holding.config.id());
+        EndpointSettings admitting = routes.get(endpoint.id());
         boolean arrived = direct || held;
         Violation.check(
                 arrived
