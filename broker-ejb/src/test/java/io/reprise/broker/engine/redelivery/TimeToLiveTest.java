@@ -6,10 +6,15 @@ import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.fixture.SettableClock;
+import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.maintenance.FaultTolerantTask;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.StoredMessage;
@@ -296,6 +301,38 @@ class TimeToLiveTest {
 
         broker.administration.changeVpn(enabled, -1);
         sweeper.runOnce();
+        assertThat(broker.spooled("q")).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void messageFoundExpiredJustBeforeAMoveBackIsWithheldUntilItIsMovedOrExpiryResumes(boolean moved) {
+        broker.createQueue("q", "q");
+        broker.publish(message("m", Duration.ofSeconds(5)));
+        VpnCore core = broker.core();
+        EndpointConfig queue = core.endpoint(EndpointKind.QUEUE, "q");
+        EndpointDispatch dispatch = core.dispatchOf(queue);
+        long msgId = dispatch.reservations().reserveOldest();
+        VpnSettings enabled = VpnSettings.DEFAULTS.with(VpnAttributes.EXPIRE_WHILE_DISABLED, false);
+        broker.administration.changeVpn(enabled.with(VpnAttributes.ENABLED, false), -1);
+        broker.clock.advance(Duration.ofSeconds(5));
+
+        List<MessageSlot> expired = List.of(Objects.requireNonNull(core.reader().slot(msgId)));
+        core.offer(new DeadLetterOperation(dispatch, expired, DeathReason.TTL, core))
+                .await()
+                .orThrow();
+        broker.awaitCommitter();
+        assertThat(dispatch.reservations().isHeldExpired(msgId)).isTrue();
+        assertThat(broker.administration.messages(EndpointKind.QUEUE, "q").content(msgId))
+                .isPresent();
+
+        if (moved) {
+            ExportedMessages.remove(core, queue, List.of(msgId));
+        } else {
+            broker.administration.changeVpn(enabled, -1);
+            core.dispatch().releaseHeld();
+            new ExpirySweeper(core, broker.clock).runOnce();
+        }
         assertThat(broker.spooled("q")).isZero();
     }
 

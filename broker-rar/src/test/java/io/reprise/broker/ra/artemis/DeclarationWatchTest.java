@@ -423,6 +423,20 @@ class DeclarationWatchTest {
     }
 
     @Test
+    void aRedeploymentPausesAQueueAgainThatIsStillPausedInArtemis() {
+        watch.runOnce(true);
+        pauseInArtemis(pauseWatch(), "jms.queue.orders");
+        pauseThroughTheManagementAddress(false);
+        assertThat(orders().egressEnabled()).isTrue();
+
+        broker = broker.restarted();
+        watch(true).runOnce(true);
+        pauseInArtemis(pauseWatch(), "jms.queue.orders");
+
+        assertThat(orders().egressEnabled()).isFalse();
+    }
+
+    @Test
     void theManagementAddressEndsAPauseOfArtemisButNotTheReverse() {
         watch.runOnce(true);
         PauseWatch pauses = pauseWatch();
