@@ -75,6 +75,8 @@ record InterruptedCommit(Phase phase, boolean written, int slot, int acks, List<
         if (written) {
             SendSteps.resendStored(world, vpn, sends);
         } else {
+            // The consumers have reconnected, and may already have a value that the resend replaces.
+            world.checkWithinStep.run();
             new SendSteps.Publish(sender.node(), sender.restricted(), sends).apply(world);
         }
     }
