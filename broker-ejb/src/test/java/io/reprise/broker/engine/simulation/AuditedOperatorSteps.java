@@ -38,7 +38,7 @@ final class AuditedOperatorSteps {
                     endpoint,
                     world.administration().replays().preview(routes.kind(), name, request),
                     keepBacklog,
-                    world.audit.logged(send -> routes.matches(send) && selection.selects(send)));
+                    world.audit.logged(send -> routes.matchesLogged(send) && selection.selects(send)));
             Optional.ofNullable(endpoint.replay).ifPresent(running -> running.cancelled = true);
             world.administration().replays().start(routes.kind(), name, request);
         }

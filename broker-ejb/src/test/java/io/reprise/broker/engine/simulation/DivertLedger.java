@@ -95,11 +95,9 @@ final class DivertLedger {
 
     /** Returns the topics whose endpoints must get the message. */
     List<TopicName> destinations(Send send) {
-        return exists(send.topic())
-                ? from(send.topic(), send, List.of(), new HashSet<>()).stream()
-                        .map(TopicName::of)
-                        .toList()
-                : List.of();
+        return from(send.topic(), send, List.of(), new HashSet<>()).stream()
+                .map(TopicName::of)
+                .toList();
     }
 
     /** A message passes each topic once, and skips a divert that leads back along its path. */
@@ -127,7 +125,7 @@ final class DivertLedger {
                 .toList();
     }
 
-    private boolean exists(String topic) {
+    boolean exists(String topic) {
         TopicName name = TopicName.of(topic);
         return !name.isQueueTopic() || ledger.endpoint(name.queueName()).isPresent();
     }

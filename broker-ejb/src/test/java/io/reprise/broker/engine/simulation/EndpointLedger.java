@@ -106,6 +106,11 @@ final class EndpointLedger {
     }
 
     boolean matches(Send send) {
+        return ledger.diverts.exists(send.topic()) && matchesLogged(send);
+    }
+
+    /** A replay also follows the diverts of a queue that has been deleted since the send. */
+    boolean matchesLogged(Send send) {
         return DivertLedger.selects(settings.selector(), send)
                 && ledger.diverts.destinations(send).stream().anyMatch(this::matches);
     }
