@@ -93,6 +93,8 @@ public final class Draft {
     public static final class EndpointDelta {
         public long messages;
         public long bytes;
+        /** Whether the draft places a message here. The net change hides one whose reservation ends. */
+        public boolean placed;
         /** The newest message that this draft places on a last-value queue, or 0. */
         long lastValueMsgId;
 
@@ -307,6 +309,7 @@ public final class Draft {
             loggedBytes += slot.sizeBytes();
         }
         add(template.placements(), 1, template.sizeBytes());
+        template.placements().forEach(placement -> added(placement.endpointId()).placed = true);
         entryBytes += (int) placementBytes(template.placements().size());
 
         return slot;

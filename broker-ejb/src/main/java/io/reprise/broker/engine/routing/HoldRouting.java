@@ -62,6 +62,8 @@ final class HoldRouting {
     private static @Nullable EndpointConfig emptiedInto(long holdingId, EndpointDirectory directory, Draft draft) {
         Long endpointId = directory.holdingQueues().releasedTo(holdingId);
         EndpointState held = draft.state().endpoint(holdingId);
-        return endpointId != null && held != null && held.messages() == 0 ? directory.byId(endpointId) : null;
+        return endpointId != null && held != null && held.messages() == 0 && !draft.added(holdingId).placed
+                ? directory.byId(endpointId)
+                : null;
     }
 }

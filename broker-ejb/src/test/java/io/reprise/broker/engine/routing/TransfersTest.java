@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.fixture.DefinitionTexts;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.redelivery.HoldRelease;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineInternals;
@@ -38,6 +39,7 @@ import io.reprise.broker.model.spi.transfer.Transfers;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,7 +60,8 @@ class TransfersTest {
     private static final EndpointKey DEAD = new EndpointKey(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE");
     private static final TopicFilter NEWS = TopicFilter.of("news");
 
-    private final InMemoryBroker broker = InMemoryBroker.start();
+    private final SettableClock clock = new SettableClock();
+    private final InMemoryBroker broker = InMemoryBroker.start(clock, settings -> settings);
     private final Transfers transfers =
             broker.broker().administration("default").transfers();
     private CommitTicket ticket = new CommitTicket(1, 0);
@@ -212,6 +215,27 @@ class TransfersTest {
 
         transfers.release(ORDERS);
         assertThat(isHeld()).isFalse();
+    }
+
+    /** The first message refills the emptied holding queue, and the second follows it in the same entry. */
+    @Test
+    void aTransactionThatSpansAReleaseKeepsItsOrder() {
+        createOrders(Map.of("lastValueKey", "key"));
+        transfers.hold(ORDERS);
+        BranchId branch = BranchId.parse("1:01:01");
+        WorkUnit unit = WorkUnit.publishing(order("older").property("key", "a").build());
+        unit.publish(order("newer")
+                .property("key", "a")
+                .deliveryTimeMillis(clock.millis() + 60_000)
+                .build());
+        broker.vpn().prepare(branch, unit).orThrow();
+        clock.advance(Duration.ofMinutes(1));
+        transfers.release(ORDERS);
+
+        broker.vpn().commitPrepared(branch).orThrow();
+        transfers.release(ORDERS);
+
+        assertThat(texts(ORDERS)).containsExactly("newer");
     }
 
     @Test
