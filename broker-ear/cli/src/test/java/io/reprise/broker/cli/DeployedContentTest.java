@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -55,6 +56,15 @@ class DeployedContentTest {
         assertThat(dependents("shop.war", zip(Map.of("A.class", factory, "b.jar", new byte[0], "c.xml", TEXT))))
                 .isEqualTo(new Dependents(
                         List.of("shop.war (which cannot be read)"), List.of("shop.war"), List.of("shop.war")));
+    }
+
+    @Test
+    void anUnreadablePartOfAFolderDoesNotHideWhatTheOthersUse() throws IOException {
+        Files.createSymbolicLink(folder.resolve("a-loop"), folder);
+        Files.write(folder.resolve("b.xml"), TEXT);
+
+        assertThat(new DeployedContent("shop.war", folder, true).mentions(List.of(DATASOURCE)))
+                .isEqualTo(new DeployedContent.Mentions(Set.of(DATASOURCE), false));
     }
 
     @Test

@@ -7,12 +7,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
@@ -69,13 +73,33 @@ public record ApplicationFiles(Pattern wanted, Visitor visitor, Consumer<Unreada
     }
 
     private void visitDirectory(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
-            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                try (InputStream in = Files.newInputStream(file)) {
-                    visit(file.toString().replace('\\', '/'), in, 0);
-                }
+        for (Path file : filesIn(folder)) {
+            try (InputStream in = Files.newInputStream(file)) {
+                visit(file.toString().replace('\\', '/'), in, 0);
+            } catch (IOException e) {
+                fail(file.toString(), e);
             }
         }
+    }
+
+    private Set<Path> filesIn(Path folder) throws IOException {
+        Set<Path> files = new TreeSet<>();
+        Files.walkFileTree(folder, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                if (attributes.isRegularFile()) {
+                    files.add(file);
+                }
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException cause) {
+                fail(file.toString(), cause);
+                return FileVisitResult.CONTINUE;
+            }
+        });
+        return files;
     }
 
     private void visitArchive(Path file) throws IOException {
