@@ -139,6 +139,11 @@ final class BenchServer implements AutoCloseable {
                                 "journal-store-enable-async-io",
                                 artemisJournal().equals("libaio")),
                         Operations.createWriteAttributeOperation(datasource, "validate-on-match", false),
+                        // Otherwise each checkout still pings the database.
+                        Operations.createWriteAttributeOperation(
+                                datasource,
+                                "valid-connection-checker-class-name",
+                                "org.jboss.jca.adapters.jdbc.extensions.novendor.NullValidConnectionChecker"),
                         Operations.createWriteAttributeOperation(datasource, "prepared-statements-cache-size", 16))
                 .forEach(server.management()::call);
     }
