@@ -108,14 +108,16 @@
     <!-- -Dquick leaves out the checks while working; .ci/run never sets it -->
     <errorprone.args>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.annotation.Resource,jakarta.ejb.EJB,org.jboss.arquillian.test.api.ArquillianResource -Xep:MissingSummary:OFF -XepDisableAllWarnings</errorprone.args>
     <!-- Test JVMs are short-lived: the optimising compiler and a concurrent collector cost more CPU than they save, and verifying
-         the bytecode of libraries slows every start -->
-    <test.jit.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:-PrintWarnings -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jit.args>
+         the bytecode of libraries slows every start. So do lookups in the JVM's symbol table, which is too small for WildFly's classes -->
+    <test.jit.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:-PrintWarnings -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576</test.jit.args>
     <test.jvm.args>-Xms1g -Xmx1g ${test.jit.args}</test.jvm.args>
     <!-- The JUnit tag expression that selects the stage; see CONTRIBUTING.md -->
     <test.tags>${test.tags.default}</test.tags>
     <test.tags.default>!system &amp; !campaign &amp; !bench</test.tags.default>
     <test.tags.system>system &amp; !campaign</test.tags.system>
     <test.forks>2</test.forks>
+    <!-- Unit tests often wait for threads and child processes, so two JVMs leave part of two cores idle -->
+    <test.unitForks>3</test.unitForks>
     <test.timeout>5m</test.timeout>
     <!-- A number, or "random" -->
     <reprise.seed>1</reprise.seed>
@@ -614,7 +616,7 @@
             <argLine>${test.jvm.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <groups>${test.tags}</groups>
-            <forkCount>${test.forks}</forkCount>
+            <forkCount>${test.unitForks}</forkCount>
             <runOrder>alphabetical</runOrder>
             <systemPropertyVariables>
               <reprise.seed>${reprise.seed}</reprise.seed>
@@ -772,6 +774,7 @@
         <test.tags>system | !bench</test.tags>
         <test.jit.args>-XX:+TieredCompilation</test.jit.args>
         <test.forks>1</test.forks>
+        <test.unitForks>1</test.unitForks>
         <test.timeout>6h</test.timeout>
         <reprise.seed>random</reprise.seed>
         <campaign.fuzz>1000000</campaign.fuzz>
@@ -784,6 +787,7 @@
         <test.tags>bench</test.tags>
         <test.jit.args>-XX:+TieredCompilation</test.jit.args>
         <test.forks>1</test.forks>
+        <test.unitForks>1</test.unitForks>
         <test.timeout>1h</test.timeout>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>

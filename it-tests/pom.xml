@@ -421,6 +421,7 @@
                 <wildfly.home>${reprise.wildfly.home}</wildfly.home>
                 <examples>${project.basedir}/examples</examples>
                 <argLine>${test.jit.args}</argLine>
+                <reprise.test.javaOptions>${test.jit.args}</reprise.test.javaOptions>
                 <aether.offline.protocols>file</aether.offline.protocols>
               </properties>
             </configuration>
