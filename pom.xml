@@ -785,6 +785,8 @@
       <id>bench</id>
       <properties>
         <test.tags>bench</test.tags>
+        <!-- As on a server. The engine's assertions keep a record per message, which the heap measurements would count -->
+        <enableAssertions>false</enableAssertions>
         <test.jit.args>-XX:+TieredCompilation</test.jit.args>
         <test.forks>1</test.forks>
         <test.unitForks>1</test.unitForks>

@@ -7,6 +7,8 @@ import io.reprise.broker.engine.fixture.ScalingBroker;
 import io.reprise.broker.model.message.Message;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.DoubleSupplier;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,20 +48,32 @@ final class ColdBacklogTest {
     public static void main(String[] arguments) {
         try (ScalingBroker broker = new ScalingBroker(ScalingBroker.Data.valueOf(arguments[0]))) {
             broker.engine().createQueue("q");
-            drainRate(broker, SMALL); // warm-up
-            double small = drainRate(broker, SMALL);
+            DoubleSupplier shallow = () -> {
+                fill(broker, SMALL);
+                return drainRate(broker, SMALL);
+            };
+            median(shallow); // the JIT compiler takes much of the CPU during the first drains
+            double small = median(shallow);
+            fill(broker, LARGE);
 
-            assertThat(drainRate(broker, LARGE)).isGreaterThan(0.8 * small);
+            assertThat(median(() -> drainRate(broker, LARGE))).isGreaterThan(0.8 * small);
         }
     }
 
-    /** Times the start of the drain, when the backlog is deepest. */
-    private static double drainRate(ScalingBroker broker, int messages) {
+    private static double median(DoubleSupplier rate) {
+        return DoubleStream.generate(rate).limit(3).sorted().toArray()[1];
+    }
+
+    private static void fill(ScalingBroker broker, int messages) {
         Message message = ScalingBroker.toQueue("q", 100).build();
         Runnable half = () -> broker.publish(messages / 2, PER_TRANSACTION, i -> message);
         CompletableFuture<Void> other = CompletableFuture.runAsync(half);
         half.run();
         other.join();
+    }
+
+    /** Restarts the engine, and times the next {@link #SMALL} messages of a backlog that was filled with this many. */
+    private static double drainRate(ScalingBroker broker, int messages) {
         double reopenSeconds = report(messages + " messages, reopen, s", broker.reopen());
         double rate = report(messages + " messages, drained per s", 1e6 / broker.drain("q", SMALL, PER_TRANSACTION));
         report(messages + " messages, heap, MB", ScalingBroker.heapBytes() / 1e6);
