@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * writes [docs/adr/0023-one-commit-at-a-time.md]. Only {@link #arrived} is thread-safe; the rest is for the committer.
  */
 final class GroupCommit {
-    static final long MAX_WAIT_NANOS = 2_000_000;
+    static final long MAX_WAIT_NANOS = 10_000_000;
 
     /**
      * The rough CPU time that a caller needs to submit its next operation. If all callers together need longer than a
@@ -19,8 +19,8 @@ final class GroupCommit {
     /** In a larger entry, the fixed cost of a write no longer matters. */
     private static final int MAX_ENTRY_BYTES = 96 * 1024;
 
-    /** One wait that times out cancels the benefit of this many successful ones. */
-    private static final int MISS_PENALTY = 4;
+    /** Once most callers are back, a pause of this length ends the wait for the rest. */
+    private static final long PAUSE_NANOS = 400_000;
 
     private static final int MAX_BACKOFF_ENTRIES = 256;
 
@@ -29,6 +29,9 @@ final class GroupCommit {
     private long averageWriteNanos;
     private int backoffEntries;
     private int entriesToSkip;
+    private int awaitedCallers;
+    private long arrivalsDuringWrite;
+    private long seenArrivals;
 
     /** Counts a caller, and returns whether it is the last one that the committer waits for. */
     boolean arrived() {
@@ -43,27 +46,49 @@ final class GroupCommit {
         } else if (callers > 0
                 && (callers + queued) * CALLER_NANOS <= averageWriteNanos
                 && sizeBytes <= MAX_ENTRY_BYTES) {
-            awaitedArrivals = arrivals.get() + callers;
+            long total = arrivals.get();
+            arrivalsDuringWrite = Math.min(queued, total - seenArrivals);
+            seenArrivals = total;
+            awaitedCallers = callers;
+            awaitedArrivals = total + callers;
         }
     }
 
-    boolean expectsCallers() {
-        return arrivals.get() < awaitedArrivals;
+    /** Returns how long to park before asking again; not positive if the wait is over. More than one write time would be a loss. */
+    long nanosToPark(long waitedNanos) {
+        long total = arrivals.get();
+        boolean paused = total == seenArrivals;
+        seenArrivals = total;
+        return total >= awaitedArrivals || (paused && mostHaveReturned())
+                ? 0
+                : Math.min(PAUSE_NANOS, averageWriteNanos - waitedNanos);
     }
 
-    /** Waiting longer than one write would cost more than it can save. */
-    long waitNanos() {
-        return averageWriteNanos;
-    }
-
-    /** Ends a wait. If the callers have not all returned, the following entries do not wait. */
-    void waitEnded() {
-        if (expectsCallers()) {
+    /** Ends a wait. After one that did not pay, the following entries do not wait. */
+    void waitEnded(long waitedNanos) {
+        if (awaitedArrivals == 0) {
+            return;
+        }
+        boolean timedOut = seenArrivals < awaitedArrivals && waitedNanos >= averageWriteNanos;
+        if (!timedOut && mostHaveReturned() && arrivedInABurst(waitedNanos)) {
+            backoffEntries = backoffEntries * 3 / 4;
+        } else {
             entriesToSkip = backoffEntries;
-            backoffEntries = Math.min(MAX_BACKOFF_ENTRIES, backoffEntries + MISS_PENALTY);
-        } else if (awaitedArrivals != 0 && backoffEntries > 0) {
-            backoffEntries--;
+            backoffEntries = Math.min(MAX_BACKOFF_ENTRIES, 2 * backoffEntries + 1);
         }
         awaitedArrivals = 0;
+    }
+
+    private long arrivalsDuringWait() {
+        return seenArrivals - awaitedArrivals + awaitedCallers;
+    }
+
+    private boolean mostHaveReturned() {
+        return 2 * arrivalsDuringWait() > awaitedCallers;
+    }
+
+    /** Callers that arrive as steadily during a write do not depend on its answers. Waiting for them only delays the others. */
+    private boolean arrivedInABurst(long waitedNanos) {
+        return 2 * arrivalsDuringWait() * averageWriteNanos >= 3 * arrivalsDuringWrite * waitedNanos;
     }
 }

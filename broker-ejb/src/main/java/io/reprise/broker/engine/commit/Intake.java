@@ -97,13 +97,15 @@ public final class Intake {
      * Waits briefly for the callers of the last entry, if they are expected to return. Called only by the committer.
      */
     void awaitCallers() {
-        long leftNanos = groupCommit.waitNanos();
-        long deadlineNanos = System.nanoTime() + leftNanos;
-        while (leftNanos > 0 && groupCommit.expectsCallers() && putBack.isEmpty()) {
-            LockSupport.parkNanos(this, leftNanos);
-            leftNanos = deadlineNanos - System.nanoTime();
+        long startNanos = System.nanoTime();
+        long waitedNanos = 0;
+        for (long nanos = groupCommit.nanosToPark(0);
+                nanos > 0 && putBack.isEmpty();
+                nanos = groupCommit.nanosToPark(waitedNanos)) {
+            LockSupport.parkNanos(this, nanos);
+            waitedNanos = System.nanoTime() - startNanos;
         }
-        groupCommit.waitEnded();
+        groupCommit.waitEnded(waitedNanos);
     }
 
     /** Queues a direct message to be stored. It is rejected if there is no capacity within {@code waitMillis}. */
