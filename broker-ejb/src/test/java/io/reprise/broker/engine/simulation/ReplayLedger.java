@@ -31,7 +31,8 @@ final class ReplayLedger {
         startSelected(
                 endpoint,
                 range.stream()
-                        .filter(sent -> endpoint.matchesLogged(sent.send()) && !endpoint.ledger.withdrawn.contains(sent))
+                        .filter(sent ->
+                                endpoint.matchesLogged(sent.send()) && !endpoint.ledger.withdrawn.contains(sent))
                         .toList(),
                 ratePerSecond,
                 keepsBacklog);
