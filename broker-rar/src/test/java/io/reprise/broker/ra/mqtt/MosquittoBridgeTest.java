@@ -3,11 +3,13 @@ package io.reprise.broker.ra.mqtt;
 import static io.reprise.broker.model.testing.MqttPeer.CLEAN;
 import static io.reprise.broker.model.testing.MqttPeer.RETAIN;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.wire.Protocol;
 import io.reprise.broker.model.testing.MqttPeer;
+import java.io.File;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("system")
 class MosquittoBridgeTest extends MqttFixture {
     private static final int BURST = 3_000;
+    private static final File LOG = new File("target", "mosquitto.log");
 
     @TempDir
     Path folder;
@@ -54,10 +57,8 @@ class MosquittoBridgeTest extends MqttFixture {
         int edgePort = freePort();
         Process mosquitto = startMosquitto(edgePort, qos, option);
         try {
-            eventually(() -> sessions()
-                    .find(VPN, "edge")
-                    .filter(bridge -> !bridge.subscriptions().isEmpty())
-                    .isPresent());
+            // The session lists a subscription before its queue receives messages.
+            eventually(() -> contentOf(LOG).contains("Received SUBACK"));
             try (MqttPeer edge = new MqttPeer(edgePort, 5)) {
                 edge.connect("device", "any", "any", CLEAN, "", "");
                 test.accept(edge);
@@ -102,6 +103,7 @@ class MosquittoBridgeTest extends MqttFixture {
                 folder.resolve("mosquitto.conf"), """
                 listener %d 127.0.0.1
                 allow_anonymous true
+                log_type all
                 max_queued_messages 10000
                 connection reprise
                 address 127.0.0.1:%d
@@ -113,7 +115,7 @@ class MosquittoBridgeTest extends MqttFixture {
                 """.formatted(edgePort, port(Protocol.MQTT), qos, option));
         return new ProcessBuilder("/usr/sbin/mosquitto", "-c", configuration.toString())
                 .redirectErrorStream(true)
-                .redirectOutput(Path.of("target", "mosquitto.log").toFile())
+                .redirectOutput(LOG)
                 .start();
     }
 }
