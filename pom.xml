@@ -116,8 +116,6 @@
     <test.tags.default>!system &amp; !campaign &amp; !bench</test.tags.default>
     <test.tags.system>system &amp; !campaign</test.tags.system>
     <test.forks>2</test.forks>
-    <!-- Unit tests often wait for threads and child processes, so two JVMs leave part of two cores idle -->
-    <test.unitForks>3</test.unitForks>
     <test.timeout>5m</test.timeout>
     <!-- A number, or "random" -->
     <reprise.seed>1</reprise.seed>
@@ -616,7 +614,7 @@
             <argLine>${test.jvm.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <groups>${test.tags}</groups>
-            <forkCount>${test.unitForks}</forkCount>
+            <forkCount>${test.forks}</forkCount>
             <runOrder>alphabetical</runOrder>
             <systemPropertyVariables>
               <reprise.seed>${reprise.seed}</reprise.seed>
@@ -774,7 +772,6 @@
         <test.tags>system | !bench</test.tags>
         <test.jit.args>-XX:+TieredCompilation</test.jit.args>
         <test.forks>1</test.forks>
-        <test.unitForks>1</test.unitForks>
         <test.timeout>6h</test.timeout>
         <reprise.seed>random</reprise.seed>
         <campaign.fuzz>1000000</campaign.fuzz>
@@ -789,7 +786,6 @@
         <enableAssertions>false</enableAssertions>
         <test.jit.args>-XX:+TieredCompilation</test.jit.args>
         <test.forks>1</test.forks>
-        <test.unitForks>1</test.unitForks>
         <test.timeout>1h</test.timeout>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
