@@ -33,6 +33,11 @@ final class CacheMemoryUsage {
         }
     }
 
+    /** Reports the new size. The caller must not hold the lock of a cache. */
+    void shrunk() {
+        update();
+    }
+
     private @Nullable MemoryAccount update() {
         MemoryAccount open = account;
         if (open != null) {

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.deliver;
 
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,16 @@ final class EntryCache {
         LoadedEntry previous = entries.put(commitNo, entry);
         bytes += entry.weightBytes() - (previous == null ? 0 : previous.weightBytes());
         shrinkTo(maxBytes);
+    }
+
+    void removeAll(List<Long> commitNos) {
+        commitNos.forEach(this::remove);
+        charge.shrunk();
+    }
+
+    private synchronized void remove(long commitNo) {
+        LoadedEntry removed = entries.remove(commitNo);
+        bytes -= removed == null ? 0 : removed.weightBytes();
     }
 
     private synchronized void shrinkTo(long limitBytes) {

@@ -110,6 +110,11 @@ public final class MessageReader {
         cache.put(commitNo, entry);
     }
 
+    /** Drops entries that nothing needs. Left to fill the cache, they would be copied by the garbage collector and lengthen its pauses. */
+    public void forget(List<Long> commitNos) {
+        cache.removeAll(commitNos);
+    }
+
     /**
      * Reads a message.
      *

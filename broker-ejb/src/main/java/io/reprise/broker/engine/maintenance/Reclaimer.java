@@ -32,6 +32,7 @@ public record Reclaimer(VpnCore core, AtomicLong durableTailFrom) implements Bac
             if (unreferenced.isEmpty()) {
                 return;
             }
+            core.reader().forget(unreferenced);
             deleteUploads(unreferenced);
             core.store().deleteEntries(unreferenced);
             core.callOnCommitter(state -> {

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.LiveTap;
+import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
@@ -153,6 +155,23 @@ class MemoryPressureTest {
         assertThat(budget.usedBytes(MemoryUse.CACHE)).isPositive();
         assertThat(engine.api().vpn("vpn0").live().snapshot(TopicName.of("t/0")))
                 .isPresent();
+    }
+
+    @Test
+    void messagesThatNothingNeedsLeaveTheCache() {
+        engine.administration()
+                .changeVpn(engine.administration().vpn().settings().with(VpnAttributes.MAX_CACHE_BYTES, 0L), -1);
+        engine.administration().createEndpoint(EndpointKind.QUEUE, "q", TestVpn.queue(), TestVpn.filters("q"));
+        for (int i = 0; i < 10; i++) {
+            engine.vpn().commit(WorkUnit.publishing(TestVpn.message("q", BODY))).orThrow();
+        }
+        assertThat(budget.usedBytes(MemoryUse.CACHE)).isGreaterThan(10L * BODY.length());
+
+        engine.administration().purge(EndpointKind.QUEUE, "q");
+
+        await().atMost(TestVpn.SOON)
+                .untilAsserted(
+                        () -> assertThat(budget.usedBytes(MemoryUse.CACHE)).isLessThan(2L * BODY.length()));
     }
 
     @Test
