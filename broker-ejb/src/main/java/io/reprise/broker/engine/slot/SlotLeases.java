@@ -45,7 +45,13 @@ public final class SlotLeases implements BackgroundTask {
     private static final System.Logger LOG = SafeLogger.of(SlotLeases.class);
 
     /** How long an ended lease that nobody awaits may wait for others, so that they share a read and a log entry. */
-    private static final long LINGER_MILLIS = 10;
+    private static final long LINGER_MILLIS = 40;
+
+    /** The same, if other messages may be waiting for its acknowledgements. */
+    private static final long SHORT_LINGER_MILLIS = 10;
+
+    /** So many ended leases are read at once, because they keep their slots meanwhile. */
+    private static final int MAX_LINGERING = SlotPool.MAX_SLOTS / 8;
 
     private static final CommitOutcome RESOLVED_EARLIER =
             new CommitOutcome.Rejected(ErrorCode.XA_UNKNOWN_BRANCH, "The lease of the slot has already been resolved");
@@ -59,7 +65,13 @@ public final class SlotLeases implements BackgroundTask {
     private final CompletableFuture<Void> recovered;
     private List<Lease> ended = new ArrayList<>();
     private int openLeases;
-    private boolean lingering;
+
+    /** How often {@link #ended} has been taken, so that the timer of one batch does not cut the next one short. */
+    private long batchNo;
+
+    /** The shortest delay of the timers that are set for {@link #ended}. */
+    private long timerMillis = Long.MAX_VALUE;
+
     private boolean closed;
 
     /** Queues the folds of the recovered units. They precede everything that clients submit, so that a sender's order holds. */
@@ -156,8 +168,7 @@ public final class SlotLeases implements BackgroundTask {
     /** Implements {@code VpnSpi.completeSlot}. */
     public PendingOutcome complete(SlotLease.Id id, boolean awaited) {
         CompletableFuture<CommitOutcome> attempt;
-        List<EngineDelivery> lastDeliveries;
-        boolean later;
+        List<EngineDelivery> deliveries;
         synchronized (this) {
             Lease lease = leases.get(id.slot());
             if (closed || lease == null || !lease.id.equals(id)) {
@@ -165,16 +176,41 @@ public final class SlotLeases implements BackgroundTask {
             }
             end(lease);
             attempt = lease.attempt;
-            lastDeliveries = openLeases == 0 ? lease.deliveries : List.of();
-            later = !awaited && !lingering;
-            lingering |= later;
+            deliveries = lease.deliveries;
         }
-        if (awaited || lastDeliveries.stream().anyMatch(EngineDelivery::holdsBackOthers)) {
+        if (awaited) {
             resolver.signal();
-        } else if (later) {
-            core.timer().schedule(LINGER_MILLIS, resolver::signal);
+        } else {
+            resolveSoon(deliveries.stream().anyMatch(EngineDelivery::holdsBackOthers));
         }
         return new FutureOutcome(attempt, core.timeoutMillis());
+    }
+
+    private void resolveSoon(boolean holdsBackOthers) {
+        long millis = holdsBackOthers ? SHORT_LINGER_MILLIS : LINGER_MILLIS;
+        boolean due;
+        long batch;
+        synchronized (this) {
+            due = (holdsBackOthers && openLeases == 0) || ended.size() >= MAX_LINGERING;
+            if (!due && timerMillis <= millis) {
+                return;
+            }
+            timerMillis = due ? 0 : millis;
+            batch = batchNo;
+        }
+        if (due) {
+            resolver.signal();
+        } else {
+            core.timer().schedule(millis, () -> {
+                if (batch == batchNo()) {
+                    resolver.signal();
+                }
+            });
+        }
+    }
+
+    private synchronized long batchNo() {
+        return batchNo;
     }
 
     private void end(Lease lease) {
@@ -208,7 +244,8 @@ public final class SlotLeases implements BackgroundTask {
         Map<Long, Lease> taken = new LinkedHashMap<>();
         ended.forEach(lease -> taken.put(lease.id.slot(), lease));
         ended = new ArrayList<>();
-        lingering = false;
+        timerMillis = Long.MAX_VALUE;
+        batchNo++;
         return taken;
     }
 
