@@ -38,11 +38,23 @@ final class ArtemisSetup {
             if (!queue.equals(BenchRow.PUBLISH_QUEUE)) {
                 disablePaging("jms.queue." + queue);
             }
-            ModelNode add = Operations.createAddOperation(address("jms-queue", queue));
-            add.get("entries").add(jndiName(queue));
-            management.call(add);
+            management.call(addQueue(queue));
         }
         addFanOut();
+    }
+
+    void addIdleQueues(int count) {
+        ModelNode batch = Operations.createCompositeOperation();
+        for (int i = 0; i < count; i++) {
+            batch.get("steps").add(addQueue("idle-" + i));
+        }
+        management.call(batch);
+    }
+
+    private static ModelNode addQueue(String queue) {
+        ModelNode add = Operations.createAddOperation(address("jms-queue", queue));
+        add.get("entries").add(jndiName(queue));
+        return add;
     }
 
     /** Opens a port for remote AMQP and core clients. */

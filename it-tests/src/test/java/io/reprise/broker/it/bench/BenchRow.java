@@ -55,6 +55,11 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                         workloads -> workloads.deliver(Traffic.to(BenchBean.SINGLE))),
                 rate("mdb-15", "Transacted bean, 15 sessions", workloads -> workloads.deliver(STANDARD)),
                 new BenchRow("mdb-15-latency", "Send to bean at half load", Kind.LATENCY, Workloads::latency),
+                new BenchRow(
+                        "mdb-15-latency-1000",
+                        "Send to bean at 1,000/s",
+                        Kind.LATENCY,
+                        workloads -> workloads.latencyAt(1_000)),
                 rate(
                         "mdb-45",
                         "Transacted bean, 45 sessions",

@@ -327,7 +327,7 @@ final class BenchServer implements AutoCloseable {
         return client;
     }
 
-    private ArtemisSetup artemis() {
+    ArtemisSetup artemis() {
         return new ArtemisSetup(server.management());
     }
 

@@ -80,7 +80,8 @@ public final class BrokerBenchmark {
         }
         if (!BenchRow.selected(options).isEmpty()
                 || MqttBenchmark.isSelected(options)
-                || options.selects(IdleConnections.ROW)) {
+                || options.selects(IdleConnections.ROW)
+                || options.selects(IdleCpu.ROW)) {
             try (BenchServer server = BenchServer.start(FOLDER, options)) {
                 new BrokerBenchmark(options, server, report).run();
             }
@@ -108,6 +109,9 @@ public final class BrokerBenchmark {
             out.println(profile.write(row, reprise));
         }
         repeatWithBinlog(named(options.binlogRows()));
+        if (options.selects(IdleCpu.ROW)) {
+            new IdleCpu(server).measure(report);
+        }
         if (!failedRows.isEmpty()) {
             throw new IllegalStateException("These rows failed: " + failedRows);
         }

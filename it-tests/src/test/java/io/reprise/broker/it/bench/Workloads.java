@@ -100,7 +100,11 @@ final class Workloads {
         Traffic standard = Traffic.to(BenchBean.STANDARD);
         Double known = lastRates.get(standard);
         double fullLoad = known != null ? known : deliver(standard).perSecond();
-        return timed(peer, "pace&rate=" + Math.max(1, Math.round(fullLoad / 2)), Traffic.to(BenchBean.LATENCY));
+        return latencyAt(Math.max(1, Math.round(fullLoad / 2)));
+    }
+
+    Sample latencyAt(long perSecond) throws Exception {
+        return timed(peer, "pace&rate=" + perSecond, Traffic.to(BenchBean.LATENCY));
     }
 
     /** Fills a paused queue with about one window's worth of messages, and times the bean until the queue is empty. */
