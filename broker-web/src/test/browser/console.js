@@ -1,6 +1,9 @@
-import AxeBuilder from "@axe-core/playwright";
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { expect, test as base } from "@playwright/test";
 import { password, ROOT } from "./broker.js";
+
+const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 export const PHONE = { width: 375, height: 1500 };
 
@@ -50,10 +53,7 @@ class Console {
     await page.waitForFunction(() => !document.querySelector(".loading"));
     if (process.env.SCREENSHOTS) await this.#savePictures(`${process.env.SCREENSHOTS}/${name}`);
     if (phone) await this.#onPhone(() => this.#expectNothingCutOff(name));
-    const { violations } = await new AxeBuilder({ page })
-      .options({ resultTypes: ["violations"], preload: false })
-      .setLegacyMode()
-      .analyze();
+    const violations = await this.#findViolations();
     const serious = violations.filter(({ impact }) => ["serious", "critical"].includes(impact));
     expect
       .soft(
@@ -64,6 +64,14 @@ class Console {
     expect
       .soft(await page.evaluate(() => document.documentElement.scrollWidth), name)
       .toBeLessThanOrEqual(page.viewportSize().width);
+  }
+
+  /** Loading axe takes longer than a check, so each document loads it once. */
+  async #findViolations() {
+    if (await this.page.evaluate(() => !window.axe)) await this.page.evaluate(AXE);
+    return this.page.evaluate(
+      async () => (await window.axe.run({ resultTypes: ["violations"], preload: false })).violations,
+    );
   }
 
   async #onPhone(action) {

@@ -2,8 +2,9 @@ import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 
 const onPath = (name) => process.env.PATH.split(delimiter).map((directory) => join(directory, name));
-const executablePath =
-  process.env.CHROMIUM ?? ["chromium", "chromium-browser", "google-chrome"].flatMap(onPath).find(existsSync);
+// The headless shell has no browser window to start for each test.
+const BROWSERS = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"];
+const executablePath = process.env.CHROMIUM ?? BROWSERS.flatMap(onPath).find(existsSync);
 if (!executablePath) throw new Error("Install Chromium, or set CHROMIUM to its path.");
 
 export default {
