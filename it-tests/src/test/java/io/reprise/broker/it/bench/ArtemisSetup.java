@@ -43,12 +43,11 @@ final class ArtemisSetup {
         addFanOut();
     }
 
+    /** Adds them one at a time, because Artemis can fail a large batch with "Queue does not exist". */
     void addIdleQueues(int count) {
-        ModelNode batch = Operations.createCompositeOperation();
         for (int i = 0; i < count; i++) {
-            batch.get("steps").add(addQueue("idle-" + i));
+            management.call(addQueue("idle-" + i));
         }
-        management.call(batch);
     }
 
     private static ModelNode addQueue(String queue) {
