@@ -42,7 +42,6 @@ public final class DeclarationWatch implements DeclarationRefresh.Source {
     private final boolean replaceMode;
     private final SettingAlarms alarms;
     private final Map<String, Applied> appliedByVpn = new ConcurrentHashMap<>();
-    private volatile List<Object> appliedModel = List.of();
 
     /** Guarded by this object's monitor, like {@link #failedReads}. */
     private @Nullable Mapped current;
@@ -98,21 +97,11 @@ public final class DeclarationWatch implements DeclarationRefresh.Source {
                 List<String> vpnNames = broker.vpnNames();
                 appliedByVpn.keySet().retainAll(vpnNames);
                 vpnNames.forEach(this::check);
-            } else if (replaceMode) {
-                refresh(Broker.DEFAULT_VPN);
             } else {
-                refreshAfterModelChange();
+                refresh(Broker.DEFAULT_VPN);
             }
         } catch (BrokerException e) {
             LOG.log(Level.DEBUG, "Cannot list the VPNs", e);
-        }
-    }
-
-    /** A read visits every service and destination. A change that bypasses the management model waits for a first use or a full check. */
-    private void refreshAfterModelChange() {
-        List<Object> model = ManagementModel.version();
-        if (!model.equals(appliedModel) && tryApply(Broker.DEFAULT_VPN, false) != null) {
-            appliedModel = model;
         }
     }
 
