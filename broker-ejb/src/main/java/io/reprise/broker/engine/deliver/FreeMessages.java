@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.collection.CompactingBitmap;
 import io.reprise.broker.engine.collection.LaneBounds;
 import io.reprise.broker.engine.collection.PackedMap;
 import io.reprise.broker.engine.collection.PackedTable;
@@ -69,7 +70,7 @@ final class FreeMessages {
     private static Roaring64Bitmap[] empty() {
         Roaring64Bitmap[] free = new Roaring64Bitmap[Lanes.PRIORITIES];
         for (int priority = 0; priority < free.length; priority++) {
-            free[priority] = new Roaring64Bitmap();
+            free[priority] = new CompactingBitmap();
         }
         return free;
     }

@@ -8,6 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,21 @@ class FreeMessagesTest {
                         .toArray())
                 .isEqualTo(LongStream.concat(LongStream.of(high), LongStream.of(low))
                         .toArray());
+    }
+
+    @Test
+    @Tag("bench")
+    void countingStaysFastAfterAMillionMessagesThatWereTakenAtOnce() {
+        for (long id = 1; id <= 1_000_000; id++) {
+            free.add(4, id);
+            free.takeNext();
+        }
+        free.add(4, 1_000_001);
+        long start = System.nanoTime();
+
+        long counted = LongStream.generate(free::size).limit(10_000).sum();
+
+        assertThat((System.nanoTime() - start) / counted).as("ns per count").isLessThan(50_000);
     }
 
     /** Merging a range into a bitmap copies the block that it falls in, so allocation shows the work without a clock. */
