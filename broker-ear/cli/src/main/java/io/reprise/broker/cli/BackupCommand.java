@@ -123,8 +123,9 @@ final class BackupCommand implements Callable<Integer> {
         try (InputStream dump = process.getInputStream()) {
             Set<String> missing = new DumpSplitter(outputs, position).split(dump);
             if (process.waitFor() != 0) {
-                throw ExitCode.FAILED.failure(
-                        program + " failed with exit code " + process.exitValue() + ". Nothing was stored.");
+                throw ExitCode.FAILED.failure(program + " failed with exit code " + process.exitValue()
+                        + ". Nothing was stored. The broker's schema was taken to be '" + brokerSchema
+                        + "' (--broker-schema).");
             }
             if (!missing.isEmpty()) {
                 throw ExitCode.FAILED.failure("The output of " + program + " lacks the schemas " + missing

@@ -44,11 +44,12 @@ record DeadLetterCommands(Session session) {
 
     /** Returns the dead message queue of a queue, or the default one. */
     static String deadQueue(Semp semp, @Nullable String queue) {
-        return Optional.ofNullable(queue)
-                .filter(name -> !name.equals(DEFAULT_QUEUE))
-                .map(name -> Fields.text(semp.monitor(Semp.queue(name)), "deadMsgQueue"))
-                .filter(name -> !name.isEmpty())
-                .orElse(DEFAULT_QUEUE);
+        return queue == null || queue.equals(DEFAULT_QUEUE) ? DEFAULT_QUEUE : deadQueueOf(semp, Endpoint.queue(queue));
+    }
+
+    static String deadQueueOf(Semp semp, Endpoint endpoint) {
+        String name = Fields.text(semp.monitor(endpoint.path()), "deadMsgQueue");
+        return name.isEmpty() ? DEFAULT_QUEUE : name;
     }
 
     @Command(description = "List dead messages with the reason and the last exception.")

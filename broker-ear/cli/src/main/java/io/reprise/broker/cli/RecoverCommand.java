@@ -88,6 +88,7 @@ final class RecoverCommand implements Callable<Integer> {
         if (!pauseOnly) {
             recovery.resume();
             new RecoveryProgress(session, recovery.endpoints(), plan.total()).report(!noWait);
+            recovery.noteDeadLetters();
         }
         return 0;
     }

@@ -58,6 +58,27 @@ record Recovery(Session session, List<Endpoint> endpoints, Map<String, Object> r
         }
     }
 
+    /** Messages that failed while the database was broken were not consumed, so no replay includes them. */
+    void noteDeadLetters() {
+        try {
+            endpoints.forEach(this::noteDeadLetters);
+        } catch (CommandFailure failure) {
+            // The recovery has succeeded. A failure here would make a script restore the database again.
+            session.terminal().note("Cannot look for dead letters: " + failure.getMessage());
+        }
+    }
+
+    private void noteDeadLetters(Endpoint endpoint) {
+        Semp semp = session.semp();
+        String deadQueue = DeadLetterCommands.deadQueueOf(semp, endpoint);
+        String fromEndpoint = Semp.equalTo("deathEndpointName", endpoint.name());
+        if (!semp.list(Semp.queue(deadQueue) + "/msgs", fromEndpoint, 1).isEmpty()) {
+            session.terminal()
+                    .note(deadQueue + " holds messages from " + endpoint.name()
+                            + ", which a recovery does not redo. See 'reprise dead list' and 'reprise dead retry'.");
+        }
+    }
+
     private JsonObject startReplay(Endpoint endpoint, Map<String, Object> fields) {
         return session.semp().action(endpoint.path() + "/startReplay", fields);
     }

@@ -101,7 +101,8 @@ class ApplicationRecoveryIT {
         assertThat(cli.run("restore-point create", "bro*ken", "--exec", "exit 3")
                         .failed(2))
                 .contains("bro*ken");
-        assertThat(cli.run(dump + " --broker-schema absent").failed(1)).contains("Nothing was stored");
+        assertThat(cli.run(dump + " --broker-schema absent").failed(1))
+                .contains("Nothing was stored", "'absent' (--broker-schema)");
         assertThat(cli.run(dump + " --broker-schema " + ReferenceBooking.NAME).failed(1))
                 .contains("--broker-schema");
 
@@ -127,6 +128,33 @@ class ApplicationRecoveryIT {
 
         assertThat(bookings.recover(XA, "again")).isPositive();
         bookings.assertTablesEqual();
+    }
+
+    @Test
+    void aRecoveryPointsOutTheDeadLettersOfItsOwnQueues() {
+        Cli cli = bookings.cli;
+        for (String queue : List.of("outage", "unrelated")) {
+            cli.run("queue create " + queue).ok();
+        }
+        cli.run("restore-point create outage --queue outage").ok();
+        String recover = "recover outage --exec true --yes";
+        deadLetterOneMessage("unrelated");
+
+        Cli.Result withoutDeadLetters = cli.run(recover);
+        deadLetterOneMessage("outage");
+        Cli.Result withDeadLetters = cli.run(recover);
+
+        assertThat(withoutDeadLetters.ok()).contains("Recovered.");
+        assertThat(withoutDeadLetters.err()).doesNotContain("reprise dead");
+        assertThat(withDeadLetters.ok()).contains("Messages redone: 0.");
+        assertThat(withDeadLetters.err()).contains("#DEAD_MSG_QUEUE holds messages from outage", "reprise dead retry");
+    }
+
+    private static void deadLetterOneMessage(String queue) {
+        Cli cli = bookings.cli;
+        cli.run("publish --queue " + queue + " failed").ok();
+        String id = cli.run("queue browse --json " + queue).ok().replaceFirst("(?s).*\"msgId\":\"?(\\d+).*", "$1");
+        cli.run("message dead-letter " + queue + " " + id).ok();
     }
 
     @Test
