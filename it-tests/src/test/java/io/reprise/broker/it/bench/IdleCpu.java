@@ -2,6 +2,9 @@ package io.reprise.broker.it.bench;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Measures the CPU time of an idle broker, beside an Artemis with 1,000 more queues. Those stay, so it runs after all other rows. */
@@ -25,10 +28,18 @@ record IdleCpu(BenchServer server) {
         ThreadTimes before = ThreadTimes.of(server.pid());
         Thread.sleep(WINDOW.toMillis());
         ThreadTimes used = ThreadTimes.of(server.pid()).since(before);
-        long brokerNanos = used.byName().entrySet().stream()
-                .filter(group -> BROKER_THREADS.matcher(group.getKey()).find())
-                .mapToLong(group -> group.getValue().cpuNanos())
-                .sum();
-        report.add(ROW, "µs/s", Peer.REPRISE, 1e6 * brokerNanos / used.nanos());
+        Map<String, ThreadTimes.Use> broker = new TreeMap<>(used.byName());
+        broker.keySet().removeIf(name -> !BROKER_THREADS.matcher(name).find());
+        double seconds = used.nanos() / 1e9;
+        long nanos =
+                broker.values().stream().mapToLong(ThreadTimes.Use::cpuNanos).sum();
+        report.add(ROW, "µs/s", Peer.REPRISE, nanos / 1e3 / seconds);
+        broker.forEach((name, use) -> System.out.printf(
+                Locale.ROOT,
+                "%s %-15s %6.0f µs/s %6.1f waits/s%n",
+                ROW,
+                name,
+                use.cpuNanos() / 1e3 / seconds,
+                use.waits() / seconds));
     }
 }
