@@ -171,6 +171,18 @@
       <artifactId>netty-transport-classes-kqueue</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.reprise.broker</groupId>
+      <artifactId>reprise-database</artifactId>
+      <scope>test</scope>
+      <!-- Only FreePort is used -->
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>

@@ -3,13 +3,12 @@ package io.reprise.broker.engine.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.store.ServerCheck;
-import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -132,11 +131,8 @@ class L9StartCheckTest {
     }
 
     @Test
-    void reportsAnUnreachableServer() throws IOException {
-        int unusedPort;
-        try (ServerSocket socket = new ServerSocket(0)) {
-            unusedPort = socket.getLocalPort();
-        }
+    void reportsAnUnreachableServer() {
+        int unusedPort = FreePort.any();
 
         assertRejected(ErrorCode.DATABASE_UNAVAILABLE, () -> open(server.url(schema, unusedPort), server.password()))
                 .hasMessageContaining("cannot be reached")

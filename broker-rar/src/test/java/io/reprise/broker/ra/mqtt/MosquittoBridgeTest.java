@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.wire.Protocol;
 import io.reprise.broker.model.testing.MqttPeer;
 import java.io.File;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,7 +54,7 @@ class MosquittoBridgeTest extends MqttFixture {
     }
 
     private void bridge(String option, int qos, ThrowingConsumer<MqttPeer> test) throws Exception {
-        int edgePort = freePort();
+        int edgePort = FreePort.any();
         Process mosquitto = startMosquitto(edgePort, qos, option);
         try {
             // The session lists a subscription before its queue receives messages.
@@ -90,12 +90,6 @@ class MosquittoBridgeTest extends MqttFixture {
         assertThat(edge.receive()).hasToString("x/down q1 retain last");
         edge.publish("x/up", 1, "last");
         assertThat(central.receive()).hasToString("x/up q1 last");
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket probe = new ServerSocket(0)) {
-            return probe.getLocalPort();
-        }
     }
 
     private Process startMosquitto(int edgePort, int qos, String option) throws IOException {

@@ -238,7 +238,7 @@ public final class ShippedServer implements AutoCloseable {
     private static int freeOffset() {
         for (int offset = 100 + 2 * (int) (ProcessHandle.current().pid() % 9_000); offset < 22_000; offset += 211) {
             int candidate = offset;
-            if (PORTS.stream().allMatch(port -> FreePort.isFree(port + candidate))) {
+            if (PORTS.stream().allMatch(port -> FreePort.reserve(port + candidate))) {
                 return offset;
             }
         }

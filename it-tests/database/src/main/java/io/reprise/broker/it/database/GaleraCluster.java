@@ -84,7 +84,7 @@ public final class GaleraCluster implements AutoCloseable {
     }
 
     private void install(Path logs) throws IOException {
-        Iterator<Integer> free = Stream.generate(FreePort::any).distinct().iterator();
+        Iterator<Integer> free = Stream.generate(FreePort::any).iterator();
         List<GaleraMember.Ports> ports = Stream.generate(
                         () -> new GaleraMember.Ports(free.next(), free.next(), free.next(), free.next()))
                 .limit(SIZE)
