@@ -2,6 +2,7 @@ package io.reprise.broker.engine.collection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.testing.Seeds;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,7 @@ class CompactingBitmapTest {
 
     @Test
     void compactingKeepsDenseAndScatteredIds() {
-        Random random = new Random(1);
+        Random random = new Random(Seeds.seed());
         TreeSet<Long> expected = new TreeSet<>();
         bitmap.addRange(1, 10_000);
         for (long id = 1; id < 10_000; id++) {

@@ -8,10 +8,11 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /** Tests the set of an endpoint's messages that are ready for delivery ("free"). */
 class FreeMessagesTest {
@@ -42,19 +43,21 @@ class FreeMessagesTest {
                         .toArray());
     }
 
+    /** Counting visits every block that a bitmap has ever had, unless the bitmap is compacted. */
     @Test
-    @Tag("bench")
-    void countingStaysFastAfterAMillionMessagesThatWereTakenAtOnce() {
-        for (long id = 1; id <= 1_000_000; id++) {
+    void messagesThatWereTakenAtOnceLeaveNothingBehind() {
+        for (long id = 1; id <= 100_000; id++) {
             free.add(4, id);
             free.takeNext();
         }
-        free.add(4, 1_000_001);
-        long start = System.nanoTime();
+        free.add(4, 100_001);
 
-        long counted = LongStream.generate(free::size).limit(10_000).sum();
-
-        assertThat((System.nanoTime() - start) / counted).as("ns per count").isLessThan(50_000);
+        assertThat(free.size()).isOne();
+        assertThat(free)
+                .extracting("partitions", InstanceOfAssertFactories.list(Roaring64Bitmap[].class))
+                .singleElement()
+                .satisfies(byPriority ->
+                        assertThat(byPriority[4].serializedSizeInBytes()).isLessThan(1_000));
     }
 
     /** Merging a range into a bitmap copies the block that it falls in, so allocation shows the work without a clock. */
