@@ -22,6 +22,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +60,7 @@ final class Committer implements Runnable {
     private final CommitListener listener;
     private final List<CommitterTask> tasks = new ArrayList<>();
     private final SubjectHeads heads;
+    private final AtomicLong steps = new AtomicLong();
     private Draft currentDraft;
     private volatile VpnSummary summary;
     private volatile LiveFeed live = LiveFeed.NONE;
@@ -150,7 +152,13 @@ final class Committer implements Runnable {
         return since == IDLE ? 0 : Math.max(0, System.nanoTime() - since);
     }
 
+    /** Returns how many cycles and tasks have begun. While it stays the same, so does the state. Thread-safe, and never blocks. */
+    long steps() {
+        return steps.get();
+    }
+
     private boolean runTimedCycle() {
+        steps.incrementAndGet();
         busySinceNanos = System.nanoTime() | 1;
         try {
             return runCycle();
@@ -227,6 +235,7 @@ final class Committer implements Runnable {
     }
 
     private void runTask(CommitterTask task) {
+        steps.incrementAndGet();
         try {
             task.run();
             summary = VpnSummary.of(state);

@@ -261,6 +261,11 @@ public final class VpnCore {
         return committer.summary();
     }
 
+    /** Returns a number that grows before the committer does anything, so that a task can tell whether to ask it again. Never blocks. */
+    public long committerSteps() {
+        return committer.steps();
+    }
+
     /** Returns how long the committer has been working on the current entry, or zero if it is idle. Never blocks. */
     public Duration committerBusyTime() {
         return Duration.ofNanos(committer.busyNanos());

@@ -19,6 +19,9 @@ public final class Checkpointer implements BackgroundTask {
     private final HistoryWriter messageHistory;
     private boolean written;
 
+    /** The committer's step at which there was last nothing to write. Set on the commit thread. */
+    private volatile long upToDateAtStep = -1;
+
     /** Changes to the recent messages kept for subscribers. They apply only once a checkpoint has stored their lower bound [LOG.md L28]. */
     private HistoryChanges history = new HistoryChanges();
 
@@ -46,6 +49,9 @@ public final class Checkpointer implements BackgroundTask {
         for (int batches = 0; batches < MAX_BATCHES_PER_RUN; batches++) {
             history.addAll(core.takeHistoryChanges());
             boolean required = !written || !history.isEmpty();
+            if (!required && core.committerSteps() == upToDateAtStep) {
+                return;
+            }
             Optional<CheckpointBatch> batch = core.callOnCommitter(state -> copy(state, required));
             if (batch.isEmpty() || !write(batch.get())) {
                 return;
@@ -56,7 +62,11 @@ public final class Checkpointer implements BackgroundTask {
     private Optional<CheckpointBatch> copy(VpnState state, boolean required) {
         CheckpointCopier copier = new CheckpointCopier(vpn, state);
         boolean upToDate = !required && copier.pendingRows() == 0 && copier.tailFrom() == durableTailFrom.get();
-        return upToDate ? Optional.empty() : Optional.of(copier.copy());
+        if (upToDate) {
+            upToDateAtStep = core.committerSteps();
+            return Optional.empty();
+        }
+        return Optional.of(copier.copy());
     }
 
     /** Writes a batch, and returns whether it was full, so that another should follow immediately. */

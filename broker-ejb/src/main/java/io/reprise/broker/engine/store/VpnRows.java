@@ -5,6 +5,9 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.settings.FirstVersion;
 import io.reprise.broker.model.store.Vpn;
+import java.sql.ResultSet;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.StatelessSession;
@@ -12,11 +15,18 @@ import org.hibernate.StatelessSession;
 /** Reads and creates the rows of the {@code vpn} table. May be used from any thread. */
 record VpnRows(SessionRunner sessions) {
 
-    /** Returns the names in sorted order. */
+    /** Returns the names in sorted order. Uses JDBC, because every broker polls this and an HQL query costs several times as much. */
     List<String> names() {
-        return sessions.call(
-                session -> session.createSelectionQuery("select v.name from Vpn v order by v.name", String.class)
-                        .getResultList());
+        return sessions.call(session -> session.doReturningWork(connection -> {
+            List<String> names = new ArrayList<>();
+            try (Statement statement = connection.createStatement();
+                    ResultSet rows = statement.executeQuery("SELECT name FROM vpn ORDER BY name")) {
+                while (rows.next()) {
+                    names.add(rows.getString(1));
+                }
+            }
+            return names;
+        }));
     }
 
     Optional<Vpn> find(String vpn) {

@@ -82,6 +82,7 @@ final class OwnedVpn implements VpnEpoch {
     private final AtomicLong durableTailFrom = new AtomicLong();
     private final List<ScheduledFuture<?>> scheduledTasks = new CopyOnWriteArrayList<>();
     private final List<Runnable> periodicTasks = new CopyOnWriteArrayList<>();
+    private final long createdNanos = System.nanoTime();
     private final FaultTolerantTask ownershipWatch;
     private final FeatureHost features;
     private final Map<Class<?>, Object> featureState;
@@ -319,8 +320,10 @@ final class OwnedVpn implements VpnEpoch {
         schedulePeriodically(interval, name, faultTolerant(name, task));
     }
 
+    /** The tasks of one VPN fall due together, because waking a thread costs an idle broker more than the tasks do. */
     private Runnable schedulePeriodically(Duration interval, String name, FaultTolerantTask task) {
-        long millis = interval.toMillis();
+        long period = interval.toNanos();
+        long delay = period - (System.nanoTime() - createdNanos) % period;
         Runnable exclusive = () -> {
             synchronized (task) {
                 task.run();
@@ -329,7 +332,7 @@ final class OwnedVpn implements VpnEpoch {
         periodicTasks.add(exclusive);
         try {
             ScheduledFuture<?> scheduled =
-                    threads.background().scheduleWithFixedDelay(exclusive, millis, millis, TimeUnit.MILLISECONDS);
+                    threads.background().scheduleAtFixedRate(exclusive, delay, period, TimeUnit.NANOSECONDS);
             scheduledTasks.add(scheduled);
             if (stopped) {
                 scheduled.cancel(false);

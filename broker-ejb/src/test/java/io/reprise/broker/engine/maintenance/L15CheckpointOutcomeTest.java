@@ -4,6 +4,7 @@ import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.ScriptedStore;
+import io.reprise.broker.engine.state.CheckpointCopier;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -78,6 +79,25 @@ class L15CheckpointOutcomeTest {
         }
 
         assertNothingIsLostByARestart();
+    }
+
+    @Test
+    void anIdleCommitThreadIsNotAskedAgainUntilItHasWorked() {
+        broker.backgroundTasks.runCheckpoint();
+        broker.backgroundTasks.runCheckpoint();
+        long steps = broker.core().committerSteps();
+
+        broker.backgroundTasks.runCheckpoint();
+        assertThat(broker.core().committerSteps()).isEqualTo(steps);
+
+        broker.acknowledge(TestVpn.next(broker.consume("q")));
+        assertThat(pendingRows()).isPositive();
+        broker.backgroundTasks.runCheckpoint();
+        assertThat(pendingRows()).isZero();
+    }
+
+    private int pendingRows() {
+        return broker.core().callOnCommitter(state -> new CheckpointCopier("default", state).pendingRows());
     }
 
     @Test

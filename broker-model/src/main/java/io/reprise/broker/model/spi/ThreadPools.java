@@ -69,7 +69,11 @@ public final class ThreadPools implements AutoCloseable {
 
             @Override
             public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long delay, long period, TimeUnit unit) {
-                return super.scheduleAtFixedRate(catchingFailures(task), delay, period, unit);
+                return super.scheduleAtFixedRate(
+                        catchingFailures(new PacedTask(task, unit.toNanos(period), System::nanoTime)),
+                        delay,
+                        period,
+                        unit);
             }
 
             @Override
