@@ -11,10 +11,6 @@ import java.time.InstantSource;
 final class ActivationStatus {
     private static final Logger LOG = SafeLogger.of(ActivationStatus.class);
 
-    private static final String STANDBY_REASON =
-            "Receives nothing: another consumer is active on the exclusive endpoint"
-                    + " (set accessType=non-exclusive to share it), others have all partitions, or egress is disabled";
-
     private final String name;
     private final InstantSource clock;
     private ActivationState state = ActivationState.WAITING;
@@ -35,10 +31,17 @@ final class ActivationStatus {
         return is(ActivationState.RUNNING) || is(ActivationState.STANDBY);
     }
 
-    /** Moves a bound activation between running and standby. */
-    void setStandby(boolean standby) {
+    /**
+     * Moves a bound activation between running and standby.
+     *
+     * @param cause why it receives nothing; empty if it is active
+     */
+    void setStandby(String cause) {
+        boolean standby = !cause.isEmpty();
         if (standby && is(ActivationState.RUNNING)) {
-            transitionTo(ActivationState.STANDBY, STANDBY_REASON);
+            transitionTo(ActivationState.STANDBY, "Receives nothing: " + cause);
+        } else if (standby && is(ActivationState.STANDBY)) {
+            reason = "Receives nothing: " + cause;
         } else if (!standby && is(ActivationState.STANDBY)) {
             transitionTo(ActivationState.RUNNING, "");
             LOG.log(Level.INFO, "{0} is now an active consumer", name);

@@ -261,8 +261,8 @@ public final class EndpointActivation implements Activation, ManagedActivation {
     @Override
     public ActivationView view(String displayName) {
         ResolvedDestination destination = endpoint.destination();
+        refreshStandby();
         synchronized (this) {
-            refreshStandby();
             return new ActivationView(
                     displayName,
                     destination.vpnName(),
@@ -390,9 +390,19 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         refreshStandby();
     }
 
-    private synchronized void refreshStandby() {
-        if (delivery != null) {
-            status.setStandby(delivery.isStandby());
+    /** Asks the broker without taking the monitor, because the VPN's owner may be another node. */
+    private void refreshStandby() {
+        FlowDelivery current;
+        synchronized (this) {
+            current = delivery;
+        }
+        if (current != null) {
+            String cause = current.isStandby() ? endpoint.standbyCause() : "";
+            synchronized (this) {
+                if (delivery == current) {
+                    status.setStandby(cause);
+                }
+            }
         }
     }
 

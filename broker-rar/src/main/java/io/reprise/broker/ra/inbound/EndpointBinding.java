@@ -32,6 +32,7 @@ final class EndpointBinding {
     private volatile ResolvedDestination destination;
     private volatile @Nullable TemporaryEndpoint temporaryEndpoint;
     private volatile @Nullable ResolvedDestination lastBound;
+    private volatile @Nullable StandbyCause standbyCause;
 
     /** Administrators see {@code clientName} on the endpoint. A subscriber without a queue resumes at {@code livePosition}. */
     EndpointBinding(
@@ -74,12 +75,16 @@ final class EndpointBinding {
                     .prepareTopic(vpn.name(), destination.topic().text());
         }
         ConsumerFlow flow = switch (destination.source()) {
-            case ENDPOINT ->
-                new EndpointSetup(broker, caller, queues, destination, settings)
-                        .bind(
-                                clientName,
-                                lastBound != null && destination.isSameAs(lastBound),
-                                settings.endpoint().deadMessageQueue().map(name -> deadMessageQueue(queues, name)));
+            case ENDPOINT -> {
+                EndpointSetup setup = new EndpointSetup(broker, caller, queues, destination, settings);
+                ConsumerFlow bound = setup.bind(
+                        clientName,
+                        lastBound != null && destination.isSameAs(lastBound),
+                        settings.endpoint().deadMessageQueue().map(name -> deadMessageQueue(queues, name)));
+                standbyCause =
+                        new StandbyCause(broker.routing().endpoints(caller), destination.kind(), setup.endpointName());
+                yield bound;
+            }
             case TEMPORARY, SHARED_TEMPORARY -> bindTemporary(broker, caller);
             case LIVE -> bindLive(vpn);
         };
@@ -145,6 +150,12 @@ final class EndpointBinding {
         if (current != null) {
             current.close();
         }
+    }
+
+    /** Returns why a flow that is bound but not active gets no messages. Any thread. */
+    String standbyCause() {
+        StandbyCause current = standbyCause;
+        return current == null ? StandbyCause.UNKNOWN : current.describe();
     }
 
     /** Returns the property by which the bean asks for another broker, if any. */

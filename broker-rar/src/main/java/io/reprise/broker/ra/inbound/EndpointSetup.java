@@ -34,6 +34,7 @@ final class EndpointSetup {
     private final EndpointAdministration endpoints;
     private final ResolvedDestination destination;
     private final ActivationSettings settings;
+    private String endpointName = "";
 
     EndpointSetup(
             BrokerSpi broker,
@@ -58,6 +59,7 @@ final class EndpointSetup {
     ConsumerFlow bind(String clientName, boolean resuming, Optional<String> deadMessageQueue) {
         boolean queue = destination.kind() == EndpointKind.QUEUE;
         String name = queue ? ensureQueue() : ensureSubscription(resuming);
+        endpointName = name;
         Optional<EndpointView> endpoint = find(name);
         endpoint.ifPresent(view -> configure(view, clientName, deadMessageQueue));
         boolean limited =
@@ -74,6 +76,11 @@ final class EndpointSetup {
                 settings.redelivery(limited),
                 destination.subscriptions());
         return broker.redelivery().bindFlow(caller, request);
+    }
+
+    /** Returns the name that {@link #bind} resolved, which may differ from the destination's. */
+    String endpointName() {
+        return endpointName;
     }
 
     /** Applies the bean's access type and dead message queue, even to an existing endpoint, which a sender may have created first. */

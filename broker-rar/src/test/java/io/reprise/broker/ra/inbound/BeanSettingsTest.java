@@ -4,10 +4,12 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.delivery.DurableSubscription;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.AlarmView;
+import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.spi.management.ActivationState;
 import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.spi.management.Activations;
@@ -116,10 +118,34 @@ class BeanSettingsTest {
         deploy("destination=java:/orders autoCreate=true messageSelector=k='a'");
         deploy("destination=java:/orders messageSelector=k='b'");
         assertThat(states()).containsExactly(ActivationState.RUNNING, ActivationState.STANDBY);
+        assertThat(lastReason()).contains("another consumer", "accessType").doesNotContain("partition", "egress");
 
         deploy("destination=java:/orders accessType=non-exclusive");
 
         assertThat(states()).hasSize(3).containsOnly(ActivationState.RUNNING);
+    }
+
+    @Test
+    void aBeanOnStandbyNamesTheCurrentCause() throws Exception {
+        EndpointAdministration endpoints = broker.spi().routing().endpoints(Caller.management("default"));
+        EndpointSettings settings = EndpointSettings.clientCreated(EndpointKind.QUEUE)
+                .with(Map.of("accessType", "non-exclusive", "partitionCount", 1));
+        endpoints.createEndpoint(EndpointKind.QUEUE, "orders", settings, List.of());
+        deploy("destination=java:/orders");
+        deploy("destination=java:/orders");
+        assertThat(states()).containsExactly(ActivationState.RUNNING, ActivationState.STANDBY);
+        assertThat(lastReason()).contains("partitions").doesNotContain("exclusive", "egress");
+
+        endpoints.changeEndpoint(EndpointKind.QUEUE, "orders", settings.with(Map.of("egressEnabled", false)), -1);
+
+        assertThat(states()).containsOnly(ActivationState.STANDBY);
+        assertThat(lastReason()).contains("egressEnabled").doesNotContain("consumer");
+    }
+
+    private String lastReason() {
+        List<ActivationView> all =
+                broker.shared(Activations.class, Activations::new).list();
+        return all.get(all.size() - 1).reason();
     }
 
     @ParameterizedTest
