@@ -3,6 +3,7 @@ package io.reprise.broker.ra.adapter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.ra.artemis.ServerController;
 import io.reprise.broker.ra.environment.ServerNaming;
 import io.reprise.broker.ra.environment.ServerServices;
 import io.reprise.broker.ra.wire.WireHost;
@@ -36,6 +37,9 @@ final class WildFlyHost {
     }
 
     static boolean isSuspended() {
+        if (ServerController.isCertainlyRunning()) {
+            return false;
+        }
         try {
             return !"RUNNING"
                     .equals(ManagementFactory.getPlatformMBeanServer()

@@ -38,7 +38,7 @@ public final class ArtemisServer {
 
     public synchronized ArtemisSnapshot snapshot() {
         Model current = model.get(
-                ManagementModel.version(),
+                ServerController.modelVersion(),
                 () -> new Model(resources("jms-bridge", SERVER).toList(), new HashMap<>()));
         Set<String> bridged = sourcesOfRunning(current.bridges());
         current.byBridged().keySet().retainAll(Set.of(bridged));

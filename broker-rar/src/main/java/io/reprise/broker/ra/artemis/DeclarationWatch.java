@@ -42,6 +42,7 @@ public final class DeclarationWatch implements DeclarationRefresh.Source {
     private final boolean replaceMode;
     private final SettingAlarms alarms;
     private final Map<String, Applied> appliedByVpn = new ConcurrentHashMap<>();
+    private volatile List<Object> appliedModel = List.of();
 
     /** Guarded by this object's monitor, like {@link #failedReads}. */
     private @Nullable Mapped current;
@@ -87,7 +88,10 @@ public final class DeclarationWatch implements DeclarationRefresh.Source {
                 pauses.runOnce();
             }
         } finally {
-            executor.schedule(INTERVAL, () -> repeat(executor, pauses, (count + 1) % FULL_CHECK_EVERY));
+            // Beside Artemis, no queue or pause waits for a check, so every second one is left out.
+            int step = replaceMode ? 1 : 2;
+            executor.schedule(
+                    INTERVAL.multipliedBy(step), () -> repeat(executor, pauses, (count + step) % FULL_CHECK_EVERY));
         }
     }
 
@@ -97,11 +101,21 @@ public final class DeclarationWatch implements DeclarationRefresh.Source {
                 List<String> vpnNames = broker.vpnNames();
                 appliedByVpn.keySet().retainAll(vpnNames);
                 vpnNames.forEach(this::check);
-            } else {
+            } else if (replaceMode) {
                 refresh(Broker.DEFAULT_VPN);
+            } else {
+                refreshAfterModelChange();
             }
         } catch (BrokerException e) {
             LOG.log(Level.DEBUG, "Cannot list the VPNs", e);
+        }
+    }
+
+    /** A read visits every service and destination. A change that bypasses the management model waits for a first use or a full check. */
+    private void refreshAfterModelChange() {
+        List<Object> model = ServerController.modelVersion();
+        if (!model.equals(appliedModel) && tryApply(Broker.DEFAULT_VPN, false) != null) {
+            appliedModel = model;
         }
     }
 

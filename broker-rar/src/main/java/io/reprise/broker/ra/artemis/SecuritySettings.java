@@ -28,7 +28,7 @@ public record SecuritySettings(Map<String, Map<String, Set<Right>>> rolesByMatch
         CachedRead<SecuritySettings> settings = new CachedRead<>();
         return () -> {
             try {
-                return settings.get(ManagementModel.version(), SecuritySettings::read);
+                return settings.get(ServerController.modelVersion(), SecuritySettings::read);
             } catch (RuntimeException e) {
                 LOG.log(System.Logger.Level.WARNING, "Cannot read Artemis's security settings", e);
                 return NONE;

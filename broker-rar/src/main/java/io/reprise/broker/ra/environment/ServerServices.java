@@ -8,18 +8,23 @@ public final class ServerServices {
 
     /** Returns the value of the running service whose name has these parts. */
     public static Object value(String... name) throws ReflectiveOperationException {
+        return Objects.requireNonNull(
+                classLoader("org.jboss.as.server")
+                        .loadClass("org.jboss.msc.service.ServiceController")
+                        .getMethod("getValue")
+                        .invoke(controller(name)),
+                "The service " + String.join(".", name) + " has not started");
+    }
+
+    /** Returns the {@code ServiceController} of the service whose name has these parts. */
+    public static Object controller(String... name) throws ReflectiveOperationException {
         ClassLoader server = classLoader("org.jboss.as.server");
         Object container = container();
         Class<?> names = server.loadClass("org.jboss.msc.service.ServiceName");
         Object serviceName = names.getMethod("of", String[].class).invoke(null, (Object) name);
-        Object service = server.loadClass("org.jboss.msc.service.ServiceRegistry")
+        return server.loadClass("org.jboss.msc.service.ServiceRegistry")
                 .getMethod("getRequiredService", names)
                 .invoke(container, serviceName);
-        return Objects.requireNonNull(
-                server.loadClass("org.jboss.msc.service.ServiceController")
-                        .getMethod("getValue")
-                        .invoke(service),
-                "The service " + String.join(".", name) + " has not started");
     }
 
     /** Returns the registry of the server's services. */
