@@ -47,6 +47,7 @@ test("a guided recovery waits for open work, and redoes what was consumed since 
   await ui.button("Replay and resume").click();
   await expect.poll(async () => (await monitor("queues/bookkeeping")).egressEnabled).toBe(true);
   await consume("lost work");
+  await ui.sees("dead-lettered while the database was broken");
   await ui.link("Done").click();
   await ui.button("Delete", ui.row("nightly")).click();
   await ui.confirm("Delete");

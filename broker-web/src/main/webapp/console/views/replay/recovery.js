@@ -128,7 +128,13 @@ function Redo({ recovery, endpoints }) {
         "Delivery is still stopped.",
         button("Resume delivery", () => perform(() => recovery.resume())),
       ),
-    !isStopped && isComplete && notice("good", "The recovery is complete.", toList("Done")),
+    !isStopped &&
+      isComplete &&
+      notice(
+        "good",
+        "The recovery is complete. Messages that were dead-lettered while the database was broken are not redone: retry them.",
+        toList("Done"),
+      ),
     recovery.targets.map(({ kind, path }, index) => h(ReplayProgress, { key: path, kind, endpoint: endpoints[index] })),
   ];
 }

@@ -34,7 +34,7 @@ record DeadLetterCommands(Session session) {
 
         @Nullable
         String where() {
-            return origin().map(name -> Semp.equalTo("deathEndpointName", name)).orElse(null);
+            return origin().map(DeadLetterCommands::failedOn).orElse(null);
         }
 
         String deadQueue(Semp semp) {
@@ -47,7 +47,28 @@ record DeadLetterCommands(Session session) {
         return queue == null || queue.equals(DEFAULT_QUEUE) ? DEFAULT_QUEUE : deadQueueOf(semp, Endpoint.queue(queue));
     }
 
-    static String deadQueueOf(Semp semp, Endpoint endpoint) {
+    /** Returns advice if the endpoint's dead message queue holds messages from it. */
+    static Optional<String> retryAdvice(Semp semp, Endpoint endpoint) {
+        String deadQueue = deadQueueOf(semp, endpoint);
+        if (semp.list(Semp.queue(deadQueue) + "/msgs", failedOn(endpoint.name()), 1)
+                .isEmpty()) {
+            return Optional.empty();
+        }
+        // The command looks up the dead message queue only of a queue.
+        String option = endpoint.kind() == Endpoint.Kind.QUEUE ? "" : " --dead-queue " + shellWord(deadQueue);
+        return Optional.of(deadQueue + " holds messages from " + endpoint.name()
+                + ". To retry them, run: reprise dead retry " + shellWord(endpoint.name()) + option);
+    }
+
+    private static String shellWord(String text) {
+        return text.matches("[\\w./:-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+
+    private static String failedOn(String endpointName) {
+        return Semp.equalTo("deathEndpointName", endpointName);
+    }
+
+    private static String deadQueueOf(Semp semp, Endpoint endpoint) {
         String name = Fields.text(semp.monitor(endpoint.path()), "deadMsgQueue");
         return name.isEmpty() ? DEFAULT_QUEUE : name;
     }

@@ -61,21 +61,14 @@ record Recovery(Session session, List<Endpoint> endpoints, Map<String, Object> r
     /** Messages that failed while the database was broken were not consumed, so no replay includes them. */
     void noteDeadLetters() {
         try {
-            endpoints.forEach(this::noteDeadLetters);
+            for (Endpoint endpoint : endpoints) {
+                DeadLetterCommands.retryAdvice(session.semp(), endpoint)
+                        .ifPresent(
+                                advice -> session.terminal().note("A recovery does not redo dead letters. " + advice));
+            }
         } catch (CommandFailure failure) {
             // The recovery has succeeded. A failure here would make a script restore the database again.
             session.terminal().note("Cannot look for dead letters: " + failure.getMessage());
-        }
-    }
-
-    private void noteDeadLetters(Endpoint endpoint) {
-        Semp semp = session.semp();
-        String deadQueue = DeadLetterCommands.deadQueueOf(semp, endpoint);
-        String fromEndpoint = Semp.equalTo("deathEndpointName", endpoint.name());
-        if (!semp.list(Semp.queue(deadQueue) + "/msgs", fromEndpoint, 1).isEmpty()) {
-            session.terminal()
-                    .note(deadQueue + " holds messages from " + endpoint.name()
-                            + ", which a recovery does not redo. See 'reprise dead list' and 'reprise dead retry'.");
         }
     }
 

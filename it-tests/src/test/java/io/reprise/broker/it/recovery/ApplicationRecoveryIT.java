@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.it.cli.Cli;
 import io.reprise.broker.it.manual.ManualPage;
 import io.reprise.broker.it.manual.PageShell;
+import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SharedBroker;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -131,10 +132,11 @@ class ApplicationRecoveryIT {
     }
 
     @Test
-    void aRecoveryPointsOutTheDeadLettersOfItsOwnQueues() {
+    void aRecoveryPointsOutTheDeadLettersOfItsOwnQueues() throws InterruptedException {
         Cli cli = bookings.cli;
+        cli.run("queue create outage-dead").ok();
         for (String queue : List.of("outage", "unrelated")) {
-            cli.run("queue create " + queue).ok();
+            cli.run("queue create " + queue + " --set deadMsgQueue=outage-dead").ok();
         }
         cli.run("restore-point create outage --queue outage").ok();
         String recover = "recover outage --exec true --yes";
@@ -147,7 +149,61 @@ class ApplicationRecoveryIT {
         assertThat(withoutDeadLetters.ok()).contains("Recovered.");
         assertThat(withoutDeadLetters.err()).doesNotContain("reprise dead");
         assertThat(withDeadLetters.ok()).contains("Messages redone: 0.");
-        assertThat(withDeadLetters.err()).contains("#DEAD_MSG_QUEUE holds messages from outage", "reprise dead retry");
+        assertThat(withDeadLetters.err()).contains("outage-dead holds messages from outage");
+        assertThat(followAdvice(withDeadLetters)).contains("Retried 1 message.");
+        assertThat(bookings.client.depth("outage")).isOne();
+        assertThat(bookings.client.depth("unrelated")).isZero();
+    }
+
+    @Test
+    void theAdviceAlsoRetriesTheDeadLettersOfATopicEndpoint() throws InterruptedException {
+        RepriseClient client = bookings.client;
+        client.configure(
+                "POST",
+                "topicEndpoints",
+                Map.of(
+                        "topicEndpointName",
+                        "shop news",
+                        "ingressEnabled",
+                        true,
+                        "egressEnabled",
+                        true,
+                        "maxTtl",
+                        1,
+                        "respectTtlEnabled",
+                        true));
+        client.configure("PUT", "topicEndpoints/shop%20news/subscriptions/news", Map.of());
+        bookings.cli
+                .run("restore-point create news --topic-endpoint", "shop news")
+                .ok();
+        bookings.cli.run("publish news expires").ok();
+        Awaitility.await()
+                .atMost(Bookings.LIMIT)
+                .untilAsserted(
+                        () -> assertThat(bookings.cli.run("dead list").ok()).contains("shop news"));
+
+        Cli.Result recovered = bookings.cli.run("recover news --exec true --yes");
+
+        assertThat(recovered.err()).contains("reprise dead retry 'shop news' --dead-queue '#DEAD_MSG_QUEUE'");
+        assertThat(followAdvice(recovered)).contains("Retried 1 message.");
+        client.configure("DELETE", "topicEndpoints/shop%20news", Map.of());
+    }
+
+    private static String followAdvice(Cli.Result result) throws InterruptedException {
+        return new PageShell(folder)
+                .with(bookings.environment)
+                .run(result.err().replaceFirst("(?s).*run: ([^\n]*).*", "$1"));
+    }
+
+    @Test
+    void aRecoveryResumesDeliveryThatTheUserHadStopped() {
+        Cli cli = bookings.cli;
+        cli.run("queue create stopped --set egressEnabled=false").ok();
+        cli.run("restore-point create stopped --queue stopped").ok();
+
+        cli.run("recover stopped --exec true --yes").ok();
+
+        assertThat(bookings.client.statistics("stopped").get("egressEnabled")).hasToString("true");
     }
 
     private static void deadLetterOneMessage(String queue) {
