@@ -38,7 +38,8 @@
       <property name="hibernate.transaction.jta.platform"
                 value="org.hibernate.engine.transaction.jta.platform.internal.NoJtaPlatform"/>
       <property name="hibernate.hbm2ddl.auto" value="none"/>
-      <property name="hibernate.archive.autodetection" value="none"/>
+      <!-- Even without autodetection, the default scanner reads every class of this archive. -->
+      <property name="hibernate.archive.scanner" value="org.hibernate.boot.archive.scan.internal.DisabledScanner"/>
       <property name="jakarta.persistence.validation.mode" value="none"/>
       <property name="hibernate.cache.use_second_level_cache" value="false"/>
       <property name="hibernate.cache.use_query_cache" value="false"/>
