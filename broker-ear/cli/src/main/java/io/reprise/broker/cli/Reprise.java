@@ -6,7 +6,9 @@ import java.io.FileOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -44,7 +46,7 @@ public final class Reprise {
             return ExitCode.USAGE.value();
         }
         try (var session = new Session(environment, terminal)) {
-            return commands(session)
+            return commands(session, arguments.length == 0 ? "" : arguments[0])
                     .setExpandAtFiles(false)
                     .setUsageHelpWidth(100)
                     .registerConverter(Duration.class, Durations::parse)
@@ -79,43 +81,15 @@ public final class Reprise {
         }
     }
 
-    private static CommandLine commands(Session session) {
+    /** Building every command takes longer than most of them run, so only the one that is named first is built, if there is one. */
+    private static CommandLine commands(Session session, String firstArgument) {
         var root = new CommandLine(new Reprise()).addMixin("options", session);
-        root.addSubcommand(new StatusCommand(session))
-                .addSubcommand(new NodesCommand(session))
-                .addSubcommand(new UpgradeCommands(session))
-                .addSubcommand(new QueueCommands(session))
-                .addSubcommand(new TopicEndpointCommands(session))
-                .addSubcommand(new CommandLine(new MessageCommands(session))
-                        .addSubcommand(new SearchCommand(session))
-                        .addSubcommand(new EraseCommand(session))
-                        .addSubcommand(new HistoryCommand(session)))
-                .addSubcommand(new HistorySettingsCommands(session))
-                .addSubcommand(new RouteCommand(session))
-                .addSubcommand(new PublishCommand(session))
-                .addSubcommand(new ConsumeCommand(session))
-                .addSubcommand(new WatchCommand(session))
-                .addSubcommand(new SnapshotCommand(session))
-                .addSubcommand(new ReplayCommands(session))
-                .addSubcommand(
-                        new CommandLine(new RestorePointCommands(session)).addSubcommand(new BackupCommand(session)))
-                .addSubcommand(new RecoverCommand(session))
-                .addSubcommand(new CommandLine(new LogCommands(session)).addSubcommand(new LogExportCommand(session)))
-                .addSubcommand(new RetentionCommand(session))
-                .addSubcommand(new DeadLetterCommands(session))
-                .addSubcommand(new BeanCommands(session))
-                .addSubcommand(new WebhookCommands(session))
-                .addSubcommand(new ClientCommands(session))
-                .addSubcommand(new TransactionCommands(session))
-                .addSubcommand(new ContextCommands(session))
-                .addSubcommand(new DefinitionCommands(session))
-                .addSubcommand(new SupportBundleCommand(session))
-                .addSubcommand(new CommandLine(new MigrateCommands(session)).addSubcommand(new DrainCommand(session)))
-                .addSubcommand(new CommandLine(new Server())
-                        .addSubcommand(new InstallCommand(session))
-                        .addSubcommand(new UninstallCommand(session)))
-                .addSubcommand(new ConfigureCommand(session))
-                .addSubcommand(new Completion(root));
+        List<Branch> all = branches(session);
+        List<Branch> named = all.stream()
+                .filter(branch -> branch.name().equals(firstArgument))
+                .toList();
+        (named.isEmpty() ? all : named).forEach(branch -> root.addSubcommand(branch.build()));
+        root.addSubcommand(new Completion(root));
         root.getCommandSpec()
                 .versionProvider(
                         () -> new String[] {"reprise " + BuildInfo.current().describe()})
@@ -123,6 +97,60 @@ public final class Reprise {
                 .exitCodeListHeading("Exit codes:%n")
                 .exitCodeList(ExitCode.descriptions());
         return root;
+    }
+
+    private static List<Branch> branches(Session session) {
+        return List.of(
+                Branch.of(new StatusCommand(session)),
+                Branch.of(new NodesCommand(session)),
+                Branch.of(new UpgradeCommands(session)),
+                Branch.of(new QueueCommands(session)),
+                Branch.of(new TopicEndpointCommands(session)),
+                Branch.of(
+                        new MessageCommands(session),
+                        new SearchCommand(session),
+                        new EraseCommand(session),
+                        new HistoryCommand(session)),
+                Branch.of(new HistorySettingsCommands(session)),
+                Branch.of(new RouteCommand(session)),
+                Branch.of(new PublishCommand(session)),
+                Branch.of(new ConsumeCommand(session)),
+                Branch.of(new WatchCommand(session)),
+                Branch.of(new SnapshotCommand(session)),
+                Branch.of(new ReplayCommands(session)),
+                Branch.of(new RestorePointCommands(session), new BackupCommand(session)),
+                Branch.of(new RecoverCommand(session)),
+                Branch.of(new LogCommands(session), new LogExportCommand(session)),
+                Branch.of(new RetentionCommand(session)),
+                Branch.of(new DeadLetterCommands(session)),
+                Branch.of(new BeanCommands(session)),
+                Branch.of(new WebhookCommands(session)),
+                Branch.of(new ClientCommands(session)),
+                Branch.of(new TransactionCommands(session)),
+                Branch.of(new ContextCommands(session)),
+                Branch.of(new DefinitionCommands(session)),
+                Branch.of(new SupportBundleCommand(session)),
+                Branch.of(new MigrateCommands(session), new DrainCommand(session)),
+                Branch.of(new Server(), new InstallCommand(session), new UninstallCommand(session)),
+                Branch.of(new ConfigureCommand(session)));
+    }
+
+    /** A top-level command, and those of its subcommands that are not its methods. */
+    private record Branch(Object command, List<Object> subcommands) {
+        static Branch of(Object command, Object... subcommands) {
+            return new Branch(command, List.of(subcommands));
+        }
+
+        String name() {
+            return Objects.requireNonNull(command.getClass().getAnnotation(Command.class))
+                    .name();
+        }
+
+        CommandLine build() {
+            var line = new CommandLine(command);
+            subcommands.forEach(line::addSubcommand);
+            return line;
+        }
     }
 
     @Command(name = "server", description = "Install Reprise on a WildFly server, or remove it.")
