@@ -46,7 +46,7 @@ public final class Reprise {
             return ExitCode.USAGE.value();
         }
         try (var session = new Session(environment, terminal)) {
-            return commands(session, arguments.length == 0 ? "" : arguments[0])
+            return commandsFor(session, arguments.length == 0 ? "" : arguments[0])
                     .setExpandAtFiles(false)
                     .setUsageHelpWidth(100)
                     .registerConverter(Duration.class, Durations::parse)
@@ -82,13 +82,20 @@ public final class Reprise {
     }
 
     /** Building every command takes longer than most of them run, so only the one that is named first is built, if there is one. */
-    private static CommandLine commands(Session session, String firstArgument) {
-        var root = new CommandLine(new Reprise()).addMixin("options", session);
-        List<Branch> all = branches(session);
-        List<Branch> named = all.stream()
+    private static CommandLine commandsFor(Session session, String firstArgument) {
+        List<Branch> named = branches(session).stream()
                 .filter(branch -> branch.name().equals(firstArgument))
                 .toList();
-        (named.isEmpty() ? all : named).forEach(branch -> root.addSubcommand(branch.build()));
+        return named.isEmpty() ? commands(session) : tree(session, named);
+    }
+
+    private static CommandLine commands(Session session) {
+        return tree(session, branches(session));
+    }
+
+    private static CommandLine tree(Session session, List<Branch> branches) {
+        var root = new CommandLine(new Reprise()).addMixin("options", session);
+        branches.forEach(branch -> root.addSubcommand(branch.build()));
         root.addSubcommand(new Completion(root));
         root.getCommandSpec()
                 .versionProvider(
