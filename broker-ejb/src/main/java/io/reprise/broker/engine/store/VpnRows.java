@@ -15,7 +15,7 @@ import org.hibernate.StatelessSession;
 /** Reads and creates the rows of the {@code vpn} table. May be used from any thread. */
 record VpnRows(SessionRunner sessions) {
 
-    /** Returns the names in sorted order. Uses JDBC, because every broker polls this and an HQL query costs several times as much. */
+    /** Returns the names in sorted order. Uses JDBC, because every broker polls this and an HQL query costs more. */
     List<String> names() {
         return sessions.call(session -> session.doReturningWork(connection -> {
             List<String> names = new ArrayList<>();
