@@ -467,10 +467,6 @@
     <profile>
       <!-- The stages stay separate here, so that the default suites run as they do in "mvn verify" -->
       <id>ci</id>
-      <properties>
-        <!-- Each shared server of the first stage stores the classes that it has loaded, and the second stage's servers start from them -->
-        <class.archive>${project.build.directory}/server-classes-${surefire.forkNumber}.jsa -Xlog:cds=off -Xlog:cds+dynamic=off</class.archive>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -481,9 +477,6 @@
                 <id>suites</id>
                 <configuration>
                   <groups>${test.tags.default}</groups>
-                  <systemPropertyVariables>
-                    <test.shared.server.args>-XX:ArchiveClassesAtExit=${class.archive}</test.shared.server.args>
-                  </systemPropertyVariables>
                 </configuration>
               </execution>
               <execution>
@@ -493,10 +486,6 @@
                 </goals>
                 <configuration>
                   <groups>${test.tags.system}</groups>
-                  <systemPropertyVariables>
-                    <test.shared.server.args>-XX:SharedArchiveFile=${class.archive}</test.shared.server.args>
-                    <test.server.args>-XX:SharedArchiveFile=${class.archive}</test.server.args>
-                  </systemPropertyVariables>
                 </configuration>
               </execution>
             </executions>

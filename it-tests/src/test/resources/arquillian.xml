@@ -11,7 +11,7 @@
         <property name="modulePath">${reprise.wildfly.home}/modules:${reprise.suite.base}/modules</property>
         <property name="serverConfig">standalone-full.xml</property>
         <property name="jbossArguments">-P=${reprise.suite.base}/configuration/reprise.properties -Djboss.server.base.dir=${reprise.suite.base} -Djboss.http.port=${reprise.suite.http.port} -Djboss.management.http.port=${reprise.suite.management.port}</property>
-        <property name="javaVmArguments">-Xms512m -Xmx1g -XX:MetaspaceSize=256m ${test.jit.args} ${test.shared.server.args:-Xshare:auto} -Djava.net.preferIPv4Stack=true</property>
+        <property name="javaVmArguments">-Xms512m -Xmx1g -XX:MetaspaceSize=256m ${test.jit.args} -Djava.net.preferIPv4Stack=true</property>
         <property name="managementPort">${reprise.suite.management.port}</property>
         <property name="outputToConsole">false</property>
         <property name="startupTimeoutInSeconds">120</property>
@@ -23,7 +23,7 @@
         <property name="jbossHome">${reprise.wildfly.home}</property>
         <property name="serverConfig">standalone-full.xml</property>
         <property name="jbossArguments">-Djboss.server.base.dir=${reprise.shipped.home}/standalone -Djboss.socket.binding.port-offset=${reprise.shipped.offset}</property>
-        <property name="javaVmArguments">-Xms512m -Xmx1g -XX:MetaspaceSize=256m ${test.jit.args} ${test.server.args:-Xshare:auto} -Djava.net.preferIPv4Stack=true</property>
+        <property name="javaVmArguments">-Xms512m -Xmx1g -XX:MetaspaceSize=256m ${test.jit.args} -Djava.net.preferIPv4Stack=true</property>
         <property name="managementPort">${reprise.shipped.management.port}</property>
         <property name="outputToConsole">false</property>
         <property name="startupTimeoutInSeconds">120</property>

@@ -26,20 +26,12 @@ public final class JavaProcess implements AutoCloseable {
 
     /** The JVM options for a WildFly server that a test starts. */
     public static String[] serverOptions() {
-        return Stream.of(
-                        Stream.of("-Xms256m", "-Xmx512m", "-XX:MetaspaceSize=256m"),
-                        compilerOptions(),
-                        options("test.server.args"))
-                .flatMap(part -> part)
+        return Stream.concat(Stream.of("-Xms256m", "-Xmx512m", "-XX:MetaspaceSize=256m"), compilerOptions())
                 .toArray(String[]::new);
     }
 
     private static Stream<String> compilerOptions() {
-        return options("test.jit.args");
-    }
-
-    private static Stream<String> options(String property) {
-        return Stream.of(System.getProperty(property, "").split(" ", -1)).filter(option -> !option.isEmpty());
+        return Stream.of(System.getProperty("test.jit.args", "").split(" ", -1)).filter(option -> !option.isEmpty());
     }
 
     /** Starts the main class on the tests' class path. */
