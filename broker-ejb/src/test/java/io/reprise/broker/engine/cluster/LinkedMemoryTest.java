@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.RecordingHandler;
 import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.consumer.DeliveryHandler;
 import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.memory.MemoryUse;
 import io.reprise.broker.model.vpn.MessageVpn;
@@ -17,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -58,14 +63,65 @@ class LinkedMemoryTest {
         soon().until(() -> stalled.size() >= consumers.size());
         soon().untilAsserted(() ->
                 assertThat(budget.usedBytes(MemoryUse.CACHE)).isBetween((long) BODY.length(), BUDGET_BYTES));
-        soon().until(() -> {
-            for (Runnable task = stalled.poll(); task != null; task = stalled.poll()) {
-                task.run();
-            }
-            return consumers.stream().noneMatch(consumer -> consumer.deliveries.isEmpty());
-        });
+        runUntil(stalled, () -> consumers.stream().noneMatch(consumer -> consumer.deliveries.isEmpty()));
         assertThat(consumers).allMatch(consumer -> consumer.received().equals(List.of(BODY + ":1")));
         assertThat(budget.usedBytes(MemoryUse.CACHE)).isZero();
+    }
+
+    @Test
+    void aConsumerWhoseInboxIsDroppedJustBeforeItWaitsAsksAgain() {
+        cluster.node(0).administration().createEndpoint(EndpointKind.QUEUE, "q", TestVpn.queue(), TestVpn.filters("t"));
+        Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+        List<Delivery> received = new ArrayList<>();
+        DeliveryHandler handler = new DeliveryHandler() {
+            private boolean dropped;
+
+            /** Runs after the receiver has found no message, and before it waits for one. */
+            @Override
+            public void onIdle() {
+                if (!dropped) {
+                    dropped = true;
+                    fetchAndDropAMessage();
+                }
+            }
+
+            @Override
+            public void onDelivery(Delivery delivery) {
+                received.add(delivery);
+            }
+
+            @Override
+            public void onEnd(FlowEnd end) {}
+        };
+
+        linked.openRemoteConnection(tasks::add)
+                .attach(linked.bind(new BindRequest(EndpointKind.QUEUE, "q", "test")), handler)
+                .addCredit(10);
+
+        runUntil(tasks, () -> !received.isEmpty());
+        assertThat(received).extracting(Delivery::deliveryCount).containsExactly(1);
+    }
+
+    private void fetchAndDropAMessage() {
+        cluster.node(0)
+                .vpn()
+                .commit(WorkUnit.publishing(TestVpn.message("t", BODY)))
+                .orThrow();
+        soon().until(() -> budget.usedBytes(MemoryUse.CACHE) >= BODY.length());
+        try (MemoryAccount otherCache = budget.open(MemoryUse.CACHE, reason -> {})) {
+            otherCache.add(BUDGET_BYTES);
+            otherCache.shrinkCaches();
+        }
+        assertThat(budget.usedBytes(MemoryUse.CACHE)).isZero();
+    }
+
+    private static void runUntil(Queue<Runnable> tasks, BooleanSupplier done) {
+        soon().until(() -> {
+            for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+                task.run();
+            }
+            return done.getAsBoolean();
+        });
     }
 
     @Test

@@ -41,6 +41,9 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     /** The notice that the last receive found. A remote consumer keeps {@code DRAINED} until credit is withdrawn. */
     private @Nullable Notice lastNotice;
 
+    /** Whether the inbox was dropped while the consumer was not waiting. It must run once more, because its credit went with the inbox. */
+    private boolean missedDrop;
+
     private @Nullable Runnable wakeUp;
     private @Nullable Runnable onClosed;
     private Request request = Request.NONE;
@@ -103,6 +106,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
                 return;
             }
             withdraw();
+            missedDrop = wakeUp == null;
         }
         wake();
     }
@@ -332,11 +336,12 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     @Override
     public void whenAvailable(Runnable callback) {
         synchronized (this) {
-            if (!isEnded() && inbox.isEmpty()) {
+            if (!isEnded() && inbox.isEmpty() && !missedDrop) {
                 wakeUp = callback;
                 renewWait();
                 return;
             }
+            missedDrop = false;
         }
         run(callback);
     }
