@@ -6,6 +6,7 @@ import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.feature.Instrumentation;
 import io.reprise.broker.engine.fixture.ManualScheduler;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.fixture.SettableClock;
@@ -57,6 +58,7 @@ import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.vpn.Replay;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -105,7 +107,13 @@ public final class TestVpn implements AutoCloseable {
 
     final FeatureHost features = new FeatureHost(this::supervisor);
 
-    private TestVpn(InMemoryVpnStore rows, SettableClock clock, ScriptedStore.Script script, EngineSettings settings) {
+    private TestVpn(
+            InMemoryVpnStore rows,
+            SettableClock clock,
+            Instrumentation instrumentation,
+            ScriptedStore.Script script,
+            EngineSettings settings) {
+        features.instrument(instrumentation);
         this.rows = rows;
         this.clock = clock;
         this.script = script;
@@ -288,9 +296,20 @@ public final class TestVpn implements AutoCloseable {
         return new TestVpn(
                 InMemoryVpnStore.create("default", databaseClock),
                 clock,
+                clock == databaseClock ? trusting(clock) : Instrumentation.NONE,
                 new ScriptedStore.Script(),
                 settings.apply(TestSettings.defaults("test").withMarkAges(NEVER, NEVER))
                         .build());
+    }
+
+    /** Bypasses {@link ConfirmedClock}. While one thread confirms a step of more than a minute, the others would still get the earlier time. */
+    private static Instrumentation trusting(SettableClock clock) {
+        return new Instrumentation() {
+            @Override
+            public InstantSource clock(InstantSource confirmed) {
+                return clock;
+            }
+        };
     }
 
     public InMemoryVpnStore rows() {
@@ -300,7 +319,7 @@ public final class TestVpn implements AutoCloseable {
     /** Stops this VPN cleanly and starts a new one on the same store. */
     public TestVpn restarted() {
         close();
-        return new TestVpn(rows.takeOver(), clock, script, settings);
+        return new TestVpn(rows.takeOver(), clock, features.instrumentation(), script, settings);
     }
 
     @Override

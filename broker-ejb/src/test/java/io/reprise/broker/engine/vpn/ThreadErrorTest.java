@@ -87,9 +87,12 @@ class ThreadErrorTest {
     }
 
     private void assertRecovers(long epochBefore) {
-        until(() -> publish() instanceof CommitOutcome.Stored
-                && failingClasses.isEmpty()
-                && engine.store("default").epoch() > epochBefore);
+        // The publish comes last, because an earlier one could still succeed in the old epoch.
+        until(() -> {
+            boolean reopened =
+                    failingClasses.isEmpty() && engine.store("default").epoch() > epochBefore;
+            return publish() instanceof CommitOutcome.Stored && reopened;
+        });
         assertThat(engine.administration()
                         .endpointStatistics(EndpointKind.QUEUE, "q")
                         .spooledMsgCount())
