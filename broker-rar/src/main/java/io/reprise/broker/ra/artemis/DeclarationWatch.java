@@ -39,6 +39,7 @@ public final class DeclarationWatch implements DeclarationRefresh.Source {
 
     private final BrokerSpi broker;
     private final Supplier<Optional<List<ArtemisConfiguration>>> artemis;
+    private final Supplier<List<Object>> modelVersion;
     private final boolean replaceMode;
     private final SettingAlarms alarms;
     private final Map<String, Applied> appliedByVpn = new ConcurrentHashMap<>();
@@ -63,10 +64,12 @@ public final class DeclarationWatch implements DeclarationRefresh.Source {
     DeclarationWatch(
             BrokerSpi broker,
             Supplier<Optional<List<ArtemisConfiguration>>> artemis,
+            Supplier<List<Object>> modelVersion,
             boolean replaceMode,
             InstantSource clock) {
         this.broker = broker;
         this.artemis = artemis;
+        this.modelVersion = modelVersion;
         this.replaceMode = replaceMode;
         this.alarms = new SettingAlarms(broker, clock);
     }
@@ -74,7 +77,8 @@ public final class DeclarationWatch implements DeclarationRefresh.Source {
     /** Starts the broker's watch, unless another adapter has or this is not WildFly. It ends with the executor. */
     public static void start(BrokerSpi broker, AdapterExecutor executor, InstantSource clock) {
         RunningArtemis.find().ifPresent(artemis -> {
-            DeclarationWatch watch = new DeclarationWatch(broker, artemis, ArtemisNames.isReplaceMode(), clock);
+            DeclarationWatch watch = new DeclarationWatch(
+                    broker, artemis, ServerController::modelVersion, ArtemisNames.isReplaceMode(), clock);
             if (DeclarationRefresh.of(broker).offer(watch)) {
                 executor.execute(() -> watch.repeat(executor, new PauseWatch(broker, artemis::pausedAddresses), 0));
             }
@@ -113,10 +117,14 @@ public final class DeclarationWatch implements DeclarationRefresh.Source {
 
     /** A read visits every service and destination. A change that bypasses the management model waits for a first use or a full check. */
     private void refreshAfterModelChange() {
-        List<Object> model = ServerController.modelVersion();
-        if (!model.equals(appliedModel) && tryApply(Broker.DEFAULT_VPN, false) != null) {
+        List<Object> model = modelVersion.get();
+        if ((lastReadFailed() || !model.equals(appliedModel)) && tryApply(Broker.DEFAULT_VPN, false) != null) {
             appliedModel = model;
         }
+    }
+
+    private synchronized boolean lastReadFailed() {
+        return failedReads > 0;
     }
 
     private void check(String vpnName) {

@@ -56,6 +56,8 @@ class DeclarationWatchTest {
     private final List<Divert> diverts = new ArrayList<>();
     private InMemoryBroker broker = InMemoryBroker.start();
     private boolean running = true;
+    private boolean readable = true;
+    private int modelVersion;
     private Set<String> paused = Set.of();
     private DeclarationWatch watch = watch(true);
 
@@ -68,11 +70,15 @@ class DeclarationWatchTest {
         return new DeclarationWatch(
                 broker.broker(),
                 () -> Optional.of(List.of(configuration())).filter(any -> running),
+                () -> List.of(modelVersion),
                 replaceMode,
                 InstantSource.system());
     }
 
     private ArtemisConfiguration configuration() {
+        if (!readable) {
+            throw new IllegalStateException("no such field");
+        }
         return new ArtemisConfiguration(
                 Map.of("#", Map.copyOf(root)),
                 List.of(new JmsQueue("orders", "", true)),
@@ -314,7 +320,7 @@ class DeclarationWatchTest {
         configure("max-delivery-attempts", "3");
         ArtemisConfiguration other =
                 new ArtemisConfiguration(Map.of(), configuration().queues(), List.of(), List.of(), List.of());
-        new DeclarationWatch(broker.broker(), () -> Optional.of(List.of(other)), true, InstantSource.system())
+        new DeclarationWatch(broker.broker(), () -> Optional.of(List.of(other)), List::of, true, InstantSource.system())
                 .runOnce(true);
 
         watch.runOnce(true);
@@ -339,14 +345,38 @@ class DeclarationWatchTest {
     }
 
     @Test
+    void besideArtemisAQuickCheckReadsOnlyAfterTheModelHasChanged() {
+        watch = watch(false);
+        watch.createQueue(VPN, "orders");
+        watch.runOnce(false);
+        root.put("max-delivery-attempts", "3");
+
+        watch.runOnce(false);
+        assertThat(orders().maxRedelivery()).isEqualTo(10);
+
+        modelVersion++;
+        watch.runOnce(false);
+        assertThat(orders().maxRedelivery()).isEqualTo(3);
+    }
+
+    @Test
+    void besideArtemisAFailedReadIsRepeatedAtEveryCheck() {
+        watch = watch(false);
+        watch.runOnce(false);
+        readable = false;
+        modelVersion++;
+
+        IntStream.range(0, 10).forEach(check -> watch.runOnce(false));
+        assertThat(alarms()).containsExactly("configuration");
+
+        readable = true;
+        watch.runOnce(true);
+        assertThat(alarms()).isEmpty();
+    }
+
+    @Test
     void configurationThatStaysUnreadableRaisesAnAlarm() {
-        watch = new DeclarationWatch(
-                broker.broker(),
-                () -> {
-                    throw new IllegalStateException("no such field");
-                },
-                true,
-                InstantSource.system());
+        readable = false;
 
         IntStream.range(0, 10).forEach(check -> watch.runOnce(false));
 
