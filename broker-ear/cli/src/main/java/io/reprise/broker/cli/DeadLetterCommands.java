@@ -19,7 +19,7 @@ record DeadLetterCommands(Session session) {
         @Parameters(
                 arity = "0..1",
                 paramLabel = "QUEUE",
-                description = "The queue on which the messages failed. Default: any.")
+                description = "The queue or topic endpoint on which the messages failed. Default: any.")
         private @Nullable String queue;
 
         @Option(
@@ -42,26 +42,44 @@ record DeadLetterCommands(Session session) {
         }
     }
 
-    /** Returns the dead message queue of a queue, or the default one. */
-    static String deadQueue(Semp semp, @Nullable String queue) {
-        return queue == null || queue.equals(DEFAULT_QUEUE) ? DEFAULT_QUEUE : deadQueueOf(semp, Endpoint.queue(queue));
+    /** Returns the dead message queue of the queue with this name, or else of the topic endpoint. Without a name, returns the default one. */
+    static String deadQueue(Semp semp, @Nullable String name) {
+        if (name == null || name.equals(DEFAULT_QUEUE)) {
+            return DEFAULT_QUEUE;
+        }
+        try {
+            return deadQueueOf(semp, Endpoint.queue(name));
+        } catch (CommandFailure noQueue) {
+            if (noQueue.exitCode() != ExitCode.NOT_FOUND) {
+                throw noQueue;
+            }
+            return deadQueueOfTopicEndpoint(semp, name, noQueue);
+        }
+    }
+
+    private static String deadQueueOfTopicEndpoint(Semp semp, String name, CommandFailure ifMissing) {
+        try {
+            return deadQueueOf(semp, new Endpoint(Endpoint.Kind.TOPIC_ENDPOINT, name));
+        } catch (CommandFailure failure) {
+            throw failure.exitCode() == ExitCode.NOT_FOUND ? ifMissing : failure;
+        }
     }
 
     /** Returns advice if the endpoint's dead message queue holds messages from it. */
-    static Optional<String> retryAdvice(Semp semp, Endpoint endpoint) {
+    static Optional<String> retryAdvice(Session session, Endpoint endpoint) {
+        Semp semp = session.semp();
         String deadQueue = deadQueueOf(semp, endpoint);
         if (semp.list(Semp.queue(deadQueue) + "/msgs", failedOn(endpoint.name()), 1)
                 .isEmpty()) {
             return Optional.empty();
         }
-        // The command looks up the dead message queue only of a queue.
-        String option = endpoint.kind() == Endpoint.Kind.QUEUE ? "" : " --dead-queue " + shellWord(deadQueue);
-        return Optional.of(deadQueue + " holds messages from " + endpoint.name()
-                + ". To retry them, run: reprise dead retry " + shellWord(endpoint.name()) + option);
-    }
-
-    private static String shellWord(String text) {
-        return text.matches("[\\w./:-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+        SuggestedCommand retry = session.suggest("dead retry");
+        // A queue hides a topic endpoint of the same name.
+        if (!deadQueue.equals(deadQueue(semp, endpoint.name()))) {
+            retry = retry.with("--dead-queue", deadQueue);
+        }
+        return Optional.of(deadQueue + " holds messages from " + endpoint.name() + ". To retry them, run: "
+                + retry.on(endpoint.name()));
     }
 
     private static String failedOn(String endpointName) {

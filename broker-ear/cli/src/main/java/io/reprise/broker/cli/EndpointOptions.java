@@ -17,6 +17,15 @@ final class EndpointOptions {
             description = "A durable topic endpoint that it consumes. Repeatable.")
     List<String> topicEndpoints = new ArrayList<>();
 
+    SuggestedCommand addTo(SuggestedCommand command) {
+        SuggestedCommand extended = command;
+        for (Endpoint endpoint : list()) {
+            extended = extended.with(
+                    endpoint.kind() == Endpoint.Kind.QUEUE ? "--queue" : "--topic-endpoint", endpoint.name());
+        }
+        return extended;
+    }
+
     List<Endpoint> list() {
         return Stream.concat(
                         queues.stream().map(name -> new Endpoint(Endpoint.Kind.QUEUE, name)),

@@ -123,8 +123,7 @@ final class RecoverCommand implements Callable<Integer> {
     /** A failure leaves delivery stopped, because the database may be half restored. */
     private RecoveryPlan stopAndReplay(Recovery recovery) throws InterruptedException {
         recovery.stop();
-        String next = "Delivery stays stopped. Restore the database, and then run 'reprise recover " + point
-                + "' with --restored.";
+        String next = "Delivery stays stopped. Restore the database, and then run: " + continuation();
         try {
             recovery.awaitDrained(timeout);
         } catch (CommandFailure failure) {
@@ -144,6 +143,11 @@ final class RecoverCommand implements Callable<Integer> {
         } catch (CommandFailure failure) {
             throw failure.followedBy(next);
         }
+    }
+
+    private String continuation() {
+        SuggestedCommand command = session.suggest("recover --restored" + (acceptGap ? " --accept-gap" : ""));
+        return named.addTo(command).on(point);
     }
 
     private RecoveryPlan requireNoGap(RecoveryPlan plan) {

@@ -62,7 +62,7 @@ record Recovery(Session session, List<Endpoint> endpoints, Map<String, Object> r
     void noteDeadLetters() {
         try {
             for (Endpoint endpoint : endpoints) {
-                DeadLetterCommands.retryAdvice(session.semp(), endpoint)
+                DeadLetterCommands.retryAdvice(session, endpoint)
                         .ifPresent(
                                 advice -> session.terminal().note("A recovery does not redo dead letters. " + advice));
             }

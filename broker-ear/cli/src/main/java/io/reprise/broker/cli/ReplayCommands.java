@@ -159,12 +159,13 @@ record ReplayCommands(Session session) {
         if (Fields.number(state, "replayDeadLetteredMsgCount") > 0) {
             session.terminal()
                     .note("Warning: the replay has dead-lettered "
-                            + Fields.messages(state, "replayDeadLetteredMsgCount") + ". See 'reprise dead list " + queue
-                            + "'.");
+                            + Fields.messages(state, "replayDeadLetteredMsgCount") + ". To list them, run: "
+                            + session.suggest("dead list").on(queue));
         }
         if (Fields.text(state, "replayState").equals("pending-complete")) {
             session.terminal()
-                    .note("Not all are consumed yet. 'reprise replay status " + queue + "' shows their outcome.");
+                    .note("Not all are consumed yet. For their outcome, run: "
+                            + session.suggest("replay status").on(queue));
         }
     }
 

@@ -147,6 +147,15 @@ final class Session implements AutoCloseable {
         return builder;
     }
 
+    /** Begins a command for the user to run next, against the same broker and VPN as this one. */
+    SuggestedCommand suggest(String command) {
+        return new SuggestedCommand("reprise " + command)
+                .with("--url", url)
+                .with("--context", context)
+                .with("--user", user)
+                .with("--vpn", vpn);
+    }
+
     Optional<String> namedUser() {
         return setting(user, "REPRISE_USER");
     }

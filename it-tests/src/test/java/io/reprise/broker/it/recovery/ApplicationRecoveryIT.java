@@ -3,6 +3,7 @@ package io.reprise.broker.it.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.cli.Cli;
+import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.manual.ManualPage;
 import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.suite.RepriseClient;
@@ -150,7 +151,7 @@ class ApplicationRecoveryIT {
         assertThat(withoutDeadLetters.err()).doesNotContain("reprise dead");
         assertThat(withDeadLetters.ok()).contains("Messages redone: 0.");
         assertThat(withDeadLetters.err()).contains("outage-dead holds messages from outage");
-        assertThat(followAdvice(withDeadLetters)).contains("Retried 1 message.");
+        assertThat(followAdvice(withDeadLetters.err())).contains("Retried 1 message.");
         assertThat(bookings.client.depth("outage")).isOne();
         assertThat(bookings.client.depth("unrelated")).isZero();
     }
@@ -184,15 +185,30 @@ class ApplicationRecoveryIT {
 
         Cli.Result recovered = bookings.cli.run("recover news --exec true --yes");
 
-        assertThat(recovered.err()).contains("reprise dead retry 'shop news' --dead-queue '#DEAD_MSG_QUEUE'");
-        assertThat(followAdvice(recovered)).contains("Retried 1 message.");
+        assertThat(recovered.err()).contains("reprise dead retry 'shop news'\n");
+        assertThat(followAdvice(recovered.err())).contains("Retried 1 message.");
         client.configure("DELETE", "topicEndpoints/shop%20news", Map.of());
     }
 
-    private static String followAdvice(Cli.Result result) throws InterruptedException {
-        return new PageShell(folder)
-                .with(bookings.environment)
-                .run(result.err().replaceFirst("(?s).*run: ([^\n]*).*", "$1"));
+    @Test
+    void suggestedCommandsKeepTheVpnAndTheEndpoints() throws InterruptedException {
+        Cli cli = bookings.cli;
+        Api.as("admin").json("PUT", "SEMP/v2/config/msgVpns/branch", "{}");
+        cli.run("log create --vpn branch --quota 1").ok();
+        cli.run("queue create --vpn branch -- -late").ok();
+        cli.run("restore-point create whole --vpn branch").ok();
+        cli.run("publish --vpn branch --queue -- -late refused").ok();
+        Api.as("admin").json("PUT", "SEMP/v2/action/msgVpns/branch/queues/-late/deadLetterMsgs", "{}");
+
+        Cli.Result paused = cli.run("recover whole --vpn branch --queue=-late --pause --yes");
+        String recovered = followAdvice(paused.err());
+
+        assertThat(recovered).contains("Recovered.");
+        assertThat(followAdvice(recovered)).contains("Retried 1 message.");
+    }
+
+    private static String followAdvice(String output) throws InterruptedException {
+        return new PageShell(folder).with(bookings.environment).run(output.replaceFirst("(?s).*run: ([^\n]*).*", "$1"));
     }
 
     @Test

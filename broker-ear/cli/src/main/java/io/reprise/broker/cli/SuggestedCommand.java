@@ -1,0 +1,21 @@
+package io.reprise.broker.cli;
+
+import org.jspecify.annotations.Nullable;
+
+/** A command line that a message tells the user to run, quoted for a POSIX shell. */
+record SuggestedCommand(String line) {
+
+    /** Adds the option, unless its value is null. */
+    SuggestedCommand with(String option, @Nullable String value) {
+        return value == null ? this : new SuggestedCommand(line + " " + option + "=" + quoted(value));
+    }
+
+    /** Returns the whole line, which ends with this operand. */
+    String on(String operand) {
+        return line + (operand.startsWith("-") ? " -- " : " ") + quoted(operand);
+    }
+
+    private static String quoted(String text) {
+        return text.matches("[\\w./:-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+}
