@@ -10,6 +10,10 @@ public final class SuiteUsers {
     public static final ApplicationUser SUITE = ApplicationUser.withGeneratedPassword(
             "suite", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
 
+    /** May operate and browse, as someone on call does. */
+    public static final ApplicationUser SUPPORT =
+            ApplicationUser.withGeneratedPassword("support", "reprise-operator", "reprise-browse");
+
     static final List<ApplicationUser> ALL = List.of(
             SUITE,
             ApplicationUser.withGeneratedPassword("admin", "reprise-admin"),
@@ -17,7 +21,7 @@ public final class SuiteUsers {
             ApplicationUser.withGeneratedPassword("monitor", "reprise-monitor"),
             ApplicationUser.withGeneratedPassword("client", "reprise-client"),
             ApplicationUser.withGeneratedPassword("browse", "reprise-browse"),
-            ApplicationUser.withGeneratedPassword("support", "reprise-operator", "reprise-browse"),
+            SUPPORT,
             ApplicationUser.withGeneratedPassword("guest", "guests"),
             new ApplicationUser(GuardedBean.USER, GuardedBean.PASSWORD, List.of("reprise-client")));
 

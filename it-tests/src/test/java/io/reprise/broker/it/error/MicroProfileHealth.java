@@ -1,11 +1,9 @@
-package io.reprise.broker.it.management;
+package io.reprise.broker.it.error;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.fixture.DedicatedServer;
-import io.reprise.broker.it.server.ServerConfiguration;
-import io.reprise.broker.it.suite.BrokerEar;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -16,38 +14,18 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
-/**
- * Tests that a server with MicroProfile Health reports the broker's state on its management port. The other suites'
- * servers do not have that subsystem.
- */
-@Tag("system")
-class MicroProfileHealthIT {
-    private static DedicatedServer dedicated;
+/** Checks what a server with MicroProfile Health reports of the broker on its management port. */
+record MicroProfileHealth(DedicatedServer dedicated) {
 
-    @BeforeAll
-    static void start() {
-        dedicated = DedicatedServer.start(
-                "microprofile-health", ServerConfiguration.reprise().withMicroProfileHealth());
-    }
-
-    @AfterAll
-    static void stop() {
-        dedicated.close();
-    }
-
-    @Test
-    void healthChecksFollowDatabaseOutageAndUndeployment() throws Exception {
+    void assertUp() throws IOException, InterruptedException {
         assertThat(checkStates(getHealth("live"), 200)).containsExactly("reprise-live UP");
         assertThat(checkStates(getHealth("ready"), 200)).contains("reprise-ready UP");
         assertThat(readinessData(getHealth("ready")))
                 .isEqualTo("{\"adapter\":\"UP\",\"committer.default\":\"UP\",\"database\":\"UP\"}");
+    }
 
-        dedicated.database().kill();
+    void assertDatabaseDown() throws IOException, InterruptedException {
         // The check of the VPN's commit thread may fail before the database's does.
         await("readiness to name the database")
                 .atMost(DedicatedServer.TIMEOUT)
@@ -55,17 +33,14 @@ class MicroProfileHealthIT {
         assertThat(checkStates(getHealth("live"), 200)).containsExactly("reprise-live UP");
         assertThat(checkStates(getHealth("ready"), 503)).contains("reprise-ready DOWN");
         assertThat(readinessData(getHealth("ready"))).contains("\"adapter\":\"UP\"");
+    }
 
-        dedicated.database().start();
-        dedicated.awaitReady();
-        assertThat(checkStates(getHealth("ready"), 200)).contains("reprise-ready UP");
-
-        dedicated.server().management().undeploy(BrokerEar.NAME);
+    void assertAbsent() throws IOException, InterruptedException {
         assertThat(getHealth("live").body()).doesNotContain("reprise-live");
         assertThat(getHealth("ready").body()).doesNotContain("reprise-ready");
     }
 
-    private static HttpResponse<String> getHealth(String kind) throws IOException, InterruptedException {
+    private HttpResponse<String> getHealth(String kind) throws IOException, InterruptedException {
         URI health = URI.create("http://127.0.0.1:" + dedicated.server().managementPort() + "/health/" + kind);
         return HttpClient.newHttpClient().send(HttpRequest.newBuilder(health).build(), BodyHandlers.ofString());
     }
