@@ -51,6 +51,9 @@ class PoisonIT {
      * exceed the first message's redelivery delay.
      */
     private static final int FAILING_BEFORE = 8;
+
+    /** A session pauses after each failure, so every further message makes the test wait longer. */
+    private static final int FAILING = Campaign.assertsTimes() ? 100 : 2 * FAILING_BEFORE;
     /** The redelivery delay after each failure, as configured in the bean's activation properties. */
     private static final long[] DELAYS_MILLIS = {2_000, 3_000, 3_000};
     /** The difference allowed between two clocks of one machine over such a delay. */
@@ -153,7 +156,7 @@ class PoisonIT {
     @Tag("bench")
     void failingMessagesBackOffIndividuallyWithoutDelayingAGoodMessage() {
         List<String> texts = new ArrayList<>();
-        IntStream.rangeClosed(1, 100).forEach(i -> texts.add("b" + i));
+        IntStream.rangeClosed(1, FAILING).forEach(i -> texts.add("b" + i));
         texts.add(FAILING_BEFORE, "good");
         sendTexts("it.backoff", texts);
         Awaitility.await("delayed messages")
@@ -167,7 +170,7 @@ class PoisonIT {
         List<Attempt> good = attempts.remove("good");
         assertThat(good).extracting(Attempt::count).containsExactly(1);
         assertThat(attempts)
-                .hasSize(100)
+                .hasSize(FAILING)
                 .allSatisfy((name, messageAttempts) ->
                         assertThat(messageAttempts).extracting(Attempt::count).containsExactly(1, 2, 3, 4));
         if (Campaign.assertsTimes()) {
@@ -176,7 +179,7 @@ class PoisonIT {
                     .isLessThan(attempts.get("b" + FAILING_BEFORE).get(1).startNanos());
             attempts.values().forEach(PoisonIT::assertRedeliveryDelays);
         }
-        assertThat(drainDeadMessages()).hasSize(100).allSatisfy((name, count) -> {
+        assertThat(drainDeadMessages()).hasSize(FAILING).allSatisfy((name, count) -> {
             assertThat(name).startsWith("b");
             assertThat(count).isEqualTo(BACKOFF_LIMIT);
         });

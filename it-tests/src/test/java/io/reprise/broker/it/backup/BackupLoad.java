@@ -8,11 +8,13 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.TextMessage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Generates load during a backup. Publishers send pairs of messages in transactions, and consumers drain one queue.
@@ -26,6 +28,9 @@ final class BackupLoad implements AutoCloseable {
     private static final int PUBLISHERS = 3;
     private static final int CONSUMERS = 2;
     private static final int LARGE_BODY_CHARS = 300_000;
+
+    /** At full speed, the data grows as fast as a backup copies it, and restoring it takes most of a test's time. */
+    private static final Duration PUBLISHER_PACE = Duration.ofMillis(20);
 
     private final EmbeddedBroker broker;
     private final BackupLedger ledger;
@@ -68,6 +73,7 @@ final class BackupLoad implements AutoCloseable {
                 }
                 session.commit();
                 ledger.stored.addAll(pair);
+                LockSupport.parkNanos(PUBLISHER_PACE.toNanos());
             }
         }
         return null;

@@ -14,6 +14,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -67,7 +68,9 @@ class DamageErrorsIT {
                 .doesNotContain("Exception", "at io.reprise");
         assertThat(messages(MONITOR + "replayLogs/all/msgs")).hasSize(3);
         assertThat(messages(MONITOR + "queues/bodies/msgs")).hasSize(3);
-        assertThat(receiveAll("bodies")).contains("\"first\"", "\"last\"").doesNotContain("broken");
+        assertThat(receiveAll("bodies", "last"))
+                .contains("\"first\"", "\"last\"")
+                .doesNotContain("broken");
         JsonObject queue = api().get(MONITOR + "queues/bodies").data();
         assertThat(queue.getInt("heldMsgCount")).as(queue.toString()).isEqualTo(1);
     }
@@ -106,7 +109,7 @@ class DamageErrorsIT {
         dedicated.server().kill();
         dedicated.server().start();
         dedicated.awaitReady();
-        assertThat(receiveAll("heads")).contains("\"kept\"").doesNotContain("refused", "\"lost\"");
+        assertThat(receiveAll("heads", "kept")).contains("\"kept\"").doesNotContain("refused", "\"lost\"");
     }
 
     private static Api api() {
@@ -125,18 +128,18 @@ class DamageErrorsIT {
         return api().get(path).json().getJsonArray("data");
     }
 
-    /** Polls a queue three times with a new consumer, and returns the concatenated responses. */
-    private static String receiveAll(String queue) {
+    /** Polls a queue with a new consumer until the given body has arrived, and then once more. Returns the concatenated responses. */
+    private static String receiveAll(String queue, String lastBody) {
         ApiResponse created = api().json("POST", REST + queue + "/consumers", "{}");
         assertThat(created.status()).as(created.text()).isEqualTo(201);
         String consumer = REST + queue + "/consumers/" + created.json().getString("consumerId");
         StringBuilder responses = new StringBuilder();
-        for (int i = 0; i < 3; i++) {
-            responses.append(api().json("POST", consumer + "/messages", "{'wait':'PT5S'}")
-                    .text());
-        }
+        Supplier<StringBuilder> poll = () -> responses.append(
+                api().json("POST", consumer + "/messages", "{'wait':'PT0S'}").text());
+        await().untilAsserted(() -> assertThat(poll.get()).contains('"' + lastBody + '"'));
+        String all = poll.get().toString();
         api().delete(consumer);
-        return responses.toString();
+        return all;
     }
 
     /** Corrupts the last byte of a column in the {@code log_entry} row that contains a message. */

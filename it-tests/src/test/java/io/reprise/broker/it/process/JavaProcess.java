@@ -26,7 +26,7 @@ public final class JavaProcess implements AutoCloseable {
 
     /** The JVM options for a WildFly server that a test starts. */
     public static String[] serverOptions() {
-        return Stream.concat(Stream.of("-Xms256m", "-Xmx512m", "-XX:MetaspaceSize=256m"), compilerOptions())
+        return Stream.concat(Stream.of("-Xms512m", "-Xmx512m", "-XX:MetaspaceSize=256m"), compilerOptions())
                 .toArray(String[]::new);
     }
 
