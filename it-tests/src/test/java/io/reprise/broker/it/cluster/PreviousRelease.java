@@ -62,6 +62,7 @@ final class PreviousRelease {
         builder.environment()
                 .keySet()
                 .removeAll(Set.of("MAVEN_CMD_LINE_ARGS", "MAVEN_PROJECTBASEDIR", "MAVEN_BASEDIR"));
+        builder.environment().putIfAbsent("MAVEN_OPTS", System.getProperty("test.jit.args", ""));
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor())
