@@ -112,10 +112,15 @@
     <test.jit.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:-PrintWarnings -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576</test.jit.args>
     <test.jvm.args>-Xms1g -Xmx1g ${test.jit.args}</test.jvm.args>
     <!-- The JUnit tag expression that selects the stage; see CONTRIBUTING.md -->
-    <test.tags>${test.tags.default}</test.tags>
+    <test.tags>${test.tags.default} &amp; !slow</test.tags>
     <test.tags.default>!system &amp; !campaign &amp; !bench</test.tags.default>
     <test.tags.system>system &amp; !campaign</test.tags.system>
     <test.forks>2</test.forks>
+    <test.unit.forks>${test.forks}</test.unit.forks>
+    <!-- For the modules whose unit tests often wait for a timer or a socket -->
+    <test.waiting.forks>3</test.waiting.forks>
+    <!-- The share of their seeds or inputs that the largest random tests run; see Samples -->
+    <test.sample.percent>25</test.sample.percent>
     <test.timeout>5m</test.timeout>
     <!-- A number, or "random" -->
     <reprise.seed>1</reprise.seed>
@@ -614,10 +619,11 @@
             <argLine>${test.jvm.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <groups>${test.tags}</groups>
-            <forkCount>${test.forks}</forkCount>
+            <forkCount>${test.unit.forks}</forkCount>
             <runOrder>alphabetical</runOrder>
             <systemPropertyVariables>
               <reprise.seed>${reprise.seed}</reprise.seed>
+              <test.sample.percent>${test.sample.percent}</test.sample.percent>
               <campaign.fuzz>${campaign.fuzz}</campaign.fuzz>
               <!-- Otherwise each static call of jakarta.json.Json searches the whole class path for a provider -->
               <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>
@@ -640,6 +646,7 @@
             <runOrder>alphabetical</runOrder>
             <systemPropertyVariables>
               <reprise.seed>${reprise.seed}</reprise.seed>
+              <test.sample.percent>${test.sample.percent}</test.sample.percent>
               <!-- Otherwise each static call of jakarta.json.Json searches the whole class path for a provider -->
               <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>
               <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
@@ -754,8 +761,9 @@
       <!-- The second stage: suites that kill processes, install the broker or run the launcher -->
       <id>system</id>
       <properties>
-        <test.tags>${test.tags.system}</test.tags>
+        <test.tags>(${test.tags.system}) | slow</test.tags>
         <test.timeout>10m</test.timeout>
+        <test.sample.percent>100</test.sample.percent>
       </properties>
     </profile>
     <profile>
@@ -772,6 +780,8 @@
         <test.tags>system | !bench</test.tags>
         <test.jit.args>-XX:+TieredCompilation</test.jit.args>
         <test.forks>1</test.forks>
+        <test.waiting.forks>1</test.waiting.forks>
+        <test.sample.percent>100</test.sample.percent>
         <test.timeout>6h</test.timeout>
         <reprise.seed>random</reprise.seed>
         <campaign.fuzz>1000000</campaign.fuzz>
@@ -786,6 +796,8 @@
         <enableAssertions>false</enableAssertions>
         <test.jit.args>-XX:+TieredCompilation</test.jit.args>
         <test.forks>1</test.forks>
+        <test.waiting.forks>1</test.waiting.forks>
+        <test.sample.percent>100</test.sample.percent>
         <test.timeout>1h</test.timeout>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>

@@ -15,11 +15,11 @@
   <description>The engine: decisions, store, and the EJB singletons that wire them.</description>
 
   <properties>
+    <test.unit.forks>${test.waiting.forks}</test.unit.forks>
     <!-- The short form of a long run, see docs/campaigns.md -->
     <campaign.access>100</campaign.access>
     <campaign.link.faults>4</campaign.link.faults>
     <campaign.redelivery>2000</campaign.redelivery>
-    <campaign.replay>150</campaign.replay>
     <campaign.replay.kills>8</campaign.replay.kills>
     <campaign.snapshot.kills>4</campaign.snapshot.kills>
     <fold.runs>300</fold.runs>

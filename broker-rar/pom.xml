@@ -14,6 +14,10 @@
   <name>Reprise :: broker-rar</name>
   <description>The resource adapter: delivery to message-driven beans, the connection factory, XA, the Jakarta Messaging face.</description>
 
+  <properties>
+    <test.unit.forks>${test.waiting.forks}</test.unit.forks>
+  </properties>
+
   <dependencies>
     <!-- In the EAR's lib/ -->
     <dependency>
@@ -223,6 +227,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- The tests in xa and wire wait the longest, so they must not be the last to start -->
+          <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>
             <java.util.logging.config.file>${project.basedir}/src/test/resources/logging.properties</java.util.logging.config.file>
           </systemPropertyVariables>
@@ -251,11 +257,23 @@
                   <excludes>
                     <exclude>**/*$*</exclude>
                     <exclude>**/ArchitectureTest.java</exclude>
-                    <!-- The *OverLinkTest suites already run these over a link -->
+                    <!-- These choose their own nodes, so the property has no effect on them -->
+                    <exclude>**/AnswerBeforeCloseTest.java</exclude>
+                    <exclude>**/BeanClusterTest.java</exclude>
+                    <exclude>**/CoreFailoverTest.java</exclude>
+                    <exclude>**/EvenDistributionTest.java</exclude>
+                    <exclude>**/JmsClusterTest.java</exclude>
+                    <exclude>**/Linked*Test.java</exclude>
+                    <!-- The suites with @OverLink already run these over a link -->
                     <exclude>**/AcknowledgingTest.java</exclude>
                     <exclude>**/BrowsingTest.java</exclude>
+                    <exclude>**/ClientKeysTest.java</exclude>
+                    <exclude>**/ConformanceTest.java</exclude>
+                    <exclude>**/DeclarationWatchTest.java</exclude>
                     <exclude>**/DestinationOptionsTest.java</exclude>
+                    <exclude>**/DrainTest.java</exclude>
                     <exclude>**/DurableSubscriptionTest.java</exclude>
+                    <exclude>**/LargeMessageTest.java</exclude>
                     <exclude>**/LinkProtocolTest.java</exclude>
                     <exclude>**/ListenerTest.java</exclude>
                     <exclude>**/MqttRetainedTest.java</exclude>
@@ -265,6 +283,7 @@
                     <exclude>**/RecoveryOfAllVpnsTest.java</exclude>
                     <exclude>**/RemoteQueueTest.java</exclude>
                     <exclude>**/RemoteTopicTest.java</exclude>
+                    <exclude>**/StockClientTest.java</exclude>
                     <exclude>**/TemporaryDestinationTest.java</exclude>
                     <exclude>**/TransactedSessionTest.java</exclude>
                     <exclude>**/VpnXaResourceTest.java</exclude>

@@ -27,10 +27,8 @@
     <campaign.messages>1000</campaign.messages>
     <campaign.backlog>50000</campaign.backlog>
     <campaign.logged>50000</campaign.logged>
-    <campaign.seam>8000</campaign.seam>
     <campaign.seamStarts>12</campaign.seamStarts>
     <campaign.subjectMessages>400</campaign.subjectMessages>
-    <campaign.mutations>3000</campaign.mutations>
     <campaign.queues>300</campaign.queues>
     <campaign.readers>5</campaign.readers>
     <bench.assertTimes>false</bench.assertTimes>
@@ -620,7 +618,7 @@
       <build>
         <plugins>
           <plugin>
-            <!-- A separate JVM, because Maven's own runs without the optimising compiler (.mvn/jvm.config) -->
+            <!-- A separate JVM, because Maven's own is tuned for the build (.mvn/jvm.config) -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>

@@ -21,12 +21,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs concurrent senders and randomly failing receivers on one queue. Each message must be processed once, and each
  * failure counted.
  */
+@Tag("slow")
 final class EmbeddedStressTest extends EmbeddedFixture {
     private static final int SENDERS = 4;
     private static final int RECEIVERS = 6;

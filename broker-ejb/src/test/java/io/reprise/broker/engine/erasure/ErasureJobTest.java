@@ -31,6 +31,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -201,6 +202,7 @@ class ErasureJobTest extends ErasureFixture {
     }
 
     @Test
+    @Tag("slow")
     void moreMessagesThanARoundHoldsAreAllErased() {
         broker.administration.changeVpn(
                 broker.administration.vpn().settings().with(Map.of("maxMsgHistoryUsage", 0)), -1);

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.live;
 
+import io.reprise.broker.model.testing.Samples;
 import io.reprise.broker.model.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,13 +13,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class LiveModelTest {
     private static final int STEPS = 250;
-    private static final int RUNS = 400;
+    private static final int RUNS = Samples.of(400);
     private static final long SEED_OFFSET = 30_000;
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void everyStreamMatchesTheModelInLongRuns(long seed) {
-        run(seed, 2_500);
+        run(seed, Samples.of(2_500));
     }
 
     /**

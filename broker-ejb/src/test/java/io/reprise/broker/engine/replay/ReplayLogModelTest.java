@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay;
 
+import io.reprise.broker.model.testing.Samples;
 import io.reprise.broker.model.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ class ReplayLogModelTest {
 
     @Test
     void replayLogMatchesTheModelAfterEveryRandomStep() {
-        long runs = Long.getLong("log.runs", 25);
+        long runs = Long.getLong("log.runs", Samples.of(25));
         long first = Seeds.seed();
         for (long seed = first; seed < first + runs; seed++) {
             ReplayLogRun.run(seed, STEPS);

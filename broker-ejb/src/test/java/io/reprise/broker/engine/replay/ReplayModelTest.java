@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay;
 
+import io.reprise.broker.model.testing.Samples;
 import io.reprise.broker.model.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,13 +13,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ReplayModelTest {
     private static final int STEPS = 120;
-    private static final int RUNS = 150;
+    private static final int RUNS = Samples.of(150);
     private static final long SEED_OFFSET = 20_000;
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void endpointsMatchTheModelInLongRuns(long seed) {
-        run(seed, 600);
+        run(seed, Samples.of(600));
     }
 
     /**

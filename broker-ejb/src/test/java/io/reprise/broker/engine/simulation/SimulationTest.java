@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.testing.Samples;
 import io.reprise.broker.model.testing.Seeds;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +15,9 @@ import org.junit.jupiter.api.Test;
 
 /** See docs/campaigns.md. */
 class SimulationTest {
-    private static final int SINGLE_RUNS = 100;
-    private static final int CLUSTER_RUNS = 5;
-    private static final int AUDITED_RUNS = 40;
+    private static final int SINGLE_RUNS = Samples.of(100);
+    private static final int CLUSTER_RUNS = Samples.of(5);
+    private static final int AUDITED_RUNS = Samples.of(40);
 
     /** A run in a cluster takes far longer, because failover is timed by the real clock. */
     private static final int CLUSTER_EVERY = 12;

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.state;
 
+import io.reprise.broker.model.testing.Samples;
 import io.reprise.broker.model.testing.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ class CrashRecoveryTest {
 
     @Test
     void recoveryMatchesTheModelAfterACrashAtAnyMoment() {
-        run(0, QUICK_RUNS);
+        run(0, Samples.of(QUICK_RUNS));
     }
 
     @Test

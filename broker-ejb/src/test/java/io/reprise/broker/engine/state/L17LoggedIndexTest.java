@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.state.LoggedIndex.Cut;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -53,6 +54,7 @@ class L17LoggedIndexTest {
     }
 
     @Test
+    @Tag("slow")
     void findsAnyOfTenMillionMessagesInFewStepsUntilTrimmed() {
         appendTenMillionMessages();
 

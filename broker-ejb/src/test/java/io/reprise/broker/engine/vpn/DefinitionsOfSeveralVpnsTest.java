@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +89,7 @@ class DefinitionsOfSeveralVpnsTest {
     }
 
     @Test
+    @Tag("slow")
     void tenThousandQueuesAreImportedInOneCommit() {
         List<EndpointDefinition> queues = IntStream.range(0, 10_000)
                 .mapToObj(i -> new EndpointDefinition(

@@ -27,6 +27,7 @@ import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests beans that are deployed, undeployed, stopped and started, and a broker that is redeployed while they run. */
@@ -247,6 +248,7 @@ class LifecycleIT {
      * throughout.
      */
     @Test
+    @Tag("slow")
     void beanInsideTheBrokersEarReceivesMessages() {
         ServerLog log = ServerLog.fromNow();
         SharedBroker.management().deploy(BrokerWithBean.archive());

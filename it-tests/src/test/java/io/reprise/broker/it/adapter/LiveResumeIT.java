@@ -23,6 +23,7 @@ import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 @ArquillianTest
 @RunAsClient
 @ServerSetup(SharedBroker.class)
+@Tag("slow")
 class LiveResumeIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int BEANS = 10;

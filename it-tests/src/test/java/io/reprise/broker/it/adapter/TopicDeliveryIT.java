@@ -25,6 +25,7 @@ import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -194,6 +195,7 @@ class TopicDeliveryIT {
     }
 
     @Test
+    @Tag("slow")
     void topicBeansReconnectAfterTheBrokerIsRedeployed() {
         ServerLog log = ServerLog.fromNow();
         SharedBroker.redeploy();

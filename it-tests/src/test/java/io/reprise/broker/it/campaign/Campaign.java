@@ -1,5 +1,6 @@
 package io.reprise.broker.it.campaign;
 
+import io.reprise.broker.model.testing.Samples;
 import io.reprise.broker.model.testing.Seeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,7 +46,7 @@ public final class Campaign {
 
     /** Returns the number of messages published while replays start and are cancelled. */
     public static int messagesDuringReplays() {
-        return Integer.getInteger("campaign.seam", 8_000);
+        return Integer.getInteger("campaign.seam", Samples.of(8_000));
     }
 
     /** Returns the number of messages published on each of eight subjects while subscribers join and leave. */
@@ -70,7 +71,7 @@ public final class Campaign {
 
     /** Returns the number of randomly mutated requests. */
     public static int mutations() {
-        return Integer.getInteger("campaign.mutations", 3_000);
+        return Integer.getInteger("campaign.mutations", Samples.of(3_000));
     }
 
     /**

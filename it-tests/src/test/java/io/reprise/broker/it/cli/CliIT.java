@@ -32,6 +32,7 @@ import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.as.arquillian.api.ServerSetup;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -257,6 +258,7 @@ class CliIT {
     }
 
     @Test
+    @Tag("slow")
     void exportedLogIsPublishedAgainWithoutChange(@TempDir Path directory) throws IOException {
         useNewVpn("cli-export");
         cli.run("queue create q --set maxMsgSize=50000000").ok();

@@ -35,6 +35,7 @@ import org.jboss.as.arquillian.api.ServerSetup;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.Test;
 @ArquillianTest
 @RunAsClient
 @ServerSetup(SharedBroker.class)
+@Tag("slow")
 class LiveSubscribersUnderLoadIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int SUBSCRIBERS = 200;

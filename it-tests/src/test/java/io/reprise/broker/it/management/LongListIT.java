@@ -7,6 +7,7 @@ import io.reprise.broker.it.campaign.Campaign;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.ManagementSuite;
+import io.reprise.broker.model.testing.Samples;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -36,7 +37,7 @@ class LongListIT extends ManagementSuite {
     private static final String SHORT_LIST_VPN = "SEMP/v2/config/msgVpns/short";
     private static final String QUEUES = VPN + "/queues";
     private static final int THREADS = 4;
-    private static final int CHANGED = 1_000;
+    private static final int CHANGED = Samples.of(1_000);
     private static final int UNTOUCHED = 100;
     private static final int SAMPLES = 200;
     /** The query that the console sends when it opens its list of queues. */
@@ -64,7 +65,7 @@ class LongListIT extends ManagementSuite {
     }
 
     @Test
-    void pagingHasNoDuplicatesOrGapsWhileAThousandQueuesAreCreatedAndDeleted() {
+    void pagingHasNoDuplicatesOrGapsWhileQueuesAreCreatedAndDeleted() {
         long seed = Campaign.seed();
         Campaign.log("lists that change, seed " + seed);
         TreeSet<String> untouched = new TreeSet<>();

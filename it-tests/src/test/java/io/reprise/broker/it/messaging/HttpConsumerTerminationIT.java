@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -80,6 +81,7 @@ class HttpConsumerTerminationIT extends ManagementSuite {
     }
 
     @Test
+    @Tag("slow")
     void redeployEndsConsumersAndCountsOnlyReceivedMessages() {
         send("one", "two", "three");
         String consumer = createConsumer("{'prefetch':5}");

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests receiving from queues over HTTP, and that the usual redelivery rules apply when a client disappears. */
@@ -133,6 +134,7 @@ class HttpReceiveIT extends ManagementSuite {
      * the prefetched messages too.
      */
     @Test
+    @Tag("slow")
     void clientKilledFourTimesDeadLettersReceivedMessageButNoPrefetchedOne() throws IOException {
         createOpenQueue("prefetched");
         send("prefetched", "a", "b", "c", "d", "e", "f");

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -261,6 +262,7 @@ class LiveHttpIT extends ManagementSuite {
     }
 
     @Test
+    @Tag("slow")
     void stalledSubscriberIsEndedWithoutAffectingOthers() throws Exception {
         int count = 450;
         String padding = "x".repeat(20_000);

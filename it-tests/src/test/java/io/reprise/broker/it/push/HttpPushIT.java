@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class HttpPushIT extends ManagementSuite {
     private Path folder;
 
     @Test
+    @Tag("slow")
     void allMessagesArriveInOrderWhenTargetIsKilledAndRestarted() throws IOException {
         createQueue("hooked", "'accessType':'exclusive'");
         int port = FreePort.any();
