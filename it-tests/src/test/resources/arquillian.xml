@@ -22,7 +22,8 @@
       <configuration>
         <property name="jbossHome">${reprise.wildfly.home}</property>
         <property name="serverConfig">standalone-full.xml</property>
-        <property name="jbossArguments">-Djboss.server.base.dir=${reprise.shipped.home}/standalone -Djboss.socket.binding.port-offset=${reprise.shipped.offset}</property>
+        <!-- WildFly needs more service threads than there are applications, or its boot can deadlock (WILDFLY.md 54) -->
+        <property name="jbossArguments">-Dorg.jboss.server.bootstrap.maxThreads=16 -Djboss.msc.max.container.threads=16 -Djboss.server.base.dir=${reprise.shipped.home}/standalone -Djboss.socket.binding.port-offset=${reprise.shipped.offset}</property>
         <property name="javaVmArguments">-Xms512m -Xmx1g -XX:MetaspaceSize=256m ${test.jit.args} -Djava.net.preferIPv4Stack=true</property>
         <property name="managementPort">${reprise.shipped.management.port}</property>
         <property name="outputToConsole">false</property>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.it.adapter.probe.StartupSender;
+import io.reprise.broker.it.process.Jcmd;
 import io.reprise.broker.it.server.ServerSettings;
 import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.BrokerEar;
@@ -12,9 +13,7 @@ import io.reprise.broker.it.suite.SuiteServer;
 import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.it.suite.TestSchema;
 import io.reprise.broker.model.error.BrokerException;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,9 +95,11 @@ class RestartIT {
         server.management().deploy(BrokerEar.file());
         client.awaitReady(TIMEOUT);
 
-        Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> {
-            jcmd("GC.run");
-            assertThat(jcmd("VM.class_hierarchy " + BrokerException.class.getName()))
+        // Each check costs a full collection and two JVM starts.
+        Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(3)).untilAsserted(() -> {
+            Jcmd.run(server.pid(), "GC.run");
+            assertThat(Jcmd.run(server.pid(), "VM.class_hierarchy", BrokerException.class.getName())
+                            .lines())
                     .filteredOn(line -> line.contains("BrokerException/"))
                     .hasSize(1);
         });
@@ -145,15 +146,5 @@ class RestartIT {
                 .map(line -> line.contains("RepriseDS") ? "datasource" : "broker")
                 .as("a reload, a redeployment and the shutdown")
                 .containsExactly("broker", "datasource", "broker", "broker", "datasource");
-    }
-
-    private static List<String> jcmd(String command) throws IOException {
-        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        Process process = new ProcessBuilder(jcmd, Long.toString(server.pid()), command)
-                .redirectErrorStream(true)
-                .start();
-        try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
-            return output.lines().toList();
-        }
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.process.Jcmd;
 import io.reprise.broker.it.server.ApplicationUser;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -88,7 +89,7 @@ record IdleConnections(long serverPid, URI listener, ApplicationUser user) {
 
     /** The histogram follows a full collection and ends with the total bytes. */
     static long liveHeapBytes(long serverPid) throws IOException {
-        String histogram = Profile.jcmd(serverPid, "GC.class_histogram");
+        String histogram = Jcmd.run(serverPid, "GC.class_histogram");
         return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
     }
 

@@ -1,10 +1,9 @@
 package io.reprise.broker.it.bench;
 
+import io.reprise.broker.it.process.Jcmd;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -29,11 +28,11 @@ record Profile(BenchServer server, BenchOptions options, Path folder) {
     /** A JVM's first recording discards all compiled code, so one is made before the warm-up. */
     void prepare() throws IOException {
         startRecording();
-        jcmd(server.pid(), "JFR.stop", "name=bench");
+        Jcmd.run(server.pid(), "JFR.stop", "name=bench");
     }
 
     private void startRecording() throws IOException {
-        jcmd(
+        Jcmd.run(
                 server.pid(),
                 "JFR.start",
                 "name=bench",
@@ -50,7 +49,7 @@ record Profile(BenchServer server, BenchOptions options, Path folder) {
         FutureTask<Activity> activity = new FutureTask<>(this::observe);
         new Thread(activity).start();
         Sample sample = reprise.measure(row);
-        jcmd(server.pid(), "JFR.stop", "name=bench", "filename=" + recording);
+        Jcmd.run(server.pid(), "JFR.stop", "name=bench", "filename=" + recording);
         String summary = "### `" + row.name() + "`\n\n" + threads(sample, activity.get()) + "\n" + code(recording);
         Files.writeString(folder.resolve("profile-" + row.name() + ".md"), summary);
         return summary;
@@ -119,14 +118,5 @@ record Profile(BenchServer server, BenchOptions options, Path folder) {
                 .limit(LINES)
                 .map(entry -> "`" + entry.getKey() + "` " + 100 * entry.getValue() / methods.size() + " %")
                 .collect(Collectors.joining(", "));
-    }
-
-    /** Runs a diagnostic command in a JVM, and returns its output. */
-    static String jcmd(long pid, String... command) throws IOException {
-        List<String> line = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), Long.toString(pid)));
-        line.addAll(List.of(command));
-        Process jcmd = new ProcessBuilder(line).redirectErrorStream(true).start();
-        return new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     }
 }

@@ -8,6 +8,7 @@ import io.reprise.broker.it.process.ChildProcess.Readiness;
 import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.process.JavaProcess;
+import io.reprise.broker.it.process.Jcmd;
 import io.reprise.broker.it.process.ProcessSpec;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.server.WildFlyHome;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
 import org.wildfly.plugin.tools.server.ServerManager;
@@ -124,10 +126,36 @@ public final class ShippedServer implements AutoCloseable {
     /** Reloads the server and waits until it has started again. */
     public static void reload() throws IOException {
         long before = completedStarts();
+        long pid;
         try (ServerManagement management = management()) {
+            pid = processId(management);
             ServerManager.builder().client(management.client()).standalone().executeReload();
         }
-        await().atMost(TIMEOUT).until(() -> completedStarts() > before);
+        try {
+            await().atMost(TIMEOUT).until(() -> completedStarts() > before);
+        } catch (ConditionTimeoutException timeout) {
+            throw new AssertionError(
+                    "The reload did not end. The service threads are at " + serviceThreadPositions(pid), timeout);
+        }
+    }
+
+    private static long processId(ServerManagement management) {
+        ModelNode runtime = Operations.createAddress("core-service", "platform-mbean", "type", "runtime");
+        String pidAndHost = management
+                .call(Operations.createReadAttributeOperation(runtime, "name"))
+                .asString();
+        return Long.parseLong(pidAndHost.substring(0, pidAndHost.indexOf('@')));
+    }
+
+    /** Returns the innermost frame outside the JDK of each thread that starts and stops services. */
+    private static List<String> serviceThreadPositions(long pid) throws IOException {
+        return Stream.of(Jcmd.run(pid, "Thread.print").split("\n\n", -1))
+                .filter(stack -> stack.matches("(?s)\"(MSC service thread|ServerService Thread).*"))
+                .flatMap(stack -> stack.lines()
+                        .filter(line -> line.matches("\tat (org|io|com)\\..*"))
+                        .limit(1))
+                .map(line -> line.substring("\tat ".length()))
+                .toList();
     }
 
     private static long completedStarts() throws IOException {
