@@ -73,7 +73,7 @@ final class BackupCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         List<String> schemas = schemas();
-        point.check(session.semp());
+        point.check(session);
         try (BackupFiles files = new BackupFiles(folder)) {
             schemas.stream().map(files::fileOf).forEach(this::requireFree);
             Map<String, Object> request = Endpoint.request(point.endpoints.list());

@@ -75,7 +75,7 @@ record DeadLetterCommands(Session session) {
         }
         SuggestedCommand retry = session.suggest("dead retry");
         // A queue hides a topic endpoint of the same name.
-        if (!deadQueue.equals(deadQueue(semp, endpoint.name()))) {
+        if (endpoint.kind() == Endpoint.Kind.TOPIC_ENDPOINT && !deadQueue.equals(deadQueue(semp, endpoint.name()))) {
             retry = retry.with("--dead-queue", deadQueue);
         }
         return Optional.of(deadQueue + " holds messages from " + endpoint.name() + ". To retry them, run: "
@@ -163,7 +163,7 @@ record DeadLetterCommands(Session session) {
         if (groups(source).stream()
                 .noneMatch(group -> Fields.text(group, "groupId").equalsIgnoreCase(id))) {
             throw ExitCode.NOT_FOUND.failure(
-                    "No dead messages have the cause '" + id + "'. See 'reprise dead causes'.");
+                    "No dead messages have the cause '" + id + "'. See " + session.mention("dead causes") + ".");
         }
         return Map.of("groupId", id);
     }

@@ -58,7 +58,8 @@ final class EraseCommand implements Runnable {
             return;
         }
         session.terminal()
-                .note(label + " has started. It continues if this command ends; see 'reprise message erasures'.");
+                .note(label + " has started. It continues if this command ends; see "
+                        + session.mention("message erasures") + ".");
         JsonObject result = awaitEnd(started);
         session.print(result, "Erased " + findings(result));
         if (Fields.number(result, "unreadableCount") > 0) {

@@ -59,7 +59,7 @@ record LogCommands(Session session) {
         if (attributes.isEmpty()) {
             throw ExitCode.USAGE.failure("Give --quota or --max-age.");
         }
-        JsonObject before = session.semp().replayLog();
+        JsonObject before = require(session);
         String name = Fields.text(before, "replayLogName");
         attributes.put("replayLogName", name);
         Losses.review(session, "replayLogs", attributes, false);
@@ -79,7 +79,7 @@ record LogCommands(Session session) {
 
     @Command(description = "Show the log's usage, range and topic filters.")
     void show() {
-        JsonObject log = session.semp().replayLog();
+        JsonObject log = require(session);
         List<JsonObject> filters = session.semp().list(path(log) + "/topicFilterSubscriptions");
         session.print(Fields.with(log, "topicFilterSubscriptions", filters), () -> {
             new Table()
@@ -116,7 +116,7 @@ record LogCommands(Session session) {
                             paramLabel = "POSITION",
                             description = "Give " + LogPosition.FORMS + ".")
                     LogPosition before) {
-        JsonObject log = session.semp().replayLog();
+        JsonObject log = require(session);
         Map<String, Object> request = before.as("olderThanTime", "beforeMsg");
         session.confirm("This trims " + countToTrim(log, request) + " of the log's "
                 + Fields.messages(log, "spooledMsgCount") + ". Trimmed messages can no longer be replayed.");
@@ -135,6 +135,14 @@ record LogCommands(Session session) {
             }
             return "some or all"; // An older broker cannot count. The trim itself reports any other refusal.
         }
+    }
+
+    /** Returns the VPN's replay log, or fails if it has none. */
+    static JsonObject require(Session session) {
+        return session.semp().list("/replayLogs").stream()
+                .findFirst()
+                .orElseThrow(() -> ExitCode.NOT_FOUND.failure("VPN '" + session.vpn()
+                        + "' has no replay log. Create one with " + session.mention("log create") + "."));
     }
 
     static String path(JsonObject log) {

@@ -90,7 +90,7 @@ final class LogExportCommand implements Runnable {
     }
 
     private void export(Consumer<String> out) {
-        String log = LogCommands.path(session.semp().replayLog());
+        String log = LogCommands.path(LogCommands.require(session));
         session.http().download(session.semp().path("monitor", log + "/export" + query()), line -> {
             out.accept(line);
             exported += MessageLineWriter.isBodyPart(line) ? 0 : 1;

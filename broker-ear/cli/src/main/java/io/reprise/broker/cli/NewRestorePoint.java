@@ -24,13 +24,14 @@ final class NewRestorePoint {
     EndpointOptions endpoints = new EndpointOptions();
 
     /** Fails before a backup is taken, and perhaps an earlier one overwritten, for a point that the broker would refuse. */
-    void check(Semp semp) {
+    void check(Session session) {
         try {
             RestorePointRequest.named(name).requireValidName();
         } catch (BrokerException invalid) {
             throw ExitCode.USAGE.failure(String.valueOf(invalid.getMessage()));
         }
-        semp.replayLog();
+        LogCommands.require(session);
+        Semp semp = session.semp();
         endpoints.list().forEach(endpoint -> semp.config(endpoint.path()));
         if (semp.list(RestorePointCommands.POINTS).stream()
                         .anyMatch(

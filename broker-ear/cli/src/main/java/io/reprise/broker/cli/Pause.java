@@ -60,9 +60,9 @@ final class Pause implements AutoCloseable {
             } catch (CommandFailure failure) {
                 throw failure.exitCode() != ExitCode.NOT_FOUND
                         ? failure
-                        : ExitCode.FAILED.failure(
-                                "The wait for open transactions ended with " + Fields.messages(state, "openMsgCount")
-                                        + " still unacknowledged or in doubt. See 'reprise queue show', or raise --timeout.");
+                        : ExitCode.FAILED.failure("The wait for open transactions ended with "
+                                + Fields.messages(state, "openMsgCount") + " still unacknowledged or in doubt. See "
+                                + session.mention("queue show") + ", or raise --timeout.");
             }
         }
     }

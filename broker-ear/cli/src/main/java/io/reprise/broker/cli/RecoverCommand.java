@@ -146,7 +146,11 @@ final class RecoverCommand implements Callable<Integer> {
     }
 
     private String continuation() {
-        SuggestedCommand command = session.suggest("recover --restored" + (acceptGap ? " --accept-gap" : ""));
+        SuggestedCommand command = session.suggest("recover --restored")
+                .with("--accept-gap", acceptGap)
+                .with("--rate", rate > 0 ? Integer.toString(rate) : null)
+                .with("--timeout", timeout.equals(Pause.DEFAULT_LIMIT) ? null : timeout.toString())
+                .with("--no-wait", noWait);
         return named.addTo(command).on(point);
     }
 

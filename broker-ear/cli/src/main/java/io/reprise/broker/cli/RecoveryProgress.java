@@ -50,7 +50,7 @@ record RecoveryProgress(Session session, List<Endpoint> endpoints, long total) {
         return Set.of("initializing", "active", "pending-complete").contains(Fields.text(state, "replayState"));
     }
 
-    private static void requireRedone(JsonObject state, boolean countsSkipped) {
+    private void requireRedone(JsonObject state, boolean countsSkipped) {
         String replay = "The replay to " + Endpoint.nameIn(state);
         if (!Fields.text(state, "replayState").equals("complete")) {
             throw ExitCode.FAILED.failure(replay + " failed: " + Fields.text(state, "lastReplayFailureReason")
@@ -60,8 +60,9 @@ record RecoveryProgress(Session session, List<Endpoint> endpoints, long total) {
                 + Fields.number(state, "replayDiscardedMsgCount")
                 + (countsSkipped ? Fields.number(state, "replaySkippedMsgCount") : 0);
         if (unconsumed > 0) {
-            throw ExitCode.FAILED.failure(
-                    replay + " has ended without redoing " + unconsumed + " of its messages. See 'reprise dead list'.");
+            throw ExitCode.FAILED.failure(replay + " has ended without redoing " + unconsumed
+                    + " of its messages. To see the dead ones, run: "
+                    + session.suggest("dead list").on(Endpoint.nameIn(state)));
         }
     }
 
@@ -72,7 +73,7 @@ record RecoveryProgress(Session session, List<Endpoint> endpoints, long total) {
                             session.semp().monitor(endpoint.path() + "?select=bindCount,replay*,lastReplay*")))
                     .toList();
         } catch (CommandFailure failure) {
-            throw failure.followedBy("The replays continue; see 'reprise replay status'.");
+            throw failure.followedBy("The replays continue; see " + session.mention("replay status") + ".");
         }
     }
 

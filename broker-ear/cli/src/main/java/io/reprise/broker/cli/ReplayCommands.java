@@ -109,7 +109,7 @@ record ReplayCommands(Session session) {
             if (age == null || rejected.exitCode() != ExitCode.FAILED) {
                 throw rejected;
             }
-            JsonObject log = session.semp().replayLog();
+            JsonObject log = LogCommands.require(session);
             if (Instant.now().getEpochSecond() - Fields.number(log, "createdTime") > age.toSeconds()) {
                 throw rejected;
             }

@@ -40,7 +40,7 @@ record RestorePointCommands(Session session) {
         if (snapshot == null && timeout != null) {
             throw ExitCode.USAGE.failure("--timeout needs --exec.");
         }
-        point.check(session.semp());
+        point.check(session);
         JsonObject created = snapshot == null
                 ? point.create(session.semp(), Endpoint.request(point.endpoints.list()))
                 : createDuring(snapshot, point, timeout == null ? Pause.DEFAULT_LIMIT : timeout);

@@ -60,7 +60,7 @@ final class SearchCommand implements Runnable {
     private String collection() {
         Semp semp = session.semp();
         if (log) {
-            return LogCommands.path(semp.replayLog()) + "/msgs?order=desc";
+            return LogCommands.path(LogCommands.require(session)) + "/msgs?order=desc";
         }
         return Semp.queue(queue == null || dead ? DeadLetterCommands.deadQueue(semp, queue) : queue)
                 + "/msgs?content=true";

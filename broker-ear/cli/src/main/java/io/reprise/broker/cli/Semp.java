@@ -103,13 +103,6 @@ record Semp(BrokerHttp http, String vpn) {
         return count;
     }
 
-    JsonObject replayLog() {
-        return list("/replayLogs").stream()
-                .findFirst()
-                .orElseThrow(() -> ExitCode.NOT_FOUND.failure(
-                        "VPN '" + vpn + "' has no replay log. Create one with 'reprise log create'."));
-    }
-
     String path(String api, String path) {
         return "/SEMP/v2/" + api + "/msgVpns/" + BrokerHttp.encode(vpn) + path;
     }

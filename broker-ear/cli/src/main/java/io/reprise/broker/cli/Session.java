@@ -156,6 +156,11 @@ final class Session implements AutoCloseable {
                 .with("--vpn", vpn);
     }
 
+    /** Returns the {@linkplain #suggest suggestion} in quotes, for use within a sentence. */
+    String mention(String command) {
+        return "'" + suggest(command).line() + "'";
+    }
+
     Optional<String> namedUser() {
         return setting(user, "REPRISE_USER");
     }

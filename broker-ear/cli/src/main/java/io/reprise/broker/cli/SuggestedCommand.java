@@ -10,6 +10,11 @@ record SuggestedCommand(String line) {
         return value == null ? this : new SuggestedCommand(line + " " + option + "=" + quoted(value));
     }
 
+    /** Adds the flag if it is set. */
+    SuggestedCommand with(String flag, boolean set) {
+        return set ? new SuggestedCommand(line + " " + flag) : this;
+    }
+
     /** Returns the whole line, which ends with this operand. */
     String on(String operand) {
         return line + (operand.startsWith("-") ? " -- " : " ") + quoted(operand);

@@ -186,7 +186,17 @@ class ApplicationRecoveryIT {
         Cli.Result recovered = bookings.cli.run("recover news --exec true --yes");
 
         assertThat(recovered.err()).contains("reprise dead retry 'shop news'\n");
-        assertThat(followAdvice(recovered.err())).contains("Retried 1 message.");
+        assertThat(bookings.cli.run("dead list", "shop news").ok()).contains("shop news");
+        assertThat(bookings.cli.run("dead causes", "shop news").ok()).contains("shop news");
+
+        // A queue of the same name, with another dead message queue, must not mislead the advice.
+        bookings.cli.run("queue create news-dead").ok();
+        bookings.cli
+                .run("queue create --set deadMsgQueue=news-dead", "shop news")
+                .ok();
+        assertThat(followAdvice(
+                        bookings.cli.run("recover news --exec true --yes").err()))
+                .contains("Retried 1 message.");
         client.configure("DELETE", "topicEndpoints/shop%20news", Map.of());
     }
 
@@ -194,6 +204,7 @@ class ApplicationRecoveryIT {
     void suggestedCommandsKeepTheVpnAndTheEndpoints() throws InterruptedException {
         Cli cli = bookings.cli;
         Api.as("admin").json("PUT", "SEMP/v2/config/msgVpns/branch", "{}");
+        assertThat(cli.run("log show --vpn branch").failed(5)).contains("'reprise log create --vpn=branch'");
         cli.run("log create --vpn branch --quota 1").ok();
         cli.run("queue create --vpn branch -- -late").ok();
         cli.run("restore-point create whole --vpn branch").ok();
@@ -205,6 +216,21 @@ class ApplicationRecoveryIT {
 
         assertThat(recovered).contains("Recovered.");
         assertThat(followAdvice(recovered)).contains("Retried 1 message.");
+        assertThat(cli.run("dead retry --vpn branch --cause 0").failed(5))
+                .contains("'reprise dead causes --vpn=branch'");
+    }
+
+    @Test
+    void theCommandThatContinuesAFailedRestoreKeepsItsLimits() throws InterruptedException {
+        Cli cli = bookings.cli;
+        cli.run("queue create limited").ok();
+        cli.run("restore-point create limited --queue limited").ok();
+
+        String failure = cli.run("recover limited --exec false --yes --rate 7 --timeout 90s --no-wait")
+                .failed(1);
+
+        assertThat(failure).contains(" --rate=7 ", " --timeout=");
+        assertThat(followAdvice(failure)).contains("Delivery has resumed.");
     }
 
     private static String followAdvice(String output) throws InterruptedException {
