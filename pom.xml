@@ -125,6 +125,7 @@
     <!-- A number, or "random" -->
     <reprise.seed>1</reprise.seed>
     <campaign.fuzz>3000</campaign.fuzz>
+    <campaign.longForm>false</campaign.longForm>
   </properties>
 
   <dependencyManagement>
@@ -624,6 +625,7 @@
             <systemPropertyVariables>
               <reprise.seed>${reprise.seed}</reprise.seed>
               <test.sample.percent>${test.sample.percent}</test.sample.percent>
+              <campaign.longForm>${campaign.longForm}</campaign.longForm>
               <campaign.fuzz>${campaign.fuzz}</campaign.fuzz>
               <!-- Otherwise each static call of jakarta.json.Json searches the whole class path for a provider -->
               <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>
@@ -647,6 +649,7 @@
             <systemPropertyVariables>
               <reprise.seed>${reprise.seed}</reprise.seed>
               <test.sample.percent>${test.sample.percent}</test.sample.percent>
+              <campaign.longForm>${campaign.longForm}</campaign.longForm>
               <!-- Otherwise each static call of jakarta.json.Json searches the whole class path for a provider -->
               <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>
               <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
@@ -785,6 +788,7 @@
         <test.timeout>6h</test.timeout>
         <reprise.seed>random</reprise.seed>
         <campaign.fuzz>1000000</campaign.fuzz>
+        <campaign.longForm>true</campaign.longForm>
       </properties>
     </profile>
     <profile>

@@ -53,7 +53,7 @@ class PoisonIT {
     private static final int FAILING_BEFORE = 8;
 
     /** A session pauses after each failure, so every further message makes the test wait longer. */
-    private static final int FAILING = Campaign.assertsTimes() ? 100 : 2 * FAILING_BEFORE;
+    private static final int FAILING = Campaign.assertsTimes() || Campaign.isLongForm() ? 100 : 2 * FAILING_BEFORE;
     /** The redelivery delay after each failure, as configured in the bean's activation properties. */
     private static final long[] DELAYS_MILLIS = {2_000, 3_000, 3_000};
     /** The difference allowed between two clocks of one machine over such a delay. */

@@ -1,6 +1,7 @@
 package io.reprise.broker.it.backup;
 
 import io.reprise.broker.it.EmbeddedBroker;
+import io.reprise.broker.it.campaign.Campaign;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -30,7 +31,7 @@ final class BackupLoad implements AutoCloseable {
     private static final int LARGE_BODY_CHARS = 300_000;
 
     /** At full speed, the data grows as fast as a backup copies it, and restoring it takes most of a test's time. */
-    private static final Duration PUBLISHER_PACE = Duration.ofMillis(20);
+    private static final Duration PUBLISHER_PACE = Campaign.isLongForm() ? Duration.ZERO : Duration.ofMillis(20);
 
     private final EmbeddedBroker broker;
     private final BackupLedger ledger;

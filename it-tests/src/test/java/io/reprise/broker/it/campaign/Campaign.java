@@ -24,6 +24,11 @@ public final class Campaign {
 
     private Campaign() {}
 
+    /** Returns whether this is a campaign, in which loads run at their full size and speed. */
+    public static boolean isLongForm() {
+        return Boolean.getBoolean("campaign.longForm");
+    }
+
     /** Returns the number of kill rounds. */
     public static int rounds() {
         return Integer.getInteger("campaign.rounds", 3);
