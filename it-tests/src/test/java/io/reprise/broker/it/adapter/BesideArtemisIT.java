@@ -54,10 +54,7 @@ class BesideArtemisIT {
 
     @Test
     void statusNamesTheOpenAcceptorsOfArtemis() {
-        Cli cli = new Cli()
-                .with("REPRISE_URL", server.httpUri().toString())
-                .with("REPRISE_USER", SuiteUsers.SUITE.name())
-                .with("REPRISE_PASSWORD", SuiteUsers.SUITE.password());
+        Cli cli = Cli.at(server.httpUri(), SuiteUsers.SUITE.name(), SuiteUsers.SUITE.password());
 
         assertThat(cli.run("status").out().lines().filter(line -> line.endsWith(":remove")))
                 .containsExactly(

@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.StringReader;
 import java.lang.reflect.Method;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -37,6 +38,14 @@ public final class Cli {
         environment.put("REPRISE_URL", SharedBroker.httpUri() + "/reprise");
         environment.put("REPRISE_USER", user);
         environment.put("REPRISE_PASSWORD", SuiteUsers.password(user));
+    }
+
+    /** A client for a server other than the shared one. */
+    public static Cli at(URI server, String user, String password) {
+        return new Cli()
+                .with("REPRISE_URL", server.toString())
+                .with("REPRISE_USER", user)
+                .with("REPRISE_PASSWORD", password);
     }
 
     public record Result(int exitCode, String out, String err) {

@@ -120,10 +120,7 @@ final class OrderCluster implements AutoCloseable {
     }
 
     static Cli cli(ClusterNode node) {
-        return new Cli()
-                .with("REPRISE_URL", node.server().httpUri().toString())
-                .with("REPRISE_USER", SuiteUsers.SUITE.name())
-                .with("REPRISE_PASSWORD", SuiteUsers.SUITE.password());
+        return Cli.at(node.server().httpUri(), SuiteUsers.SUITE.name(), SuiteUsers.SUITE.password());
     }
 
     private void awaitDeliveries(ClusterNode node) throws SQLException {

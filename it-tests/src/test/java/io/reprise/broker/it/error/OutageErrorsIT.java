@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.EmbeddedBroker;
+import io.reprise.broker.it.cli.Cli;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.DedicatedServer;
+import io.reprise.broker.it.server.ServerConfiguration;
+import io.reprise.broker.it.suite.BrokerEar;
+import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.model.error.ErrorCode;
 import jakarta.json.JsonObject;
 import java.sql.Connection;
@@ -15,6 +19,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,16 +28,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Tests the responses during a database outage, during start-up, and after another broker has taken over. Callers must
  * get the catalogue's temporary errors in time and with {@code Retry-After}, and rejected requests must have no effect.
  */
 @Tag("system")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OutageErrorsIT {
     private static final String VPN = "SEMP/v2/config/msgVpns/default";
     private static final String MONITOR = "SEMP/v2/monitor/msgVpns/default/queues/";
@@ -53,6 +63,7 @@ class OutageErrorsIT {
     private static final Executor THREAD_PER_TASK = task -> new Thread(task, "asks").start();
 
     private static DedicatedServer dedicated;
+    private static MicroProfileHealth health;
 
     private static Set<String> slugs(ErrorCode... codes) {
         return Arrays.stream(codes).map(ErrorCode::slug).collect(Collectors.toSet());
@@ -60,7 +71,9 @@ class OutageErrorsIT {
 
     @BeforeAll
     static void start() {
-        dedicated = DedicatedServer.start("outage");
+        dedicated =
+                DedicatedServer.start("outage", ServerConfiguration.reprise().withMicroProfileHealth());
+        health = new MicroProfileHealth(dedicated);
     }
 
     @AfterAll
@@ -69,19 +82,59 @@ class OutageErrorsIT {
     }
 
     @Test
-    void changesDuringDatabaseOutageAreRejectedAndHaveNoEffect() {
+    @Order(1)
+    void databaseOutageIsReportedAndChangesDuringItHaveNoEffect() throws Exception {
+        health.assertUp();
+        ok(api().json("PUT", VPN + "/queues/outage", "{'ingressEnabled':true,'egressEnabled':true}"));
+        ok(sendAsClient());
         String consumer = prepare();
+
         dedicated.database().kill();
-        await("readiness to say so")
-                .atMost(DedicatedServer.TIMEOUT)
-                .until(() -> api().get("health/ready").status() == 503);
-
+        List<CompletableFuture<ApiResponse>> earlySends = Stream.generate(
+                        () -> CompletableFuture.supplyAsync(OutageErrorsIT::sendAsClient, THREAD_PER_TASK))
+                .limit(4)
+                .toList();
+        assertOutageIsReported();
         Map<String, ApiResponse> responses = sendAllChanges(consumer);
-
         dedicated.database().start();
         dedicated.awaitReady();
+
         assertRefused(responses, Set.of("receive"));
+        assertThat(responses.get("create queue").sempError()).contains("NOT_ALLOWED");
         assertNothingHappened(responses, consumer);
+        assertRecovered(earlySends.stream().map(send -> send.join().status()).toList());
+    }
+
+    private static void assertOutageIsReported() throws Exception {
+        Api monitor = Api.at(dedicated.server().httpUri(), SuiteUsers.MONITOR);
+        await("readiness to say so")
+                .atMost(DedicatedServer.TIMEOUT)
+                .until(() -> monitor.get("health/ready").status() == 503);
+        awaitStatus("outage +unavailable");
+        awaitStatus("database-away\\s+Severity: +critical");
+        health.assertDatabaseDown();
+        ok(api().anonymous().get("health/live"));
+    }
+
+    /** Takes the HTTP statuses of the sends that began as the database was killed. */
+    private static void assertRecovered(List<Integer> statuses) throws Exception {
+        api().delete("SEMP/v2/config/msgVpns/impossible");
+        health.assertUp();
+        ok(sendAsClient());
+        awaitStatus("outage +no-consumer");
+        assertThat(statuses).isSubsetOf(200, 503, 504);
+        int stored = 2 + Collections.frequency(statuses, 200);
+        assertThat(depth("outage")).isBetween(stored, stored + Collections.frequency(statuses, 504));
+    }
+
+    private static ApiResponse sendAsClient() {
+        return Api.at(dedicated.server().httpUri(), SuiteUsers.CLIENT).post(REST + "QUEUE/outage", "text");
+    }
+
+    private static void awaitStatus(String pattern) {
+        Cli onCall = Cli.at(dedicated.server().httpUri(), SuiteUsers.SUPPORT.name(), SuiteUsers.SUPPORT.password());
+        await().atMost(DedicatedServer.TIMEOUT)
+                .untilAsserted(() -> assertThat(onCall.run("status").out()).containsPattern(pattern));
     }
 
     @Test
@@ -128,6 +181,14 @@ class OutageErrorsIT {
         dedicated.awaitReady();
         assertRefused(responses, Set.of("receive", "settle"));
         assertNothingHappened(responses, "");
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void undeploymentRemovesTheHealthChecks() throws Exception {
+        dedicated.server().management().undeploy(BrokerEar.NAME);
+
+        health.assertAbsent();
     }
 
     private static Api api() {

@@ -58,10 +58,7 @@ class DistributionIT {
             assertThat(Installation.get("SEMP/v2/config/msgVpns/default/queues").body())
                     .doesNotContain("install-check");
 
-            Cli cli = new Cli()
-                    .with("REPRISE_URL", ShippedServer.HTTP_URI.toString())
-                    .with("REPRISE_USER", Installation.USER)
-                    .with("REPRISE_PASSWORD", Installation.PASSWORD);
+            Cli cli = Cli.at(ShippedServer.HTTP_URI, Installation.USER, Installation.PASSWORD);
             assertThat(cli.run("status").ok())
                     .contains("Format level 1 (the upgrade is not finalized)", "upgrade-unfinished")
                     .doesNotContain("Artemis");

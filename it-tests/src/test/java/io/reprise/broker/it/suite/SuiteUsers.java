@@ -14,12 +14,18 @@ public final class SuiteUsers {
     public static final ApplicationUser SUPPORT =
             ApplicationUser.withGeneratedPassword("support", "reprise-operator", "reprise-browse");
 
+    /** May only send and receive. */
+    public static final ApplicationUser CLIENT = ApplicationUser.withGeneratedPassword("client", "reprise-client");
+
+    /** May only monitor. */
+    public static final ApplicationUser MONITOR = ApplicationUser.withGeneratedPassword("monitor", "reprise-monitor");
+
     static final List<ApplicationUser> ALL = List.of(
             SUITE,
             ApplicationUser.withGeneratedPassword("admin", "reprise-admin"),
             ApplicationUser.withGeneratedPassword("operator", "reprise-operator"),
-            ApplicationUser.withGeneratedPassword("monitor", "reprise-monitor"),
-            ApplicationUser.withGeneratedPassword("client", "reprise-client"),
+            MONITOR,
+            CLIENT,
             ApplicationUser.withGeneratedPassword("browse", "reprise-browse"),
             SUPPORT,
             ApplicationUser.withGeneratedPassword("guest", "guests"),
