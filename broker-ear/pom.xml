@@ -199,7 +199,7 @@
                 <delete dir="${manual}"/>
                 <copy todir="${manual}">
                   <fileset dir=".." includes="LICENSE *.md docs/**"/>
-                  <fileset dir="../it-tests" includes="examples/**" excludes="examples/settings.xml **/target/**"/>
+                  <fileset dir="../it-tests" includes="examples/**" excludes="**/target/**"/>
                 </copy>
                 <copy file="../${demonstration.data}" tofile="${manual}/docs/demonstration-data.md"/>
                 <copy file="../${semp.defaults}" todir="${manual}/docs/reference"/>

@@ -15,6 +15,7 @@
   <description>Our own suites and benchmarks. Its jars repackage the nested modules for users of the released coordinates.</description>
 
   <properties>
+    <test.unit.forks>${test.waiting.forks}</test.unit.forks>
     <!-- The server that the suites run on: wildfly or wildfly-preview; see docs/installation.md -->
     <server.name>wildfly</server.name>
     <server.version>${version.wildfly}</server.version>
@@ -241,6 +242,14 @@
       <artifactId>netty-transport-classes-kqueue</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Only orders the build, for the tests that read the feature pack -->
+    <dependency>
+      <groupId>io.reprise.broker</groupId>
+      <artifactId>reprise-galleon-pack</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -357,6 +366,7 @@
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
             <reprise.wildfly.home>${reprise.wildfly.home}</reprise.wildfly.home>
             <reprise.ear>${reprise.ear}</reprise.ear>
+            <version.wildfly>${version.wildfly}</version.wildfly>
             <bench.assertTimes>${bench.assertTimes}</bench.assertTimes>
             <campaign.rounds>${campaign.rounds}</campaign.rounds>
             <campaign.messages>${campaign.messages}</campaign.messages>
@@ -385,84 +395,6 @@
 
   <profiles>
     <profile>
-      <id>system</id>
-      <dependencies>
-        <!-- Only orders the build, for extraArtifacts below -->
-        <dependency>
-          <groupId>io.reprise.broker</groupId>
-          <artifactId>reprise-galleon-pack</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-      <build>
-        <plugins>
-          <!-- Builds the example projects, with the current and the released coordinates, against a repository under target -->
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-invoker-plugin</artifactId>
-            <version>3.10.1</version>
-            <configuration>
-              <localRepositoryPath>${project.build.directory}/examples-repository</localRepositoryPath>
-              <settingsFile>examples/settings.xml</settingsFile>
-              <mergeUserSettings>true</mergeUserSettings>
-              <mavenOpts>${test.jit.args}</mavenOpts>
-              <timeoutInSeconds>600</timeoutInSeconds>
-              <streamLogsOnFailures>true</streamLogsOnFailures>
-              <goals>
-                <goal>verify</goal>
-              </goals>
-              <properties>
-                <reprise.version>${project.version}</reprise.version>
-                <wildfly.version>${version.wildfly}</wildfly.version>
-                <wildfly.home>${reprise.wildfly.home}</wildfly.home>
-                <examples>${project.basedir}/examples</examples>
-                <argLine>${test.jit.args}</argLine>
-                <reprise.test.javaOptions>${test.jit.args}</reprise.test.javaOptions>
-                <aether.offline.protocols>file</aether.offline.protocols>
-              </properties>
-            </configuration>
-            <executions>
-              <execution>
-                <id>examples</id>
-                <goals>
-                  <goal>install</goal>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-                <configuration>
-                  <projectsDirectory>examples</projectsDirectory>
-                  <!-- What Galleon resolves for the provisioned example -->
-                  <extraArtifacts>
-                    <extraArtifact>io.reprise.broker:reprise-galleon-pack:${project.version}:zip</extraArtifact>
-                    <extraArtifact>io.reprise.broker:broker-ear:${project.version}:ear</extraArtifact>
-                    <extraArtifact>io.reprise.broker:reprise-cli:${project.version}</extraArtifact>
-                  </extraArtifacts>
-                  <!-- Outside the checkout, in one folder for each checkout -->
-                  <cloneProjectsTo>${java.io.tmpdir}/reprise-examples-${user.name}${project.basedir}</cloneProjectsTo>
-                </configuration>
-              </execution>
-              <execution>
-                <id>released-coordinates</id>
-                <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-                <configuration>
-                  <projectsDirectory>src/test/release</projectsDirectory>
-                  <cloneProjectsTo>${project.build.directory}/released</cloneProjectsTo>
-                  <!-- Each execution empties its folder of reports, and would hide the other's failures -->
-                  <reportsDirectory>${project.build.directory}/released-reports</reportsDirectory>
-                  <preBuildHookScript>free-ports</preBuildHookScript>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- The stages stay separate here, so that the default suites run as they do in "mvn verify" -->
       <id>ci</id>
       <build>
@@ -490,28 +422,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <id>no-examples-with-selected-suites</id>
-      <activation>
-        <property>
-          <name>it.test</name>
-        </property>
-      </activation>
-      <properties>
-        <invoker.skip>true</invoker.skip>
-      </properties>
-    </profile>
-    <profile>
-      <id>no-examples-without-tests</id>
-      <activation>
-        <property>
-          <name>skipTests</name>
-        </property>
-      </activation>
-      <properties>
-        <invoker.skip>true</invoker.skip>
-      </properties>
     </profile>
     <profile>
       <!-- mvn -Pcampaign verify: see docs/campaigns.md -->

@@ -45,13 +45,23 @@ class RollingUpgradeIT {
 
     @BeforeEach
     void startThePreviousRelease() throws Exception {
-        previous = PreviousRelease.ear();
+        previous = previousEar();
         Campaign.log("starting the previous release");
         cluster = new OrderCluster("upgrade");
         cluster.start(previous);
         first = cluster.first;
         second = cluster.second;
         consumers = new RemoteConsumers(first);
+    }
+
+    private Path previousEar() throws InterruptedException {
+        Path scripts = Path.of("src/test/release");
+        List<String> output = new PageShell(folder)
+                .withPrograms(scripts)
+                .run("previous-ear.sh")
+                .lines()
+                .toList();
+        return Path.of(output.get(output.size() - 1));
     }
 
     @AfterEach

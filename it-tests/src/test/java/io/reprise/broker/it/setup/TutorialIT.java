@@ -7,7 +7,6 @@ import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.manual.ManualPage;
 import io.reprise.broker.it.manual.ManualPage.Block;
 import io.reprise.broker.it.manual.PageShell;
-import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.it.process.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class TutorialIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
-    private static final String JIT_OPTIONS = System.getProperty("test.jit.args", "");
 
     /** These commands only read, so they are repeated until the bean has caught up. */
     private static final Pattern QUERY =
@@ -41,8 +39,9 @@ class TutorialIT {
     @Test
     void everyStepGivesTheOutputOnThePage() throws Exception {
         Path project = Files.createDirectory(folder.resolve("shop"));
-        try (EmbeddedMariaDb database = EmbeddedMariaDb.startTemporary()) {
-            PageShell shell = shellWithPrerequisites(project, database);
+        try (EmbeddedMariaDb database = EmbeddedMariaDb.startTemporary();
+                LocalRepository repository = new LocalRepository(folder.resolve("repository"))) {
+            PageShell shell = shellWithPrerequisites(project, database).with(repository.environment());
 
             for (Block block : ManualPage.named("tutorial.md").blocks()) {
                 if (!block.file().isEmpty()) {
@@ -61,7 +60,6 @@ class TutorialIT {
             if (secondTerminal != null) {
                 secondTerminal.close();
             }
-            FileTree.delete(folder.resolve("repository")); // JUnit would warn about each link
         }
     }
 
@@ -70,14 +68,10 @@ class TutorialIT {
                 .withDatabase(database)
                 .withPrograms(new UnpackedArchive(folder).folder())
                 .with(Map.of(
-                        "JAVA_HOME",
-                        System.getProperty("java.home"),
                         "JBOSS_HOME",
                         "",
                         "JAVA_OPTS",
-                        String.join(" ", JavaProcess.serverOptions()) + " -Djava.net.preferIPv4Stack=true",
-                        "MAVEN_OPTS",
-                        JIT_OPTIONS + " -Dmaven.repo.local=" + KitRepository.create(folder.resolve("repository"))));
+                        String.join(" ", JavaProcess.serverOptions()) + " -Djava.net.preferIPv4Stack=true"));
     }
 
     /** Replaces the default addresses with the test's own, and allows for a busy machine. */
@@ -91,9 +85,7 @@ class TutorialIT {
                         "standalone.sh -Djboss.socket.binding.port-offset=" + ShippedServer.PORT_OFFSET)
                 .replace("server install", "server install" + controller)
                 .replace("jboss-cli.sh", "jboss-cli.sh --timeout=60000" + controller)
-                .replace(
-                        "mvn ",
-                        "mvn -B -ntp '-DargLine=%1$s' '-Dreprise.test.javaOptions=%1$s' ".formatted(JIT_OPTIONS));
+                .replace("mvn ", LocalRepository.MVN);
     }
 
     private void run(PageShell shell, String commands, String expected) throws InterruptedException {

@@ -9,7 +9,7 @@
       <property name="cleanServerBaseDir">${basedir}/target/server</property>
       <!-- Reprise needs the messaging subsystem -->
       <property name="serverConfig">standalone-full.xml</property>
-      <property name="javaVmArguments">-Xms512m -Xmx1g -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</property>
+      <property name="javaVmArguments">-Xms512m -Xmx1g -XX:MetaspaceSize=256m ${reprise.test.javaOptions:-XX:+UseSerialGC}</property>
       <property name="jbossArguments">-Djboss.socket.binding.port-offset=${wildfly.port.offset:0}</property>
       <property name="managementPort">${wildfly.management.port:9990}</property>
       <property name="startupTimeoutInSeconds">120</property>

@@ -1,0 +1,74 @@
+package io.reprise.broker.it.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.it.manual.PageShell;
+import io.reprise.broker.it.process.FileTree;
+import io.reprise.broker.it.server.WildFlyHome;
+import io.reprise.broker.model.build.BuildInfo;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Builds the example projects outside the checkout, against the artifacts of this build. A failed build keeps its folder. */
+@Tag("system")
+class ExampleProjectsIT {
+    private static final Path EXAMPLES = Path.of("examples").toAbsolutePath();
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path folder = Path.of("");
+
+    static List<Path> examples() throws IOException {
+        try (Stream<Path> projects = Files.list(EXAMPLES)) {
+            return projects.filter(Files::isDirectory).sorted().toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("examples")
+    void exampleBuildsAndPassesItsTests(Path example) throws Exception {
+        assertVerifies(example, Map.of("wildfly.version", System.getProperty("version.wildfly")));
+    }
+
+    @Test
+    void releasedExamplesPassWithTheReleasedCoordinates() throws Exception {
+        assertVerifies(
+                Path.of("src/test/release/coordinates"),
+                Map.of(
+                        "reprise.version",
+                        BuildInfo.current().version(),
+                        "examples",
+                        EXAMPLES,
+                        "wildfly.home",
+                        WildFlyHome.fromBuild().folder().toAbsolutePath(),
+                        "wildfly.port.offset",
+                        ShippedServer.PORT_OFFSET,
+                        "wildfly.management.port",
+                        ShippedServer.MANAGEMENT_PORT));
+    }
+
+    private void assertVerifies(Path source, Map<String, Object> properties) throws Exception {
+        Path project = folder.resolve(source.getFileName());
+        FileTree.copy(source, project);
+        FileTree.delete(project.resolve("target"));
+        StringBuilder command = new StringBuilder(LocalRepository.MVN + "verify");
+        properties.forEach((name, value) -> command.append(" '-D%s=%s'".formatted(name, value)));
+
+        try (LocalRepository repository = new LocalRepository(folder.resolve("repository"))) {
+            String output =
+                    new PageShell(project).with(repository.environment()).run(command.toString());
+
+            assertThat(output)
+                    .containsPattern("Tests run: [1-9]\\d*, Failures: 0, Errors: 0, Skipped: 0, .* in \\S+IT\\b");
+        }
+    }
+}

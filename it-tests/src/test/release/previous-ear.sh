@@ -1,0 +1,25 @@
+#!/usr/bin/env bash
+# Prints the path of the previous release's EAR. The first call builds it from the repository's history, and keeps it in ~/.cache/reprise.
+set -euo pipefail
+commit=fee605623649b13c71ca5f8dbab1a91cccfd7e8b
+ear=~/.cache/reprise/$commit/broker-ear.ear
+
+build() {
+  cd "$(dirname "$0")/../../../.."
+  git cat-file -e "$commit" || { echo "Commit $commit is missing. A shallow clone needs 'git fetch --unshallow'."; exit 1; }
+  # On the EAR's file system, so that the move is atomic and another build never sees half a file
+  mkdir -p "$(dirname "$ear")"
+  work=$(mktemp -d "$ear.XXXXXX")
+  trap 'rm -rf "$work"' EXIT
+  # The tests would take most of the time to compile.
+  git archive "$commit" ':(exclude)*/src/test/*' | tar -x -C "$work"
+  cd "$work"
+  # An outer build exports its own options and root folder.
+  unset MAVEN_CMD_LINE_ARGS MAVEN_PROJECTBASEDIR MAVEN_BASEDIR
+  mvn -B -q -T1 -Dquick -DskipTests -Dreprise.commit="$commit" -pl broker-ear -am package
+  mv broker-ear/target/broker-ear.ear "$ear"
+  echo # Maven does not end its last line
+}
+
+[ -f "$ear" ] || build >&2
+echo "$ear"
