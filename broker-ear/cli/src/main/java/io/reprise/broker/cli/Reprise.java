@@ -83,10 +83,11 @@ public final class Reprise {
 
     /** Building every command takes longer than most of them run, so only the one that is named first is built, if there is one. */
     private static CommandLine commandsFor(Session session, String firstArgument) {
-        List<Branch> named = branches(session).stream()
+        List<Branch> all = branches(session);
+        List<Branch> named = all.stream()
                 .filter(branch -> branch.name().equals(firstArgument))
                 .toList();
-        return named.isEmpty() ? commands(session) : tree(session, named);
+        return tree(session, named.isEmpty() ? all : named);
     }
 
     private static CommandLine commands(Session session) {

@@ -38,10 +38,11 @@ final class ActivationStatus {
      */
     void setStandby(String cause) {
         boolean standby = !cause.isEmpty();
+        String standbyReason = "Receives nothing: " + cause;
         if (standby && is(ActivationState.RUNNING)) {
-            transitionTo(ActivationState.STANDBY, "Receives nothing: " + cause);
+            transitionTo(ActivationState.STANDBY, standbyReason);
         } else if (standby && is(ActivationState.STANDBY)) {
-            reason = "Receives nothing: " + cause;
+            reason = standbyReason;
         } else if (!standby && is(ActivationState.STANDBY)) {
             transitionTo(ActivationState.RUNNING, "");
             LOG.log(Level.INFO, "{0} is now an active consumer", name);
