@@ -90,6 +90,7 @@ public final class Reprise {
         return tree(session, named.isEmpty() ? all : named);
     }
 
+    /** Builds every command. The compatibility tests call this by name, also in released jars. */
     private static CommandLine commands(Session session) {
         return tree(session, branches(session));
     }
