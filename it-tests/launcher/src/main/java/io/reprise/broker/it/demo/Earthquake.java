@@ -3,7 +3,9 @@ package io.reprise.broker.it.demo;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
+import jakarta.json.JsonReaderFactory;
 import java.io.StringReader;
+import java.util.Map;
 
 /**
  * One event in the data set, which covers a week.
@@ -15,8 +17,11 @@ import java.io.StringReader;
  */
 record Earthquake(String net, String type, double magnitude, String place, String json) {
 
+    /** Each static call of {@link Json} searches for a provider. */
+    private static final JsonReaderFactory READERS = Json.createReaderFactory(Map.of());
+
     static Earthquake parse(String line) {
-        try (JsonReader reader = Json.createReader(new StringReader(line))) {
+        try (JsonReader reader = READERS.createReader(new StringReader(line))) {
             JsonObject event = reader.readObject();
             return new Earthquake(
                     event.getString("net"),
