@@ -2,20 +2,16 @@ package io.reprise.broker.it.adapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.it.EmbeddedBroker;
 import io.reprise.broker.it.adapter.probe.BackoffBean;
 import io.reprise.broker.it.adapter.probe.PoisonBean;
 import io.reprise.broker.it.adapter.probe.SendServlet;
 import io.reprise.broker.it.adapter.probe.UndeliveredBean;
 import io.reprise.broker.it.campaign.Campaign;
+import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.suite.RepriseClient;
-import io.reprise.broker.it.suite.TestSchema;
-import io.reprise.broker.model.delivery.Browse;
-import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.model.delivery.DeathReason;
-import io.reprise.broker.model.delivery.StoredMessage;
-import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.vpn.Broker;
+import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -61,10 +57,11 @@ class PoisonIT {
 
     private static RunningBroker broker;
     private static BeanCalls calls;
+    private static StalledWebhook webhook;
     private static ProbeApplication application;
 
     @BeforeAll
-    static void start() {
+    static void start() throws IOException {
         broker = RunningBroker.alone("poison");
         calls = BeanCalls.listen();
         RepriseClient client = broker.client();
@@ -74,11 +71,13 @@ class PoisonIT {
         client.createQueue("it.elsewhere", Map.of());
         application = broker.application("poison");
         application.deploy(UndeliveredBean.class, PoisonBean.class, BackoffBean.class, SendServlet.class);
+        webhook = new StalledWebhook(broker);
     }
 
     @AfterAll
     static void stop() {
         calls.close();
+        webhook.close();
         broker.close();
     }
 
@@ -91,7 +90,8 @@ class PoisonIT {
     }
 
     /**
-     * Combines the scenario of {@code UndeliveredTest} with a poison message, because every halt costs a server boot.
+     * Combines the scenario of {@code UndeliveredTest} with a poison message and a {@link StalledWebhook}, because every halt costs a
+     * server boot.
      *
      * <p>Messages t1 and p halt the server from within their beans. Message n1 is being processed in another session
      * during one of the halts, n2 to n6 are processed between halts, and t2 to t5 are prefetched by t1's session.
@@ -136,6 +136,8 @@ class PoisonIT {
             calls.hold("t1");
         }
         restartServer();
+        webhook.awaitNextAttempt();
+        webhook.answerAndVerify();
         awaitDepth("it.undelivered", 0);
         awaitDepth("it.poison", 0);
 
@@ -149,7 +151,7 @@ class PoisonIT {
         assertThat(calls.deliveries("p"))
                 .hasSizeBetween(POISON_LIMIT, POISON_LIMIT + 1)
                 .endsWith("#2 again", "#3 again");
-        assertThat(drainDeadMessages()).containsOnly(Map.entry("p", POISON_LIMIT), Map.entry("t1", UNDELIVERED_LIMIT));
+        assertThat(deadMessages()).containsOnly(Map.entry("p", POISON_LIMIT), Map.entry("t1", UNDELIVERED_LIMIT));
     }
 
     @Test
@@ -179,7 +181,7 @@ class PoisonIT {
                     .isLessThan(attempts.get("b" + FAILING_BEFORE).get(1).startNanos());
             attempts.values().forEach(PoisonIT::assertRedeliveryDelays);
         }
-        assertThat(drainDeadMessages()).hasSize(FAILING).allSatisfy((name, count) -> {
+        assertThat(deadMessages()).hasSize(FAILING).allSatisfy((name, count) -> {
             assertThat(name).startsWith("b");
             assertThat(count).isEqualTo(BACKOFF_LIMIT);
         });
@@ -231,12 +233,14 @@ class PoisonIT {
      * every unacknowledged delivery that has reached a minimum age when the commit starts [LOG.md L24].
      */
     private static void publishUntilMarked() {
+        webhook.awaitNextAttempt();
         long presentedNanos = System.nanoTime();
         long sendStartNanos;
         do {
             sendStartNanos = System.nanoTime();
             broker.client().sendToQueue("it.elsewhere", "x");
         } while (sendStartNanos - presentedNanos < Duration.ofMillis(20).toNanos());
+        webhook.sendWaitingMessage();
     }
 
     private static void awaitServerExit() {
@@ -267,27 +271,21 @@ class PoisonIT {
                 .until(() -> broker.client().depth(queue) == depth);
     }
 
-    /**
-     * Returns the delivery count of each dead-lettered message by name, and purges them. Kills the server first,
-     * because an embedded broker reads the queue.
-     */
-    private static Map<String, Integer> drainDeadMessages() {
-        broker.server().kill();
-        calls.disconnectHeld();
-        TestSchema database = broker.database();
+    /** Returns the delivery count of each dead-lettered message by name. */
+    private static Map<String, Integer> deadMessages() {
+        Api api = Api.at(broker.server().httpUri(), SuiteUsers.SUITE);
+        String messages = "SEMP/v2/monitor/msgVpns/default/queues/" + Api.encoded(DEAD_MESSAGES) + "/msgs";
         Map<String, Integer> deliveries = new TreeMap<>();
-        try (EmbeddedBroker embedded = EmbeddedBroker.start(database.jdbcUrl(), database.user(), database.password())) {
-            Browse browse = embedded.broker().vpn(Broker.DEFAULT_VPN).browse(EndpointKind.QUEUE, DEAD_MESSAGES, "");
-            for (StoredMessage stored = browse.next(); stored != null; stored = browse.next()) {
-                DeadLetter letter = stored.deadLetter().orElseThrow();
-                assertThat(letter.reason()).isEqualTo(DeathReason.REDELIVERY);
-                String name = new String(stored.message().body(), StandardCharsets.UTF_8).split(" ")[0];
-                assertThat(deliveries.put(name, letter.deliveryCount()))
-                        .as("%s twice", name)
-                        .isNull();
-            }
-            embedded.administration().purge(EndpointKind.QUEUE, DEAD_MESSAGES);
+        for (JsonObject message :
+                api.get(messages + "?count=100").json().getJsonArray("data").getValuesAs(JsonObject.class)) {
+            assertThat(message.getString("deathReason")).isEqualTo(DeathReason.REDELIVERY.text());
+            String body =
+                    api.get(messages + "/" + message.get("msgId") + "/payload").text();
+            deliveries.put(body.split(" ")[0], message.getInt("deathCount"));
         }
+        assertThat(broker.client().depth(DEAD_MESSAGES))
+                .as("one for each of %s", deliveries)
+                .isEqualTo(deliveries.size());
         return deliveries;
     }
 }
