@@ -395,35 +395,6 @@
 
   <profiles>
     <profile>
-      <!-- The stages stay separate here, so that the default suites run as they do in "mvn verify" -->
-      <id>ci</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>suites</id>
-                <configuration>
-                  <groups>${test.tags.default}</groups>
-                </configuration>
-              </execution>
-              <execution>
-                <id>system-suites</id>
-                <goals>
-                  <goal>integration-test</goal>
-                </goals>
-                <configuration>
-                  <groups>${test.tags.system}</groups>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- mvn -Pcampaign verify: see docs/campaigns.md -->
       <id>campaign</id>
       <properties>
