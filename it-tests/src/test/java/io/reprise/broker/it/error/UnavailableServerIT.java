@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.BrokerEar;
+import io.reprise.broker.it.suite.IndexedEar;
 import io.reprise.broker.it.suite.SuiteServer;
 import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.it.suite.TestSchema;
@@ -45,7 +46,7 @@ class UnavailableServerIT {
         try (WildFlyServer server = WildFlyServer.create(
                 SuiteServer.settings(Path.of("target", "it", "unavailable"), TestSchema.create()))) {
             server.start();
-            server.management().deploy(BrokerEar.file());
+            server.management().deploy(IndexedEar.file());
             URI uri = server.httpUri();
             awaitService(uri);
             List<CompletableFuture<Void>> publishers = Stream.generate(() ->
@@ -58,10 +59,10 @@ class UnavailableServerIT {
                 server.management().call(Operations.createOperation("resume"));
                 awaitService(uri);
 
-                server.management().undeploy(BrokerEar.file().getFileName().toString());
+                server.management().undeploy(BrokerEar.NAME);
                 assertUnavailable(uri);
                 assertThat(send(uri, "GET", "/reprise-other").statusCode()).isEqualTo(404);
-                server.management().deploy(BrokerEar.file());
+                server.management().deploy(IndexedEar.file());
                 awaitService(uri);
 
                 server.stop();

@@ -15,6 +15,7 @@ import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.ServerSettings;
 import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.BrokerEar;
+import io.reprise.broker.it.suite.IndexedEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.TestSchema;
 import java.io.IOException;
@@ -141,7 +142,7 @@ class SharedTransactionIT {
                         .withUser(ADMIN),
                 AGROAL);
         server.start();
-        server.management().deploy(BrokerEar.file());
+        server.management().deploy(IndexedEar.file());
         client().awaitReady(TIMEOUT);
         grantWhatTheAlarmAsksFor();
         client().createQueue(Shop.OUT, Map.of());

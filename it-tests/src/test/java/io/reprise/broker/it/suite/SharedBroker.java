@@ -40,7 +40,7 @@ public class SharedBroker implements ServerSetupTask {
         management = ServerManagement.wrap(container.getControllerClient());
         if (!management().isDeployed(BrokerEar.NAME)) {
             logToFile();
-            SuiteServer.install(management());
+            SuiteServer.install(management(), BrokerEar.file());
         }
         // After one time-out, the remaining classes fail quickly.
         Duration timeout = timedOut ? Duration.ofSeconds(2) : READY_TIMEOUT;

@@ -38,12 +38,12 @@ public final class SuiteServer {
     }
 
     /** Binds the destinations that the test applications look up, and deploys the broker. */
-    public static void install(ServerManagement management) {
+    public static void install(ServerManagement management, Path ear) {
         new AdministeredObjects(management)
                 .topic("java:/jms/topic/Prices", "it/prices/*")
                 .topic("java:/jms/topic/Quotes", "it/quotes/*")
                 .queue("java:/jms/queue/Sent", "it.sent");
-        management.deploy(BrokerEar.file());
+        management.deploy(ear);
     }
 
     private static ApplicationDatasource datasource(String name, ApplicationDatasource.Kind kind, TestSchema schema) {

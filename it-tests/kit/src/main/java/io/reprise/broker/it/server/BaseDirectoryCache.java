@@ -75,7 +75,10 @@ public final class BaseDirectoryCache {
                 "jboss-cli",
                 CliCommandBuilder.asModularLauncher(home.folder())
                         .addJavaOption("-Djboss.server.base.dir=" + unfinished)
-                        .addJavaOption("-XX:TieredStopAtLevel=1")
+                        .addJavaOptions(
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:+NeverActAsServerClassMachine",
+                                "-XX:MetaspaceSize=256m")
                         .setScriptFile(scriptFile)
                         .build(),
                 unfinished,
