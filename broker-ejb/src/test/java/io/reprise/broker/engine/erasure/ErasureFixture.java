@@ -135,7 +135,12 @@ abstract class ErasureFixture {
     }
 
     void awaitIdle() {
-        Uninterruptibly.awaitSteps(remaining -> broker.backgroundTasks.awaitIdle(), Long.MAX_VALUE);
+        Uninterruptibly.awaitSteps(
+                remaining -> {
+                    broker.backgroundTasks.awaitIdle();
+                    return true;
+                },
+                Long.MAX_VALUE);
     }
 
     boolean isStored(String text) {

@@ -55,12 +55,11 @@ class LargeDirectSnapshotTest {
     }
 
     @Test
-    void uploadIsDeletedIfItsEntryIsRejected() throws InterruptedException {
+    void uploadIsDeletedIfItsEntryIsRejected() {
         vpn.vpn.live().publish(direct("/large", 1_000_000));
         vpn.rows().refuseNextAppend("disk full");
         vpn.backgroundTasks.runAll();
-        vpn.awaitCommitter();
-        vpn.backgroundTasks.awaitIdle();
+        vpn.awaitIdle();
         assertThat(vpn.script.uploads()).isZero();
 
         vpn.backgroundTasks.runAll();

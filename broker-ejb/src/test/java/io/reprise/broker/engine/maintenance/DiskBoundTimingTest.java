@@ -78,6 +78,7 @@ class DiskBoundTimingTest {
 
     private DiskBound assertBoundAfterThirtySeconds() {
         broker.backgroundTasks.runFor(Duration.ofSeconds(30), broker.clock);
+        broker.awaitIdle();
 
         DiskBound bound =
                 DiskBound.of(broker.rows(), broker.administration.vpn().settings(), broker.clock.millis());

@@ -26,6 +26,7 @@ public final class Storage {
     public static DiskBound assertBound(TestVpn broker) {
         for (int i = 0; i < RUNS; i++) {
             broker.backgroundTasks.runAll();
+            broker.awaitIdle();
         }
         DiskBound bound =
                 DiskBound.of(broker.rows(), broker.administration.vpn().settings(), broker.clock.millis());

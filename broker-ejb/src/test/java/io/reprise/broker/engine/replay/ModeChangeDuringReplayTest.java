@@ -28,7 +28,7 @@ class ModeChangeDuringReplayTest extends ReplayFixture {
     }
 
     @Test
-    void keepsAMessageThatIsSetAside() throws InterruptedException {
+    void keepsAMessageThatIsSetAside() {
         broker.publish(TOPIC, "set aside").orThrow();
         replayUntilEmpty();
 
@@ -36,7 +36,7 @@ class ModeChangeDuringReplayTest extends ReplayFixture {
     }
 
     @Test
-    void keepsAMessageThatIsHeldBack() throws InterruptedException {
+    void keepsAMessageThatIsHeldBack() {
         replayUntilEmpty();
         broker.publish(TOPIC, "held back").orThrow();
 
@@ -44,7 +44,7 @@ class ModeChangeDuringReplayTest extends ReplayFixture {
     }
 
     @Test
-    void aNewSelectorDropsTheHiddenMessagesLikeTheWaitingOnes() throws InterruptedException {
+    void aNewSelectorDropsTheHiddenMessagesLikeTheWaitingOnes() {
         broker.publish(TOPIC, "set aside").orThrow();
         replayUntilEmpty();
         broker.publish(TOPIC, "held back").orThrow();
@@ -57,7 +57,7 @@ class ModeChangeDuringReplayTest extends ReplayFixture {
     }
 
     /** The clock stands still, so the rate allows no further copy. */
-    private void replayUntilEmpty() throws InterruptedException {
+    private void replayUntilEmpty() {
         broker.backgroundTasks.holdRetries();
         broker.administration
                 .replays()
@@ -65,8 +65,7 @@ class ModeChangeDuringReplayTest extends ReplayFixture {
                         TOPIC_ENDPOINT,
                         "s",
                         new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 1));
-        broker.awaitCommitter();
-        broker.backgroundTasks.awaitIdle();
+        broker.awaitIdle();
         broker.administration.purge(TOPIC_ENDPOINT, "s");
     }
 

@@ -220,7 +220,7 @@ abstract class ReplayModelFixture implements AutoCloseable {
             outcome = new CommitOutcome.Unknown(String.valueOf(e.getMessage()));
         }
         if (fault == InjectedFault.NORMAL) {
-            awaitIdle();
+            broker.awaitIdle();
         } else {
             awaitIdleUnlessCrashed();
         }
@@ -237,7 +237,7 @@ abstract class ReplayModelFixture implements AutoCloseable {
 
     private void awaitIdleUnlessCrashed() {
         try {
-            awaitIdle();
+            broker.awaitIdle();
         } catch (BrokerException e) {
             trace("cut off meanwhile: " + e.getMessage());
         }
@@ -261,20 +261,9 @@ abstract class ReplayModelFixture implements AutoCloseable {
         endpoints.forEach(endpoint -> endpoint.prepared.clear());
         deliveries.clear();
         consumers.forEach(Consumer::bind);
-        awaitIdle();
+        broker.awaitIdle();
         broker.backgroundTasks.runAll();
-        awaitIdle();
-    }
-
-    /** Waits until the committer and the background tasks are idle. */
-    void awaitIdle() {
-        try {
-            do {
-                broker.awaitCommitter();
-            } while (broker.backgroundTasks.awaitIdle());
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+        broker.awaitIdle();
     }
 
     // ---- engine state ----
@@ -309,7 +298,7 @@ abstract class ReplayModelFixture implements AutoCloseable {
 
     /** Advances the model's replays to the engine's progress, then compares model and engine. */
     void observe() {
-        awaitIdle();
+        broker.awaitIdle();
         VpnCore core = broker.core();
         Map<Long, EngineEndpointState> observed = new TreeMap<>();
         long[] sums = core.callOnCommitter(state -> {

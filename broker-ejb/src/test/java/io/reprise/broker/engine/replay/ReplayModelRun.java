@@ -231,7 +231,7 @@ final class ReplayModelRun extends ReplayModelFixture {
         for (ModelDelivery inFlight : takeRandomDeliveries(1)) {
             trace("failing " + inFlight);
             inFlight.session.release(inFlight.delivery);
-            awaitIdle();
+            broker.awaitIdle();
             recordFailure(inFlight);
         }
     }
@@ -252,7 +252,7 @@ final class ReplayModelRun extends ReplayModelFixture {
         for (ModelDelivery inFlight : takeRandomDeliveries(1)) {
             trace("giving back " + inFlight);
             inFlight.session.giveBack(inFlight.delivery);
-            awaitIdle();
+            broker.awaitIdle();
             if (settlementHasEffect(inFlight) && inFlight.isCurrent()) {
                 inFlight.item.presentedAttempt = 0;
                 inFlight.item.claim = null;
@@ -334,7 +334,7 @@ final class ReplayModelRun extends ReplayModelFixture {
                 .toList();
         consumer.session.close();
         consumer.endpoint.prepared.removeIf(inFlight -> inFlight.session == consumer.session);
-        awaitIdle();
+        broker.awaitIdle();
         ofSession.forEach(this::recordFailure);
         deliveries.removeAll(ofSession);
         consumer.session = consumer.flow.openSession();
@@ -488,7 +488,7 @@ final class ReplayModelRun extends ReplayModelFixture {
                 inFlight.item.presentedAttempt = 0;
                 inFlight.item.claim = null;
             });
-            awaitIdle();
+            broker.awaitIdle();
             broker.drainForStop(TestVpn.SOON);
         }
         trace("restarting");

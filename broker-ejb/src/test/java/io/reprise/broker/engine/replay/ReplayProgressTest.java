@@ -82,7 +82,7 @@ class ReplayProgressTest {
         log(1_100, ReplayProgressTest::numbered);
         DeliverySession idle = consume("");
         start(0);
-        awaitFeederIdle();
+        broker.awaitIdle();
 
         assertThat(take(consume("n = 1099"), 1)).containsExactly(1_099);
         assertThat(take(idle, 3)).containsExactly(0, 1, 2);
@@ -147,7 +147,7 @@ class ReplayProgressTest {
 
         WorkUnit batch = new WorkUnit();
         IntStream.range(0, 5_001).forEach(n -> batch.acknowledge(next(session)));
-        awaitFeederIdle();
+        broker.awaitIdle();
         assertThat(session.receiveNow()).isNull();
         broker.vpn.commit(batch).orThrow();
         assertThat(take(session, 2)).containsExactly(5_001, 5_002);
@@ -262,7 +262,7 @@ class ReplayProgressTest {
                 broker.administration.replayLogView().orElseThrow().settings();
         broker.administration.changeReplayLog(ReplayLogs.NAME, log.with(ReplayLogAttributes.MAX_SPOOL_USAGE, 3L), -1);
         start(0);
-        awaitFeederIdle();
+        broker.awaitIdle();
 
         broker.publish("other", "x".repeat(2_000_000)).orThrow();
         advanceClock(Duration.ofSeconds(1));
@@ -275,7 +275,7 @@ class ReplayProgressTest {
         log(6, n -> numbered(n).bytes(new byte[300_000]));
         broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 1L);
         start(0);
-        awaitFeederIdle();
+        broker.awaitIdle();
         broker.change("q", EndpointAttributes.OVERFLOW_POLICY, OverflowPolicy.DISCARD_OLD);
 
         Message live = numbered(6).bytes(new byte[300_000]).build();
@@ -300,7 +300,7 @@ class ReplayProgressTest {
                         EndpointKind.QUEUE,
                         "q",
                         new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 0, "n < 2", true));
-        awaitFeederIdle();
+        broker.awaitIdle();
         if (meanwhile.equals("restart")) {
             broker = broker.restarted();
         } else if (meanwhile.equals("trim")) {
@@ -335,7 +335,7 @@ class ReplayProgressTest {
         log(8, ReplayProgressTest::third);
         broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 2L);
         start(0);
-        awaitFeederIdle();
+        broker.awaitIdle();
 
         discardOldAboveThreeMessages();
         advanceClock(Duration.ofSeconds(1));
@@ -455,12 +455,12 @@ class ReplayProgressTest {
         List<Integer> numbers = new ArrayList<>();
         int emptyPolls = 0;
         while (emptyPolls < 2) {
-            awaitFeederIdle();
+            broker.awaitIdle();
             List<String> texts = broker.drain(session);
             texts.forEach(text -> numbers.add(Integer.valueOf(text)));
             emptyPolls = texts.isEmpty() ? emptyPolls + 1 : 0;
         }
-        awaitFeederIdle();
+        broker.awaitIdle();
         return numbers;
     }
 
@@ -474,21 +474,10 @@ class ReplayProgressTest {
     }
 
     private void advanceClock(Duration time) {
-        awaitFeederIdle();
+        broker.awaitIdle();
         broker.clock.advance(time);
         broker.backgroundTasks.runAll();
-        awaitFeederIdle();
-    }
-
-    /** Waits until the task that copies messages from the replay log has nothing left to do. */
-    private void awaitFeederIdle() {
-        try {
-            do {
-                broker.awaitCommitter();
-            } while (broker.backgroundTasks.awaitIdle());
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+        broker.awaitIdle();
     }
 
     private List<String> stallsAfter(Duration time) {

@@ -28,13 +28,12 @@ class SlotLingerTest {
     }
 
     @Test
-    void slotsThatNobodyAwaitsAreReadTogether() throws InterruptedException {
+    void slotsThatNobodyAwaitsAreReadTogether() {
         DeliverySession session = broker.consume("q");
         commit(lease("q", session));
         broker.clock.advance(Duration.ofMillis(30));
         commit(lease("q", session));
-        broker.backgroundTasks.awaitIdle();
-        broker.awaitCommitter();
+        broker.awaitIdle();
         assertThat(broker.spooled("q")).isEqualTo(2);
 
         broker.clock.advance(Duration.ofMillis(10));

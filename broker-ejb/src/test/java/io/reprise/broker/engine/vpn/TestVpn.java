@@ -539,4 +539,19 @@ public final class TestVpn implements AutoCloseable {
     public void awaitCommitter() {
         core().callOnCommitter(state -> true);
     }
+
+    /** Waits until neither the background tasks nor the committer have work. Each can give work to the other. */
+    public void awaitIdle() {
+        try {
+            long tasksBefore;
+            do {
+                tasksBefore = backgroundTasks.submitted();
+                backgroundTasks.awaitIdle();
+                awaitCommitter();
+            } while (backgroundTasks.submitted() != tasksBefore);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
 }
