@@ -88,6 +88,9 @@ final class RecoverCommand implements Callable<Integer> {
         if (!pauseOnly) {
             recovery.resume();
             new RecoveryProgress(session, recovery.endpoints(), plan.total()).report(!noWait);
+            if (!noWait) {
+                recovery.noteWaitingMessages();
+            }
             recovery.noteDeadLetters();
         }
         return 0;

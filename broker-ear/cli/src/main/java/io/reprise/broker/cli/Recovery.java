@@ -15,6 +15,7 @@ import java.util.Map;
 record Recovery(Session session, List<Endpoint> endpoints, Map<String, Object> request) {
 
     private static final String EGRESS = "egressEnabled";
+    private static final String WAITING = "spooledMsgCount";
 
     RecoveryPlan plan() {
         Map<String, Object> dryRun = new HashMap<>(request);
@@ -55,6 +56,21 @@ record Recovery(Session session, List<Endpoint> endpoints, Map<String, Object> r
             setEgress(true);
         } catch (CommandFailure failure) {
             throw failure.followedBy("The replays have started. Set " + EGRESS + "=true on the remaining endpoints.");
+        }
+    }
+
+    /** The replays can end long before the messages that arrived meanwhile are processed. */
+    void noteWaitingMessages() {
+        try {
+            for (Endpoint endpoint : endpoints) {
+                JsonObject state = session.semp().monitor(endpoint.path() + "?select=" + WAITING);
+                if (Fields.number(state, WAITING) > 0) {
+                    session.terminal()
+                            .note(endpoint.name() + " still has " + Fields.messages(state, WAITING) + " to process.");
+                }
+            }
+        } catch (CommandFailure failure) {
+            session.terminal().note("Cannot count the waiting messages: " + failure.getMessage());
         }
     }
 

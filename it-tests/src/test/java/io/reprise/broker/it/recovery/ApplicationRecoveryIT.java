@@ -8,6 +8,7 @@ import io.reprise.broker.it.manual.ManualPage;
 import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SharedBroker;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -86,6 +87,38 @@ class ApplicationRecoveryIT {
                     .replace("--broker-schema reprise", "--broker-schema " + bookings.brokerSchema()));
             bookings.assertTablesEqual();
         }
+    }
+
+    @Test
+    void theManualsBackupCommandKeepsTheEarlierFileIfTheDumpFails(@TempDir Path backups) throws Exception {
+        Path earlier = Files.writeString(backups.resolve("monday.sql"), "the earlier backup");
+        String failing = ManualPage.named("recovery.md")
+                .commands("restore-point create")
+                .replace("--queue orders", "--replace --queue " + XA)
+                .replace("shop", "misspelled");
+
+        try (PageShell.Running shell =
+                new PageShell(backups).with(bookings.environment).start(failing)) {
+            assertThat(shell.process().waitFor()).isOne();
+            assertThat(shell.output()).contains("Unknown database 'misspelled'");
+        }
+
+        assertThat(earlier).hasContent("the earlier backup");
+    }
+
+    @Test
+    void aRecoverySaysHowManyMessagesStillWait() {
+        Cli cli = bookings.cli;
+        cli.run("queue create backlog").ok();
+        cli.run("restore-point create backlog --queue backlog").ok();
+        String recover = "recover backlog --exec true --yes";
+        assertThat(cli.run(recover).err()).doesNotContain("still has");
+
+        List.of("first", "second").forEach(text -> bookings.client.sendToQueue("backlog", text));
+        Cli.Result recovered = cli.run(recover);
+
+        assertThat(recovered.ok()).contains("Messages redone: 0.");
+        assertThat(recovered.err()).contains("backlog still has 2 messages to process.");
     }
 
     @Test
