@@ -42,6 +42,8 @@ class PoisonIT {
     private static final int UNDELIVERED_LIMIT = 4;
     private static final int POISON_LIMIT = 3;
     private static final int BACKOFF_LIMIT = 4;
+    private static final List<String> PREFETCHED = List.of("t2", "t3", "t4", "t5");
+    private static final List<String> UNAFFECTED = List.of("n2", "n3", "n4", "n5", "n6");
     /**
      * The number of failing messages ahead of the good one: one per session. With more, the sessions' own backoff could
      * exceed the first message's redelivery delay.
@@ -57,11 +59,10 @@ class PoisonIT {
 
     private static RunningBroker broker;
     private static BeanCalls calls;
-    private static StalledWebhook webhook;
     private static ProbeApplication application;
 
     @BeforeAll
-    static void start() throws IOException {
+    static void start() {
         broker = RunningBroker.alone("poison");
         calls = BeanCalls.listen();
         RepriseClient client = broker.client();
@@ -71,13 +72,11 @@ class PoisonIT {
         client.createQueue("it.elsewhere", Map.of());
         application = broker.application("poison");
         application.deploy(UndeliveredBean.class, PoisonBean.class, BackoffBean.class, SendServlet.class);
-        webhook = new StalledWebhook(broker);
     }
 
     @AfterAll
     static void stop() {
         calls.close();
-        webhook.close();
         broker.close();
     }
 
@@ -97,9 +96,38 @@ class PoisonIT {
      * during one of the halts, n2 to n6 are processed between halts, and t2 to t5 are prefetched by t1's session.
      */
     @Test
-    void messageThatCrashesTheServerIsDeadLetteredAtItsLimitAndOthersAreNot() {
-        List<String> prefetched = List.of("t2", "t3", "t4", "t5");
-        List<String> unaffected = List.of("n2", "n3", "n4", "n5", "n6");
+    void messageThatCrashesTheServerIsDeadLetteredAtItsLimitAndOthersAreNot() throws IOException {
+        try (StalledWebhook webhook = new StalledWebhook(broker)) {
+            haltUntilDeadLettered(webhook);
+            assertThat(webhook.answerAll())
+                    .containsExactlyInAnyOrder(
+                            "m1 #1 #2 #3 #4 #5", "m2 #1 #2 #3 #4 #5", "w1 #1", "w2 #1", "w3 #1", "w4 #1");
+            assertThat(webhook.histories())
+                    .containsExactly(
+                            "Published, acknowledged",
+                            "Published, acknowledged",
+                            "Published, acknowledged",
+                            "Published, acknowledged",
+                            "Published, failed 4 times, acknowledged",
+                            "Published, failed 4 times, acknowledged");
+        }
+        awaitDepth("it.undelivered", 0);
+        awaitDepth("it.poison", 0);
+
+        assertThat(calls.deliveries("t1")).containsExactly("#1", "#2 again", "#3 again", "#4 again");
+        assertThat(PREFETCHED)
+                .allSatisfy(name -> assertThat(calls.deliveries(name)).containsExactly("#1"));
+        assertThat(UNAFFECTED)
+                .allSatisfy(name -> assertThat(calls.deliveries(name)).containsExactly("#1"));
+        assertThat(calls.deliveries("n1")).containsExactly("#1", "#2 again");
+        // The first delivery had just begun when the server halted, so that one attempt may go uncounted.
+        assertThat(calls.deliveries("p"))
+                .hasSizeBetween(POISON_LIMIT, POISON_LIMIT + 1)
+                .endsWith("#2 again", "#3 again");
+        assertThat(deadMessages()).containsOnly(Map.entry("p", POISON_LIMIT), Map.entry("t1", UNDELIVERED_LIMIT));
+    }
+
+    private static void haltUntilDeadLettered(StalledWebhook webhook) {
         calls.hold("t1");
         calls.hold("n1");
         calls.instruct("p", "halt");
@@ -112,8 +140,8 @@ class PoisonIT {
         calls.awaitHeld("n1");
         assertThat(broker.client().statistic("it.undelivered", "bufferedMsgCount"))
                 .as("sent ahead behind t1")
-                .isEqualTo(prefetched.size());
-        publishUntilMarked();
+                .isEqualTo(PREFETCHED.size());
+        publishUntilMarked(webhook);
 
         sendPoison(calls.text("p"));
         awaitServerExit();
@@ -124,12 +152,12 @@ class PoisonIT {
             calls.awaitHeld("t1");
             boolean poisonDelivered = awaitPoisonDeliveredOrDeadLettered();
             if (crash == 2) {
-                send("it.poison", unaffected.toArray(String[]::new));
-                unaffected.forEach(name -> calls.awaitDeliveries(name, 1));
+                send("it.poison", UNAFFECTED.toArray(String[]::new));
+                UNAFFECTED.forEach(name -> calls.awaitDeliveries(name, 1));
                 calls.awaitDeliveries("n1", 2);
                 awaitDepth("it.poison", 1);
             }
-            publishUntilMarked();
+            publishUntilMarked(webhook);
             calls.instruct(poisonDelivered ? "p" : "t1", "halt");
             awaitServerExit();
             calls.hold("p");
@@ -137,21 +165,6 @@ class PoisonIT {
         }
         restartServer();
         webhook.awaitNextAttempt();
-        webhook.answerAndVerify();
-        awaitDepth("it.undelivered", 0);
-        awaitDepth("it.poison", 0);
-
-        assertThat(calls.deliveries("t1")).containsExactly("#1", "#2 again", "#3 again", "#4 again");
-        assertThat(prefetched)
-                .allSatisfy(name -> assertThat(calls.deliveries(name)).containsExactly("#1"));
-        assertThat(unaffected)
-                .allSatisfy(name -> assertThat(calls.deliveries(name)).containsExactly("#1"));
-        assertThat(calls.deliveries("n1")).containsExactly("#1", "#2 again");
-        // The first delivery had just begun when the server halted, so that one attempt may go uncounted.
-        assertThat(calls.deliveries("p"))
-                .hasSizeBetween(POISON_LIMIT, POISON_LIMIT + 1)
-                .endsWith("#2 again", "#3 again");
-        assertThat(deadMessages()).containsOnly(Map.entry("p", POISON_LIMIT), Map.entry("t1", UNDELIVERED_LIMIT));
     }
 
     @Test
@@ -232,7 +245,7 @@ class PoisonIT {
      * Publishes until the current deliveries are stored, so that they count after a crash. Each commit also stores
      * every unacknowledged delivery that has reached a minimum age when the commit starts [LOG.md L24].
      */
-    private static void publishUntilMarked() {
+    private static void publishUntilMarked(StalledWebhook webhook) {
         webhook.awaitNextAttempt();
         long presentedNanos = System.nanoTime();
         long sendStartNanos;
@@ -276,8 +289,10 @@ class PoisonIT {
         Api api = Api.at(broker.server().httpUri(), SuiteUsers.SUITE);
         String messages = "SEMP/v2/monitor/msgVpns/default/queues/" + Api.encoded(DEAD_MESSAGES) + "/msgs";
         Map<String, Integer> deliveries = new TreeMap<>();
-        for (JsonObject message :
-                api.get(messages + "?count=100").json().getJsonArray("data").getValuesAs(JsonObject.class)) {
+        for (JsonObject message : api.get(messages + "?count=" + FAILING)
+                .json()
+                .getJsonArray("data")
+                .getValuesAs(JsonObject.class)) {
             assertThat(message.getString("deathReason")).isEqualTo(DeathReason.REDELIVERY.text());
             String body =
                     api.get(messages + "/" + message.get("msgId") + "/payload").text();

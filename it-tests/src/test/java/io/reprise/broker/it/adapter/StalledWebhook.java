@@ -6,16 +6,16 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.reprise.broker.it.fixture.Api;
-import io.reprise.broker.it.fixture.ApiResponse;
+import io.reprise.broker.it.fixture.DeliveryPoints;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SuiteUsers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -25,13 +25,13 @@ import java.util.concurrent.Executors;
 final class StalledWebhook implements AutoCloseable {
 
     private static final String VPN = "hooks";
-    private static final String CONFIG = "SEMP/v2/config/msgVpns/" + VPN;
     private static final String MONITOR = "SEMP/v2/monitor/msgVpns/" + VPN;
     private static final String POINT = "/restDeliveryPoints/hooked";
     private static final List<String> STALLED = List.of("m1", "m2");
 
-    private final List<String> receivedPosts = new CopyOnWriteArrayList<>();
-    private final List<String> expectedPosts = new ArrayList<>();
+    private record Post(String body, String deliveryCount) {}
+
+    private final List<Post> receivedPosts = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Boolean> answering = new CompletableFuture<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final HttpServer target;
@@ -48,22 +48,19 @@ final class StalledWebhook implements AutoCloseable {
         target.setExecutor(threads);
         target.start();
 
-        put("", "{'enabled':true,'maxMsgHistoryUsage':1}");
-        put("/queues/hooked", "{'ingressEnabled':true,'egressEnabled':true,'maxRedelivery':0}");
-        put(POINT, "{}");
-        put(
-                POINT + "/restConsumers/hook",
-                "{'enabled':true,'remoteHost':'127.0.0.1','outgoingConnectionCount':2,'retryDelay':1,'maxPostWaitTime':300,'remotePort':"
-                        + target.getAddress().getPort() + "}");
-        put(POINT + "/queueBindings/hooked", "{'postRequestTarget':'/in'}");
-        put(POINT, "{'enabled':true}");
+        client.configure("PUT", "", Map.of("enabled", true, "maxMsgHistoryUsage", 1));
+        client.createQueue("hooked", Map.of("maxRedelivery", 0));
+        DeliveryPoints.create(
+                client,
+                "hooked",
+                target.getAddress().getPort(),
+                Map.of("outgoingConnectionCount", 2, "retryDelay", 1, "maxPostWaitTime", 300));
         STALLED.forEach(text -> client.sendToQueue("hooked", text));
     }
 
     /** Waits until the server has posted both stalled messages. Call it once after each start. */
     void awaitNextAttempt() {
         attempts++;
-        STALLED.forEach(text -> expectedPosts.add(text + " " + attempts));
         await().untilAsserted(() -> assertThat(receivedPosts).hasSize(STALLED.size() * attempts));
     }
 
@@ -71,21 +68,24 @@ final class StalledWebhook implements AutoCloseable {
     void sendWaitingMessage() {
         waiting++;
         client.sendToQueue("hooked", "w" + waiting);
-        expectedPosts.add("w" + waiting + " 1");
     }
 
-    /** Answers all posts, and asserts that each crash counted once for the stalled messages and not for the waiting ones. */
-    void answerAndVerify() {
+    /** Answers all posts, and returns each message's body followed by the delivery counts of its posts. */
+    List<String> answerAll() {
         answering.complete(true);
         await().until(() -> client.depth("hooked") == 0);
 
-        assertThat(receivedPosts).containsExactlyInAnyOrderElementsOf(expectedPosts);
         await("all to be counted, which is after they are gone")
                 .until(() -> api.get(MONITOR + POINT).data().getInt("ackedMsgs") == STALLED.size() + waiting);
         assertThat(client.statistic("hooked", "inFlightMsgCount")).isZero();
-        List<String> summaries = new ArrayList<>(Collections.nCopies(waiting, "Published, acknowledged"));
-        STALLED.forEach(text -> summaries.add("Published, failed " + (attempts - 1) + " times, acknowledged"));
-        assertThat(api.get(MONITOR + "/msgHistories").column("summary")).isEqualTo(summaries);
+        Map<String, String> counts = new TreeMap<>();
+        receivedPosts.forEach(post -> counts.merge(post.body(), " #" + post.deliveryCount(), String::concat));
+        return counts.keySet().stream().map(body -> body + counts.get(body)).toList();
+    }
+
+    /** Returns the summary of each message's history, newest first. */
+    List<String> histories() {
+        return api.get(MONITOR + "/msgHistories").column("summary");
     }
 
     @Override
@@ -98,14 +98,9 @@ final class StalledWebhook implements AutoCloseable {
     private void handlePost(HttpExchange exchange) throws IOException {
         try (exchange) {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            receivedPosts.add(body + " " + exchange.getRequestHeaders().getFirst("Reprise-Delivery-Count"));
+            receivedPosts.add(new Post(body, exchange.getRequestHeaders().getFirst("Reprise-Delivery-Count")));
             answering.join();
             exchange.sendResponseHeaders(200, -1);
         }
-    }
-
-    private void put(String path, String json) {
-        ApiResponse response = api.json("PUT", CONFIG + path, json);
-        assertThat(response.status()).as(response.text()).isEqualTo(200);
     }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.fixture.DeliveryPoints;
 import io.reprise.broker.it.process.TcpSwitch;
 import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.IndexedEar;
@@ -216,25 +217,8 @@ class SlowReadersIT {
     }
 
     private void createDeliveryPoint(String queue, int port) {
-        String point = "restDeliveryPoints/" + queue;
-        broker.configure("POST", "restDeliveryPoints", Map.of("restDeliveryPointName", queue));
-        readers.push(() -> broker.configure("DELETE", point, Map.of()));
-        broker.configure(
-                "POST",
-                point + "/restConsumers",
-                Map.of(
-                        "restConsumerName",
-                        "hook",
-                        "enabled",
-                        true,
-                        "remoteHost",
-                        "127.0.0.1",
-                        "remotePort",
-                        port,
-                        "outgoingConnectionCount",
-                        50));
-        broker.configure("POST", point + "/queueBindings", Map.of("queueBindingName", queue, "postRequestTarget", "/"));
-        broker.configure("PATCH", point, Map.of("enabled", true));
+        DeliveryPoints.create(broker, queue, port, Map.of("outgoingConnectionCount", 50));
+        readers.push(() -> broker.configure("DELETE", "restDeliveryPoints/" + queue, Map.of()));
     }
 
     /** Publishes until the broker disconnects stalled readers to free memory. The first messages only fill the sockets' own buffers. */
