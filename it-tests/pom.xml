@@ -148,6 +148,13 @@
     </dependency>
 
     <!-- The suites -->
+    <!-- For IndexedEar. Hibernate needs it too, so the scope cannot be test -->
+    <dependency>
+      <groupId>io.smallrye</groupId>
+      <artifactId>jandex</artifactId>
+      <version>${version.jandex}</version>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>com.hivemq</groupId>
       <artifactId>hivemq-mqtt-client</artifactId>

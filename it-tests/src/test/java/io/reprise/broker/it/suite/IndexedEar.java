@@ -1,5 +1,6 @@
 package io.reprise.broker.it.suite;
 
+import io.reprise.broker.it.campaign.Campaign;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -26,9 +27,10 @@ public final class IndexedEar {
 
     private IndexedEar() {}
 
+    /** Returns the copy, or the released EAR in campaigns and benchmarks, whose results are published. */
     public static synchronized Path file() {
         if (file == null) {
-            file = create();
+            file = Campaign.isLongForm() || Campaign.assertsTimes() ? BrokerEar.file() : create();
         }
         return file;
     }
