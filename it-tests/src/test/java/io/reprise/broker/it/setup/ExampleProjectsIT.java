@@ -24,6 +24,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ExampleProjectsIT {
     private static final Path EXAMPLES = Path.of("examples").toAbsolutePath();
 
+    /** Reaches the JVMs that Galleon and the examples start themselves. */
+    private static final Map<String, String> FASTER_STARTS =
+            Map.of("JAVA_TOOL_OPTIONS", System.getProperty("test.jit.args", ""));
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder = Path.of("");
 
@@ -64,8 +68,10 @@ class ExampleProjectsIT {
         properties.forEach((name, value) -> command.append(" '-D%s=%s'".formatted(name, value)));
 
         try (LocalRepository repository = new LocalRepository(folder.resolve("repository"))) {
-            String output =
-                    new PageShell(project).with(repository.environment()).run(command.toString());
+            String output = new PageShell(project)
+                    .with(repository.environment())
+                    .with(FASTER_STARTS)
+                    .run(command.toString());
 
             assertThat(output)
                     .containsPattern("Tests run: [1-9]\\d*, Failures: 0, Errors: 0, Skipped: 0, .* in \\S+IT\\b");

@@ -170,18 +170,26 @@ class SetupScriptIT {
     }
 
     @Test
-    void factoriesThatCannotBeRedirectedKeepTheirNames() throws Exception {
+    void ownAcceptorsAndFactoriesThatCannotBeRedirectedStayOnArtemis() throws Exception {
         List<String> kept = List.of(
                 "<connection-factory name=\"Id\" entries=\"java:/id\" connectors=\"in-vm\" client-id=\"one\"/>",
                 "<connection-factory name=\"Safe\" entries=\"java:/safe\" connectors=\"in-vm\" deserialization-allow-list=\"a\"/>",
                 "<connection-factory name=\"Variable\" entries=\"${name} java:/b\" connectors=\"in-vm\"/>");
         editConfiguration("<pooled-connection-factory ", String.join("\n", kept) + "\n<pooled-connection-factory ");
+        editConfiguration(
+                "<in-vm-acceptor ", "<http-acceptor name=\"own\" http-listener=\"https\"/>\n<in-vm-acceptor ");
+        List<String> before = server.configuration();
 
         installation.offline("reprise-setup.cli").assertSuccess();
 
         assertThat(server.configuration())
                 .containsAll(kept)
                 .noneMatch(line -> line.matches(".*reprise.factory.plain.(Id|Safe|Variable).*"));
+        assertThat(String.join("\n", server.configuration()))
+                .contains("RemoteConnectionFactory\" connectors=\"reprise\"", "<http-acceptor name=\"http-acceptor\"")
+                .contains("httpEndpoints\" value=\"reprise\"");
+        installation.offline("reprise-undo.cli").assertSuccess();
+        assertThat(server.configuration()).isEqualTo(before);
     }
 
     @Test
@@ -198,21 +206,6 @@ class SetupScriptIT {
         installation.offline("reprise-undo.cli").assertSuccess();
         assertThat(server.configuration()).isEqualTo(stockConfiguration);
         assertRefused("reprise-undo.cli", "reprise");
-    }
-
-    @Test
-    void redirectsOnlyTheRemoteFactoryIfArtemisHasOtherAcceptors() throws Exception {
-        ShippedServer.editConfiguration(
-                "<in-vm-acceptor ", "<http-acceptor name=\"own\" http-listener=\"https\"/>\n<in-vm-acceptor ");
-        List<String> before = server.configuration();
-
-        installation.offline("reprise-setup.cli").assertSuccess();
-        assertThat(String.join("\n", server.configuration()))
-                .contains("RemoteConnectionFactory\" connectors=\"reprise\"", "<http-acceptor name=\"http-acceptor\"")
-                .contains("httpEndpoints\" value=\"reprise\"");
-
-        installation.offline("reprise-undo.cli").assertSuccess();
-        assertThat(server.configuration()).isEqualTo(before);
     }
 
     @Test
