@@ -13,6 +13,7 @@ import io.reprise.broker.ra.fake.TwoNodes;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
@@ -38,6 +39,7 @@ class AnswerBeforeCloseTest {
     final TwoNodes nodes = new TwoNodes();
 
     private final LateOutcomes outcomes = new LateOutcomes();
+    private final CompletableFuture<JMSException> connectionFailure = new CompletableFuture<>();
 
     enum Cause {
         HANDOVER,
@@ -62,6 +64,10 @@ class AnswerBeforeCloseTest {
         reportDuringClose(cause);
 
         assertThat(consumed).succeedsWithin(WAIT).isEqualTo("a");
+        if (protocol == Protocol.AMQP) {
+            // Until Qpid JMS has seen the broker's close, closing its context sends a rollback that would fail.
+            assertThat(connectionFailure).succeedsWithin(WAIT);
+        }
     }
 
     @Test
@@ -173,6 +179,7 @@ class AnswerBeforeCloseTest {
         outcomes.hold();
         ConnectionFactory factory = protocol == Protocol.CORE ? core("") : nodes.amqp(1, "");
         JMSContext context = nodes.closedLater(factory.createContext(sessionMode));
+        context.setExceptionListener(connectionFailure::complete);
         JMSConsumer consumer = context.createConsumer(context.createQueue("orders"));
         return CompletableFuture.supplyAsync(
                 () -> {
