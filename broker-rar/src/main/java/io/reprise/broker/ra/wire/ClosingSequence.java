@@ -7,6 +7,7 @@ import io.reprise.broker.model.spi.wire.CloseReason;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,14 +27,17 @@ final class ClosingSequence {
     private static final Duration FLUSH_WAIT = Duration.ofSeconds(1);
 
     private final Channel channel;
+    private final LongSupplier nanoTime;
     private @Nullable Waiting waiting;
     private boolean ended;
-    private long graceEndNanos = System.nanoTime();
+    private long graceEndNanos;
 
     private record Waiting(WireHandler handler, Runnable writeClosingPacket) {}
 
-    ClosingSequence(Channel channel) {
+    ClosingSequence(Channel channel, LongSupplier nanoTime) {
         this.channel = channel;
+        this.nanoTime = nanoTime;
+        this.graceEndNanos = nanoTime.getAsLong();
     }
 
     void begin(@Nullable WireHandler handler, CloseReason reason, String detail) {
@@ -43,7 +47,7 @@ final class ClosingSequence {
         }
         Runnable writeClosingPacket = () -> handler.writeClosingPacket(reason, detail);
         if (reason == CloseReason.CLIENT_CLOSED || reason == CloseReason.CONNECTION_LOST) {
-            graceEndNanos = System.nanoTime();
+            graceEndNanos = nanoTime.getAsLong();
             end(writeClosingPacket);
         } else if (handler.owesAnswers()) {
             waiting = new Waiting(handler, writeClosingPacket);
@@ -64,19 +68,19 @@ final class ClosingSequence {
     }
 
     void allowTimeToRead() {
-        graceEndNanos = System.nanoTime() + READ_GRACE.toNanos();
+        graceEndNanos = nanoTime.getAsLong() + READ_GRACE.toNanos();
     }
 
     private void stopWaiting() {
         Waiting stopped = waiting;
         waiting = null;
         if (stopped != null) {
-            allowTimeToRead();
             end(() -> {
                 if (stopped.handler().owesAnswers()) {
                     stopped.handler().giveUpAnswers();
                 }
                 stopped.writeClosingPacket().run();
+                allowTimeToRead();
             });
         }
     }
@@ -86,7 +90,7 @@ final class ClosingSequence {
             lastWrites.run();
         } finally {
             ended = true;
-            long graceNanos = graceEndNanos - System.nanoTime();
+            long graceNanos = graceEndNanos - nanoTime.getAsLong();
             if (graceNanos > 0) {
                 channel.flush();
                 unlessClosed(graceNanos, this::closeAfterFlush);

@@ -79,7 +79,7 @@ public final class WireConnection {
         address = NetUtil.toAddressString(((InetSocketAddress) channel.remoteAddress()).getAddress());
         protocolTraffic = context.registry().traffic(listener.protocol());
         watch = new SocketWatch(this, context.settings());
-        closing = new ClosingSequence(channel);
+        closing = new ClosingSequence(channel, System::nanoTime);
         inbound = context.memory().open(MemoryUse.INBOUND, new Holder(() -> false));
         outbound = context.memory().open(MemoryUse.OUTBOUND, new Holder(() -> unreadBytes > 0 || watch.isBlocked()));
     }
