@@ -1,7 +1,6 @@
 package io.reprise.broker.it.crash;
 
 import io.reprise.broker.it.campaign.Campaign;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +36,7 @@ class CrashIT {
 
     @Test
     @Tag("bench")
-    void everyAcknowledgedMessageIsProcessedOnceWhenServerIsKilled() throws Exception {
+    void everyAcknowledgedMessageIsProcessedOnceWhenServerIsKilledInEveryCommitPhase() throws Exception {
         long seed = Campaign.seed();
         Random random = new Random(seed);
         List<String> publishers = new ArrayList<>();
@@ -49,7 +48,7 @@ class CrashIT {
             Publishers load = Publishers.start(stack.server().httpUri(), "s" + round, random, true);
             publishers.addAll(load.names());
             load.awaitAcknowledged(target);
-
+            stack.stallInEveryPhase();
             stack.killServer();
 
             load.awaitRequestsEnded();
@@ -99,42 +98,10 @@ class CrashIT {
                 ledger.summary() + "; publishing again at most " + longest.toMillis() + " ms after the database");
     }
 
-    @Test
-    void threeResourceTransactionIsAtomicWhenServerHaltsBetweenPrepareAndCommit() throws Exception {
-        long seed = Campaign.seed();
-        Random random = new Random(seed);
-        Ledger ledger = new Ledger(stack.applicationDatabase()::connect);
-        CrashPoint.CommitPhase[] moments = CrashPoint.CommitPhase.values();
-        int rounds = Math.max(Campaign.rounds(), moments.length);
-
-        for (int round = 1; round <= rounds; round++) {
-            CrashPoint.CommitPhase moment = moments[round % moments.length];
-            int crashAt = 1 + random.nextInt(30);
-            String publisher = "x" + round;
-            Campaign.log("crash " + round + " of seed " + seed + " at " + moment + " of message " + crashAt);
-            Files.createFile(LoadFolder.armed());
-
-            var call = Publishers.publishFixed(stack.server().httpUri(), publisher, 30, crashAt, moment);
-
-            stack.awaitServerHalt("the server to halt at " + moment);
-            call.handle((response, failure) -> true).join();
-            stack.restartServer();
-            stack.awaitSettled();
-            ledger.check(publisher, 1, 3);
-        }
-
-        DeliveryCountCheck counts = stack.checkCounts();
-        Campaign.recordResult(
-                "the server dies between prepare and commit",
-                rounds,
-                "" + seed,
-                ledger.summary() + "; " + counts.summary());
-    }
-
     private static Ledger verifyPublishers(List<String> publishers) throws Exception {
         Ledger ledger = new Ledger(stack.applicationDatabase()::connect);
         for (String publisher : publishers) {
-            ledger.check(publisher, Publishers.batch(publisher), 1);
+            ledger.check(publisher, Publishers.batch(publisher));
         }
         return ledger;
     }

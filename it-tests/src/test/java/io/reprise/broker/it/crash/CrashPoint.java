@@ -16,7 +16,7 @@ import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 
 /**
- * An XA resource that halts the JVM once during a two-phase commit. Like any other resource, it stores its prepared
+ * An XA resource that halts the JVM, or blocks, during a two-phase commit. Like any other resource, it stores its prepared
  * branches durably and takes part in recovery. The transaction manager orders it among the other resources by its type.
  */
 class CrashPoint implements XAResource {
@@ -39,6 +39,7 @@ class CrashPoint implements XAResource {
     private static final int HALT_EXIT_CODE = 137;
 
     private final CommitPhase phase;
+    private boolean stalls;
 
     private CrashPoint(CommitPhase phase) {
         this.phase = phase;
@@ -76,13 +77,13 @@ class CrashPoint implements XAResource {
         } catch (IOException failure) {
             throw (XAException) new XAException(XAException.XA_RBROLLBACK).initCause(failure);
         }
-        haltIf(phase == CommitPhase.LAST_PREPARE);
+        interruptIf(phase == CommitPhase.LAST_PREPARE);
         return XA_OK;
     }
 
     @Override
     public void commit(Xid xid, boolean onePhase) throws XAException {
-        haltIf(phase != CommitPhase.LAST_PREPARE);
+        interruptIf(phase != CommitPhase.LAST_PREPARE);
         forget(xid);
     }
 
@@ -139,6 +140,25 @@ class CrashPoint implements XAResource {
                 .findFirst();
     }
 
+    /** Returns the resource to enlist if this transaction is the first to take a request to stall. */
+    static Optional<CrashPoint> forStall() {
+        for (CommitPhase phase : CommitPhase.values()) {
+            if (LoadFolder.stallRequest(phase).toFile().delete()) {
+                CrashPoint point = at(phase);
+                point.stalls = true;
+                return Optional.of(point);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void stallUntilKilled() throws IOException {
+        Files.createFile(LoadFolder.stalled(ProcessHandle.current().pid(), phase));
+        while (true) {
+            LockSupport.park();
+        }
+    }
+
     private Path holdRequest() {
         return LoadFolder.holdRequest(System.getProperty("jboss.node.name"), phase);
     }
@@ -155,12 +175,16 @@ class CrashPoint implements XAResource {
         }
     }
 
-    private void haltIf(boolean atCrashPhase) {
-        if (atCrashPhase) {
-            holdIfRequested();
+    private void interruptIf(boolean atCrashPhase) {
+        if (!atCrashPhase) {
+            return;
         }
+        holdIfRequested();
         try {
-            if (atCrashPhase && Files.deleteIfExists(LoadFolder.armed())) {
+            if (stalls) {
+                stallUntilKilled();
+            }
+            if (Files.deleteIfExists(LoadFolder.armed())) {
                 Runtime.getRuntime().halt(HALT_EXIT_CODE);
             }
         } catch (IOException failure) {

@@ -166,11 +166,14 @@ final class CrashStack implements AutoCloseable {
         server.kill();
     }
 
-    /** Waits until the server has halted itself. */
-    void awaitServerHalt(String description) {
-        long pid = server.pid();
-        Awaitility.await(description).atMost(TIMEOUT).until(() -> !server.isRunning());
-        endTimes.put(pid, DeliveryCountCheck.SELF_HALTED);
+    /** Blocks one of the load's transactions in each phase of a two-phase commit, until the server is killed. */
+    void stallInEveryPhase() throws IOException {
+        for (CrashPoint.CommitPhase phase : CrashPoint.CommitPhase.values()) {
+            Files.createFile(LoadFolder.stallRequest(phase));
+            Awaitility.await("a transaction to stall at " + phase)
+                    .atMost(TIMEOUT)
+                    .until(() -> Files.exists(LoadFolder.stalled(server.pid(), phase)));
+        }
     }
 
     /** Checks every delivery count against the deliveries that the beans recorded. */

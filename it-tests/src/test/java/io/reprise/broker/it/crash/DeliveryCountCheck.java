@@ -22,9 +22,6 @@ import java.util.OptionalLong;
  */
 final class DeliveryCountCheck {
 
-    /** The end time of a process that halted itself. The time of its last delivery is used instead. */
-    static final long SELF_HALTED = -1;
-
     private static final long MAX_UNCOUNTED_MILLIS = 50;
 
     /** A delivery that a bean recorded, and the end time of its process if that was killed. */
@@ -67,9 +64,6 @@ final class DeliveryCountCheck {
         for (Presentation.ThreadLines thread : threads) {
             int size = thread.lines().size();
             Long end = endTimes.get(thread.pid());
-            if (end != null && end == SELF_HALTED) {
-                end = lastMillis(threads, thread.pid());
-            }
             for (int i = 0; i < size; i++) {
                 Presentation presentation = thread.lines().get(i);
                 messages.computeIfAbsent(presentation.id(), id -> new ArrayList<>())
@@ -99,15 +93,6 @@ final class DeliveryCountCheck {
                 .min(Comparator.comparingLong(thread -> thread.lines().get(0).millis()))
                 .map(Presentation.ThreadLines::pid)
                 .orElse(0L);
-    }
-
-    private static long lastMillis(List<Presentation.ThreadLines> threads, long pid) {
-        return threads.stream()
-                .filter(thread -> thread.pid() == pid)
-                .flatMap(thread -> thread.lines().stream())
-                .mapToLong(Presentation::millis)
-                .max()
-                .orElse(0);
     }
 
     private void check(List<ObservedDelivery> deliveries) {

@@ -57,9 +57,8 @@ final class Ledger {
      * transactions were atomic, and that every third message was forwarded once.
      *
      * @param batch the number of messages that the publisher sent in one transaction
-     * @param step the difference between consecutive message numbers
      */
-    void check(String publisher, int batch, int step) throws IOException, SQLException {
+    void check(String publisher, int batch) throws IOException, SQLException {
         AckRecord.SendOutcomes outcomes = AckRecord.read(publisher);
         Map<Integer, Integer> processedCounts = countRowsByNumber(publisher, Work.STEP);
 
@@ -77,7 +76,7 @@ final class Ledger {
         unsent.removeAll(outcomes.acknowledged());
         unsent.removeAll(outcomes.unknown());
         // One call may have been in progress at the kill, so its outcome is unknown.
-        unsent.removeIf(number -> number > outcomes.last() && number <= outcomes.last() + batch * step);
+        unsent.removeIf(number -> number > outcomes.last() && number <= outcomes.last() + batch);
         assertThat(unsent).as("messages of %s that nobody sent", publisher).isEmpty();
 
         checkDuplicates(publisher, processedCounts);

@@ -22,6 +22,16 @@ final class LoadFolder {
         return path().resolve("armed");
     }
 
+    /** Asks for one transaction to block in the given phase until the server is killed. */
+    static Path stallRequest(CrashPoint.CommitPhase phase) {
+        return path().resolve("stall-" + phase);
+    }
+
+    /** Exists once a transaction of the process has stalled in the given phase. */
+    static Path stalled(long pid, CrashPoint.CommitPhase phase) {
+        return path().resolve("stalled-" + pid + "-" + phase);
+    }
+
     /** Asks a node to suspend one transaction in the given phase. */
     static Path holdRequest(String node, CrashPoint.CommitPhase phase) {
         return path().resolve("hold-" + node + "-" + phase);

@@ -21,7 +21,6 @@ record LoadMessage(String publisher, int number, String body, boolean lastResour
     private static final String NUMBER = "number";
     private static final String CHECKSUM = "checksum";
     private static final String LAST_RESOURCE = "lastResource";
-    private static final String CRASH_POINT = "crashPoint";
 
     /** Creates a message with a random body. About one in 400 bodies is large. */
     static LoadMessage next(String publisher, int number, Random random, boolean lastResources) {
@@ -39,10 +38,6 @@ record LoadMessage(String publisher, int number, String body, boolean lastResour
         return message;
     }
 
-    static void requestCrash(Message message, CrashPoint.CommitPhase phase) throws JMSException {
-        message.setStringProperty(CRASH_POINT, phase.name());
-    }
-
     static LoadMessage of(Message message) throws JMSException {
         String body = ((TextMessage) message).getText();
         if (message.getLongProperty(CHECKSUM) != checksum(body)) {
@@ -53,11 +48,6 @@ record LoadMessage(String publisher, int number, String body, boolean lastResour
                 message.getIntProperty(NUMBER),
                 body,
                 message.getBooleanProperty(LAST_RESOURCE));
-    }
-
-    /** Returns the phase in which the message's transaction should crash, or an empty string. */
-    static String crashPoint(Message message) throws JMSException {
-        return message.propertyExists(CRASH_POINT) ? message.getStringProperty(CRASH_POINT) : "";
     }
 
     /** Every third message is forwarded. */

@@ -8,7 +8,6 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSProducer;
 import jakarta.jms.JMSRuntimeException;
-import jakarta.jms.TextMessage;
 import jakarta.jms.Topic;
 import jakarta.transaction.NotSupportedException;
 import jakarta.transaction.RollbackException;
@@ -56,27 +55,6 @@ public class LoadPublisher {
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Publishes a fixed number of messages, one of which requests a crash. */
-    void publishFixed(String publisher, int count, int crashAt, CrashPoint.CommitPhase phase) throws IOException {
-        Random random = new Random(count);
-        try (AckRecord record = AckRecord.open(publisher);
-                JMSContext context = connections.createContext()) {
-            for (int number = 1; number <= count; number++) {
-                // Multiples of 3 are forwarded as well as written to the table, so their transactions have three
-                // resources.
-                TextMessage message =
-                        LoadMessage.next(publisher, 3 * number, random, false).toMessage(context);
-                if (number == crashAt) {
-                    LoadMessage.requestCrash(message, phase);
-                }
-                context.createProducer().send(context.createTopic(topic(publisher)), message);
-                record.acknowledged(3 * number, 3 * number);
-            }
-        } catch (JMSException failure) {
-            throw new IllegalStateException(failure);
         }
     }
 

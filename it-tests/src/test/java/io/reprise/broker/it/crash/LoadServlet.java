@@ -10,10 +10,9 @@ import java.util.Random;
 
 /**
  * Controls the load through POST requests. {@code /on} and {@code /off} set the {@link LoadSwitch}. {@code /publish}
- * publishes until the switch is off or the server dies. {@code /fixed} and {@code /fill} publish a given number of
- * messages.
+ * publishes until the switch is off or the server dies. {@code /fill} publishes a given number of messages.
  */
-@WebServlet({"/on", "/off", "/publish", "/fixed", "/fill"})
+@WebServlet({"/on", "/off", "/publish", "/fill"})
 public class LoadServlet extends HttpServlet {
 
     private static final long serialVersionUID = 1L;
@@ -35,17 +34,11 @@ public class LoadServlet extends HttpServlet {
                         Integer.parseInt(request.getParameter("batch")),
                         new Random(Long.parseLong(request.getParameter("seed"))),
                         Boolean.parseBoolean(request.getParameter("lastResources")));
-            case "/fill" ->
+            default ->
                 publisher.fill(
                         request.getParameter("topic"),
                         Integer.parseInt(request.getParameter("count")),
                         Integer.parseInt(request.getParameter("bytes")));
-            default ->
-                publisher.publishFixed(
-                        request.getParameter("publisher"),
-                        Integer.parseInt(request.getParameter("count")),
-                        Integer.parseInt(request.getParameter("crashAt")),
-                        CrashPoint.CommitPhase.valueOf(request.getParameter("moment")));
         }
     }
 }

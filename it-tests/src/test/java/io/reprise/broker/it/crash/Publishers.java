@@ -50,15 +50,6 @@ final class Publishers {
         return publishers;
     }
 
-    /**
-     * Publishes a fixed number of messages, one of which crashes the server. The response may therefore never arrive.
-     */
-    static CompletableFuture<HttpResponse<String>> publishFixed(
-            URI server, String publisher, int count, int crashAt, CrashPoint.CommitPhase phase) {
-        return new Publishers(server, publisher)
-                .call("fixed?publisher=" + publisher + "&count=" + count + "&crashAt=" + crashAt + "&moment=" + phase);
-    }
-
     /** Publishes numbered messages as fast as possible, and returns when all are stored. */
     static void fill(URI server, String topic, int count, int bodyBytes) {
         requireOk(new Publishers(server, topic)

@@ -13,7 +13,6 @@ import jakarta.transaction.RollbackException;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
-import java.nio.file.Files;
 
 /** Writes a row for each message and forwards a third of them, in the delivery's transaction. */
 @MessageDriven(
@@ -45,9 +44,8 @@ public class Work implements MessageListener {
         try {
             Presentation.record(message);
             LoadMessage work = LoadMessage.of(message);
-            String crashPoint = LoadMessage.crashPoint(message);
-            if (!crashPoint.isEmpty() && Files.exists(LoadFolder.armed())) {
-                enlist(CrashPoint.at(CrashPoint.CommitPhase.valueOf(crashPoint)));
+            if (work.isForwarded() && !work.lastResource()) {
+                CrashPoint.forStall().ifPresent(this::enlist);
             }
             effects.add(work, STEP, message.getIntProperty("JMSXDeliveryCount"));
             if (work.isForwarded()) {
