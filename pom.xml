@@ -119,6 +119,8 @@
     <test.unit.forks>${test.forks}</test.unit.forks>
     <!-- For the modules whose unit tests often wait for a timer or a socket -->
     <test.waiting.forks>3</test.waiting.forks>
+    <!-- Whether -Pdefer-unit-tests skips this module's unit tests. .ci/run then runs them in a second build -->
+    <test.unit.deferred>false</test.unit.deferred>
     <!-- The share of their seeds or inputs that the largest random tests run; see Samples -->
     <test.sample.percent>25</test.sample.percent>
     <test.timeout>5m</test.timeout>
@@ -775,6 +777,21 @@
       <properties>
         <test.tags>(${test.tags.default}) | (${test.tags.system})</test.tags>
       </properties>
+    </profile>
+    <profile>
+      <!-- For .ci/run, which runs the skipped tests beside the server suites -->
+      <id>defer-unit-tests</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>${test.unit.deferred}</skipTests>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Both stages in their long form, with random seeds: docs/campaigns.md -->

@@ -15,6 +15,7 @@
   <description>The engine: decisions, store, and the EJB singletons that wire them.</description>
 
   <properties>
+    <test.unit.deferred>true</test.unit.deferred>
     <test.unit.forks>${test.waiting.forks}</test.unit.forks>
     <!-- The short form of a long run, see docs/campaigns.md -->
     <campaign.access>100</campaign.access>

@@ -14,6 +14,10 @@
   <name>Reprise :: broker-model</name>
   <description>The domain words, the JPA entities and the seam between engine, adapter and web.</description>
 
+  <properties>
+    <test.unit.deferred>true</test.unit.deferred>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>jakarta.platform</groupId>

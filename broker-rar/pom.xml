@@ -15,6 +15,7 @@
   <description>The resource adapter: delivery to message-driven beans, the connection factory, XA, the Jakarta Messaging face.</description>
 
   <properties>
+    <test.unit.deferred>true</test.unit.deferred>
     <test.unit.forks>${test.waiting.forks}</test.unit.forks>
   </properties>
 

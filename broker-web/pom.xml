@@ -15,6 +15,7 @@
   <description>HTTP: management, messaging, metrics, health.</description>
 
   <properties>
+    <test.unit.deferred>true</test.unit.deferred>
     <!-- The short form of a long run, see docs/campaigns.md -->
     <campaign.adapters>10</campaign.adapters>
   </properties>
