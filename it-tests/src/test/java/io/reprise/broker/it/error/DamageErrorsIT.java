@@ -45,7 +45,7 @@ class DamageErrorsIT {
     }
 
     @Test
-    void damagedBodyFailsOnlyItsMessageAndOthersAreDelivered() throws SQLException {
+    void damageCostsOnlyTheMessagesThatItTouches() throws SQLException {
         ok(api().json(
                         "PUT",
                         CONFIG + "replayLogs/all",
@@ -55,10 +55,21 @@ class DamageErrorsIT {
         JsonObject broken = messages(MONITOR + "queues/bodies/msgs")
                 .getValuesAs(JsonObject.class)
                 .get(1);
+        ok(api().json("PATCH", CONFIG + "replayLogs/all", "{'ingressEnabled':false}"));
+        ok(api().json("PUT", CONFIG + "queues/heads", "{'ingressEnabled':true,'egressEnabled':true}"));
+        List.of("lost", "kept").forEach(text -> ok(send("heads", text)));
+        JsonObject lost = messages(MONITOR + "queues/heads/msgs").getJsonObject(0);
+
         dedicated.server().kill();
         damage("body", broken.getInt("msgId"));
-        dedicated.server().start();
-        dedicated.awaitReady();
+        damage("head", lost.getInt("msgId"));
+        dedicated.server().startEvenWithErrors();
+
+        assertVpnIsDownUntilLossIsAccepted(lost);
+        assertDamagedBodyFailsOnlyItsMessage(broken);
+    }
+
+    private static void assertDamagedBodyFailsOnlyItsMessage(JsonObject broken) {
 
         ApiResponse errorResponse = api().get(MONITOR + "replayLogs/all/msgs/" + broken.getInt("msgId"));
 
@@ -75,18 +86,7 @@ class DamageErrorsIT {
         assertThat(queue.getInt("heldMsgCount")).as(queue.toString()).isEqualTo(1);
     }
 
-    @Test
-    void damagedCommitMetadataKeepsVpnDownUntilLossIsAccepted() throws SQLException {
-        ok(api().json("PUT", CONFIG + "queues/heads", "{'ingressEnabled':true,'egressEnabled':true}"));
-        ok(send("heads", "lost"));
-        ok(send("heads", "kept"));
-        JsonObject lost = messages(MONITOR + "queues/heads/msgs")
-                .getValuesAs(JsonObject.class)
-                .get(0);
-        dedicated.server().kill();
-        damage("head", lost.getInt("msgId"));
-        dedicated.server().startEvenWithErrors();
-
+    private static void assertVpnIsDownUntilLossIsAccepted(JsonObject lost) {
         await("health to name it")
                 .atMost(DedicatedServer.TIMEOUT)
                 .until(() -> api().get("health").text().contains("checksum does not match"));
