@@ -23,6 +23,7 @@
     <module>broker-ejb</module>
     <module>broker-rar</module>
     <module>broker-web</module>
+    <module>broker-web/cross-protocol</module>
     <module>broker-ear/cli</module>
     <module>broker-ear</module>
     <module>broker-ear/feature-pack</module>

@@ -417,6 +417,16 @@
         <campaign.readers>50</campaign.readers>
         <version.wildfly.oldest>35.0.1.Final</version.wildfly.oldest>
       </properties>
+      <dependencies>
+        <!-- Only for the order: two campaigns at once would disturb each other -->
+        <dependency>
+          <groupId>io.reprise.broker</groupId>
+          <artifactId>reprise-cross-protocol-tests</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Generates docs/reference/limits.md. The tests of this package see the limits of every protocol. */
+/** Generates docs/reference/limits.md. */
 class SizeLimitsDocumentTest {
     private static final String STREAMED = megabytes(LargeBody.MAX_BYTES);
     private static final String WHOLE = megabytes(LargeBody.MAX_WHOLE_BYTES);
