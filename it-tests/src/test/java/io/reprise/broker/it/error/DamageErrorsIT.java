@@ -61,16 +61,21 @@ class DamageErrorsIT {
         JsonObject lost = messages(MONITOR + "queues/heads/msgs").getJsonObject(0);
 
         dedicated.server().kill();
-        damage("body", broken.getInt("msgId"));
         damage("head", lost.getInt("msgId"));
         dedicated.server().startEvenWithErrors();
 
         assertVpnIsDownUntilLossIsAccepted(lost);
+
+        dedicated.server().kill();
+        damage("body", broken.getInt("msgId"));
+        dedicated.server().start();
+        dedicated.awaitReady();
+
+        assertThat(receiveAll("heads", "kept")).contains("\"kept\"").doesNotContain("refused", "\"lost\"");
         assertDamagedBodyFailsOnlyItsMessage(broken);
     }
 
     private static void assertDamagedBodyFailsOnlyItsMessage(JsonObject broken) {
-
         ApiResponse errorResponse = api().get(MONITOR + "replayLogs/all/msgs/" + broken.getInt("msgId"));
 
         assertThat(errorResponse.status()).as(errorResponse.text()).isEqualTo(500);
@@ -106,10 +111,6 @@ class DamageErrorsIT {
                 .isEqualTo(lost.getInt("msgId"));
         assertThat(api().json("PUT", REPAIR, "{'acceptLoss':true}").data().getInt("lostMsgCount"))
                 .isEqualTo(1);
-        dedicated.server().kill();
-        dedicated.server().start();
-        dedicated.awaitReady();
-        assertThat(receiveAll("heads", "kept")).contains("\"kept\"").doesNotContain("refused", "\"lost\"");
     }
 
     private static Api api() {
