@@ -196,7 +196,7 @@ final class ClusterStack implements AutoCloseable {
                 });
         Ledger ledger = Ledger.withoutLastResources(effects);
         for (String publisher : publishers) {
-            ledger.check(publisher, Publishers.batch(publisher));
+            ledger.check(publisher);
             ledger.checkRelayed(publisher);
         }
         ledger.checkReplayed(replayed);

@@ -101,7 +101,7 @@ class CrashIT {
     private static Ledger verifyPublishers(List<String> publishers) throws Exception {
         Ledger ledger = new Ledger(stack.applicationDatabase()::connect);
         for (String publisher : publishers) {
-            ledger.check(publisher, Publishers.batch(publisher));
+            ledger.check(publisher);
         }
         return ledger;
     }

@@ -55,10 +55,9 @@ final class Ledger {
     /**
      * Asserts that every acknowledged message was processed once, that no unsent message was processed, that
      * transactions were atomic, and that every third message was forwarded once.
-     *
-     * @param batch the number of messages that the publisher sent in one transaction
      */
-    void check(String publisher, int batch) throws IOException, SQLException {
+    void check(String publisher) throws IOException, SQLException {
+        int batch = Publishers.batch(publisher);
         AckRecord.SendOutcomes outcomes = AckRecord.read(publisher);
         Map<Integer, Integer> processedCounts = countRowsByNumber(publisher, Work.STEP);
 

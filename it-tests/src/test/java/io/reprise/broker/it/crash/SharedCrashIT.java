@@ -122,7 +122,7 @@ class SharedCrashIT {
         stack.awaitSettled();
         Ledger ledger = Ledger.withoutLastResources(effects);
         for (String publisher : publishers) {
-            ledger.check(publisher, Publishers.batch(publisher));
+            ledger.check(publisher);
         }
         long rows = CrashStack.countRows(effects, "SELECT 1 FROM effect");
         long slotCommits = CrashStack.countRows(effects, "SELECT 1 FROM slot_write");
