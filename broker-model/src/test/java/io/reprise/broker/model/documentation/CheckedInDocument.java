@@ -31,7 +31,7 @@ public final class CheckedInDocument {
             write(expected);
         }
         assertThat(read())
-                .as("%s is stale; produce it with: mvn test -Dreprise.docs=write", file.getFileName())
+                .as("%s is stale; produce it with: mvn package -Dreprise.docs=write", file.getFileName())
                 .isEqualTo(expected);
     }
 

@@ -62,7 +62,7 @@ record DescribedMethod(ResourceMethod method, Description description) {
                     method.verb() + " " + method.path() + " has no description: add Description.of(\""
                             + method.name()
                             + "\", …) to ManagementOperations, ActionOperations, MessagingOperations or ReceivingOperations, with the schema of"
-                            + " what it takes and answers (ManagedObjects has those of objects); then mvn test -Dreprise.docs=write");
+                            + " what it takes and answers (ManagedObjects has those of objects); then mvn package -Dreprise.docs=write");
         }
         return description;
     }
