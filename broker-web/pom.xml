@@ -208,4 +208,26 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>bench</id>
+      <dependencies>
+        <!-- Only for the order: building this module would disturb the timed tests of broker-rar -->
+        <dependency>
+          <groupId>io.reprise.broker</groupId>
+          <artifactId>broker-rar</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
