@@ -40,6 +40,8 @@
       <property name="hibernate.hbm2ddl.auto" value="none"/>
       <!-- Even without autodetection, the default scanner reads every class of this archive. -->
       <property name="hibernate.archive.scanner" value="org.hibernate.boot.archive.scan.internal.DisabledScanner"/>
+      <!-- No metamodel classes are generated, and the search for them slows every start. -->
+      <property name="hibernate.jpa.static_metamodel.population" value="disabled"/>
       <property name="jakarta.persistence.validation.mode" value="none"/>
       <property name="hibernate.cache.use_second_level_cache" value="false"/>
       <property name="hibernate.cache.use_query_cache" value="false"/>

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * A SQL migration that can run again after an interruption. MariaDB commits each DDL statement atomically, so a statement that
  * fails because its result exists has been applied and is skipped. The history row is the same as for Flyway's own SQL migrations.
  */
-record MigrationScript(String fileName, String text) implements ResolvedMigration, MigrationExecutor {
+record MigrationScript(String fileName, MigrationVersion version, String text)
+        implements ResolvedMigration, MigrationExecutor {
     private static final String FOLDER = "db/migration/reprise/";
     private static final Pattern COMMENT = Pattern.compile("^\\s*--.*$", Pattern.MULTILINE);
     private static final Pattern STATEMENT_END = Pattern.compile(";\\s*$", Pattern.MULTILINE);
@@ -42,7 +43,8 @@ record MigrationScript(String fileName, String text) implements ResolvedMigratio
             if (file == null) {
                 throw new IllegalStateException("Missing in the application: " + FOLDER + fileName);
             }
-            return new MigrationScript(fileName, new String(file.readAllBytes(), StandardCharsets.UTF_8));
+            MigrationVersion version = MigrationVersion.fromVersion(fileName.substring(1, fileName.indexOf("__")));
+            return new MigrationScript(fileName, version, new String(file.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -107,7 +109,7 @@ record MigrationScript(String fileName, String text) implements ResolvedMigratio
 
     @Override
     public MigrationVersion getVersion() {
-        return MigrationVersion.fromVersion(fileName.substring(1, fileName.indexOf("__")));
+        return version;
     }
 
     @Override
