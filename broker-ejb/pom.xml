@@ -186,6 +186,7 @@
             <campaign.replay.kills>${campaign.replay.kills}</campaign.replay.kills>
             <campaign.snapshot.kills>${campaign.snapshot.kills}</campaign.snapshot.kills>
             <fold.runs>${fold.runs}</fold.runs>
+            <java.util.logging.config.file>${project.basedir}/src/test/resources/logging.properties</java.util.logging.config.file>
           </systemPropertyVariables>
         </configuration>
       </plugin>

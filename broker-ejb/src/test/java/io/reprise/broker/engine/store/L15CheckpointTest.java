@@ -12,6 +12,7 @@ import io.reprise.broker.model.store.EntryBlock;
 import io.reprise.broker.model.store.PreparedBranch;
 import io.reprise.broker.model.store.PublisherSequence;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -74,7 +75,10 @@ class L15CheckpointTest {
 
         List<Object> loaded = new ArrayList<>();
         Checkpoint checkpoint = store.loadCheckpoint(loaded::add).checkpoint();
-        assertThat(loaded).usingRecursiveComparison().isEqualTo(written);
+        assertThat(loaded)
+                .usingRecursiveComparison()
+                .withEqualsForType(Arrays::equals, byte[].class)
+                .isEqualTo(written);
         assertThat(checkpoint).usingRecursiveComparison().isEqualTo(header);
     }
 
