@@ -27,6 +27,7 @@
     <module>broker-ear/cli</module>
     <module>broker-ear</module>
     <module>broker-ear/feature-pack</module>
+    <module>it-tests/compiler</module>
     <module>it-tests/database</module>
     <module>it-tests/embedded</module>
     <module>it-tests/kit</module>
@@ -723,10 +724,10 @@
           <version>3.11.0</version>
           <configuration>
             <java>
+              <!-- Also removes unused imports -->
               <palantirJavaFormat>
                 <version>${version.palantir}</version>
               </palantirJavaFormat>
-              <removeUnusedImports/>
             </java>
           </configuration>
         </plugin>
@@ -942,6 +943,38 @@
             </configuration>
           </plugin>
         </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Speeds up the checks, in every module except the compiler itself -->
+      <id>caching-compiler</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+        <file>
+          <missing>${basedir}/src/main/java/io/reprise/broker/compiler</missing>
+        </file>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerId>caching-javac</compilerId>
+              </configuration>
+              <dependencies>
+                <dependency>
+                  <groupId>io.reprise.broker</groupId>
+                  <artifactId>reprise-compiler</artifactId>
+                  <version>${project.version}</version>
+                </dependency>
+              </dependencies>
+            </plugin>
+          </plugins>
+        </pluginManagement>
       </build>
     </profile>
   </profiles>
