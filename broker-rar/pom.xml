@@ -16,7 +16,6 @@
 
   <properties>
     <test.unit.deferred>true</test.unit.deferred>
-    <test.unit.forks>${test.waiting.forks}</test.unit.forks>
   </properties>
 
   <dependencies>

@@ -21,6 +21,12 @@
   </properties>
 
   <dependencies>
+    <!-- Only for the order: a core is free while broker-ejb compiles -->
+    <dependency>
+      <groupId>io.reprise.broker</groupId>
+      <artifactId>broker-model</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
