@@ -15,7 +15,7 @@
   <description>The domain words, the JPA entities and the seam between engine, adapter and web.</description>
 
   <properties>
-    <test.unit.deferred>true</test.unit.deferred>
+    <test.unit.forks>1</test.unit.forks>
   </properties>
 
   <dependencies>
@@ -49,6 +49,10 @@
   <build>
     <finalName>broker-model</finalName>
     <plugins>
+      <plugin>
+        <groupId>io.reprise.broker</groupId>
+        <artifactId>reprise-maven-plugin</artifactId>
+      </plugin>
       <plugin>
         <!-- Records the version and commit for BuildInfo. Neither Git nor a checkout is required. -->
         <groupId>org.apache.maven.plugins</groupId>
