@@ -15,7 +15,7 @@
   <description>The domain words, the JPA entities and the seam between engine, adapter and web.</description>
 
   <properties>
-    <test.unit.forks>1</test.unit.forks>
+    <test.unit.deferred>true</test.unit.deferred>
   </properties>
 
   <dependencies>
@@ -49,10 +49,6 @@
   <build>
     <finalName>broker-model</finalName>
     <plugins>
-      <plugin>
-        <groupId>io.reprise.broker</groupId>
-        <artifactId>reprise-maven-plugin</artifactId>
-      </plugin>
       <plugin>
         <!-- Records the version and commit for BuildInfo. Neither Git nor a checkout is required. -->
         <groupId>org.apache.maven.plugins</groupId>

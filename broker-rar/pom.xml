@@ -14,6 +14,10 @@
   <name>Reprise :: broker-rar</name>
   <description>The resource adapter: delivery to message-driven beans, the connection factory, XA, the Jakarta Messaging face.</description>
 
+  <properties>
+    <test.unit.deferred>true</test.unit.deferred>
+  </properties>
+
   <dependencies>
     <!-- In the EAR's lib/ -->
     <dependency>
@@ -188,10 +192,6 @@
   <build>
     <finalName>broker-rar</finalName>
     <plugins>
-      <plugin>
-        <groupId>io.reprise.broker</groupId>
-        <artifactId>reprise-maven-plugin</artifactId>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-rar-plugin</artifactId>
