@@ -21,8 +21,6 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.hibernate.SessionFactory;
-import org.hibernate.cfg.AvailableSettings;
-import org.hibernate.jpa.HibernatePersistenceProvider;
 
 /**
  * The broker's database: checks its settings, migrates the schema and opens the store of each VPN. The engine, not the
@@ -30,7 +28,6 @@ import org.hibernate.jpa.HibernatePersistenceProvider;
  */
 public final class Database implements VpnCatalog {
     private static final System.Logger LOG = SafeLogger.of(Database.class);
-    private static final String PERSISTENCE_UNIT = "reprise";
 
     /** Only known families, because variables such as wsrep_sst_auth hold passwords. */
     private static final Pattern REPORTED_VARIABLES = Pattern.compile(
@@ -64,7 +61,7 @@ public final class Database implements VpnCatalog {
         dataSource = new ConfiguredDataSource(pool, new SessionSettings(options, galera));
         levels = new SqlLevelTable(dataSource, galera, options.upgrade());
         levels.migrateAtStart();
-        factory = sessionFactory(dataSource);
+        factory = PersistenceUnit.open(dataSource);
         sessions = new SessionRunner(factory);
         rows = new VpnRows(sessions);
         opener = new VpnOpener(dataSource, factory, options, schema, galera, levels);
@@ -222,20 +219,5 @@ public final class Database implements VpnCatalog {
     public void close() {
         factory.close();
         closePool.run();
-    }
-
-    private static SessionFactory sessionFactory(DataSource dataSource) {
-        ClassLoader loader = Database.class.getClassLoader();
-        return new HibernatePersistenceProvider()
-                .createEntityManagerFactory(
-                        PERSISTENCE_UNIT,
-                        Map.of(
-                                AvailableSettings.JAKARTA_NON_JTA_DATASOURCE,
-                                dataSource,
-                                AvailableSettings.JSON_FORMAT_MAPPER,
-                                new NoJsonMapping(),
-                                AvailableSettings.CLASSLOADERS,
-                                List.of(loader)))
-                .unwrap(SessionFactory.class);
     }
 }
