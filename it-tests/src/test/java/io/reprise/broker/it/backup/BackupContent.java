@@ -30,8 +30,8 @@ final class BackupContent {
         Set<String> audit = BackupContent.drain(restored, BackupLoad.AUDIT);
         assertThat(audit).containsAll(before.stored());
         assertThat(after.attempted()).containsAll(audit);
-        assertThat(audit).allSatisfy(name -> assertThat(audit).contains(BackupContent.otherOfPair(name)));
-        assertThat(audit).allSatisfy(name -> assertThat(audit).containsAll(BackupContent.earlierNames(name)));
+        assertThat(audit).allMatch(name -> audit.contains(otherOfPair(name)), "has the other message of its pair");
+        assertThat(audit).allMatch(name -> audit.contains(predecessor(name)), "has its publisher's previous message");
 
         Set<String> work = BackupContent.drain(restored, BackupLoad.WORK);
         assertThat(audit).containsAll(work);
@@ -46,14 +46,10 @@ final class BackupContent {
         return name.substring(0, dash + 1) + (Integer.parseInt(name.substring(dash + 1)) ^ 1);
     }
 
-    /** Returns the names of the messages that the same publisher sent before this one. */
-    static List<String> earlierNames(String name) {
+    /** Returns the name of the message that the same publisher sent just before. The first message is its own predecessor. */
+    private static String predecessor(String name) {
         int dash = name.indexOf('-');
-        List<String> names = new ArrayList<>();
-        for (int i = Integer.parseInt(name.substring(dash + 1)) - 1; i >= 0; i--) {
-            names.add(name.substring(0, dash + 1) + i);
-        }
-        return names;
+        return name.substring(0, dash + 1) + Math.max(0, Integer.parseInt(name.substring(dash + 1)) - 1);
     }
 
     /** Receives all messages and returns their names. Asserts that each arrives once, with its original body. */
