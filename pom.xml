@@ -32,6 +32,7 @@
     <module>it-tests/embedded</module>
     <module>it-tests/kit</module>
     <module>it-tests/launcher</module>
+    <module>it-tests/maven-plugin</module>
     <module>it-tests/openapi-client</module>
     <module>it-tests</module>
   </modules>
@@ -82,6 +83,7 @@
     <version.errorprone>2.42.0</version.errorprone>
     <version.nullaway>0.14.3</version.nullaway>
     <version.palantir>2.103.0</version.palantir>
+    <version.maven.plugin.tools>3.15.1</version.maven.plugin.tools>
     <!-- Tests -->
     <version.junit>5.14.1</version.junit>
     <version.beanutils>1.11.0</version.beanutils>
@@ -117,12 +119,10 @@
     <test.tags>${test.tags.default} &amp; !slow</test.tags>
     <test.tags.default>!system &amp; !campaign &amp; !bench</test.tags.default>
     <test.tags.system>system &amp; !campaign</test.tags.system>
-    <test.forks>2</test.forks>
-    <test.unit.forks>${test.forks}</test.unit.forks>
-    <!-- For the modules whose unit tests often wait for a timer or a socket -->
-    <test.waiting.forks>3</test.waiting.forks>
-    <!-- Whether -Pdefer-unit-tests skips this module's unit tests. .ci/run then runs them in a second build -->
-    <test.unit.deferred>false</test.unit.deferred>
+    <!-- The JVMs for the server suites, and for each module's unit tests. Each one pays for its own warm-up -->
+    <test.forks>1</test.forks>
+    <test.unit.forks>1</test.unit.forks>
+    <skipTests>false</skipTests>
     <!-- The share of their seeds or inputs that the largest random tests run; see Samples -->
     <test.sample.percent>25</test.sample.percent>
     <test.timeout>5m</test.timeout>
@@ -649,6 +649,8 @@
             <trimStackTrace>false</trimStackTrace>
             <groups>${test.tags}</groups>
             <forkCount>${test.forks}</forkCount>
+            <!-- Resolved when the POM is read, because start-tests later sets the property to skip Surefire -->
+            <skipTests>${skipTests}</skipTests>
             <runOrder>alphabetical</runOrder>
             <systemPropertyVariables>
               <reprise.seed>${reprise.seed}</reprise.seed>
@@ -662,6 +664,21 @@
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
             </systemPropertyVariables>
           </configuration>
+        </plugin>
+        <plugin>
+          <!-- A module that names this plugin runs its unit tests in the background; it-tests waits for them -->
+          <groupId>io.reprise.broker</groupId>
+          <artifactId>reprise-maven-plugin</artifactId>
+          <version>${project.version}</version>
+          <executions>
+            <execution>
+              <id>start-tests</id>
+              <phase>process-test-classes</phase>
+              <goals>
+                <goal>start-tests</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -754,6 +771,8 @@
                 </requireMavenVersion>
                 <requirePluginVersions>
                   <phases>clean,verify</phases>
+                  <!-- It has the project's version, which may be a snapshot -->
+                  <unCheckedPluginList>io.reprise.broker:reprise-maven-plugin</unCheckedPluginList>
                 </requirePluginVersions>
               </rules>
             </configuration>
@@ -769,6 +788,7 @@
       <id>system</id>
       <properties>
         <test.tags>(${test.tags.system}) | slow</test.tags>
+        <test.forks>2</test.forks>
         <test.timeout>10m</test.timeout>
         <test.sample.percent>100</test.sample.percent>
       </properties>
@@ -781,28 +801,13 @@
       </properties>
     </profile>
     <profile>
-      <!-- For .ci/run, which runs the skipped tests beside the server suites -->
-      <id>defer-unit-tests</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skipTests>${test.unit.deferred}</skipTests>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- Both stages in their long form, with random seeds: docs/campaigns.md -->
       <id>campaign</id>
       <properties>
         <test.tags>system | !bench</test.tags>
         <test.jit.args>-XX:+TieredCompilation</test.jit.args>
         <test.forks>1</test.forks>
-        <test.waiting.forks>1</test.waiting.forks>
+        <test.background>false</test.background>
         <test.sample.percent>100</test.sample.percent>
         <test.timeout>6h</test.timeout>
         <reprise.seed>random</reprise.seed>
@@ -819,7 +824,7 @@
         <enableAssertions>false</enableAssertions>
         <test.jit.args>-XX:+TieredCompilation</test.jit.args>
         <test.forks>1</test.forks>
-        <test.waiting.forks>1</test.waiting.forks>
+        <test.background>false</test.background>
         <test.sample.percent>100</test.sample.percent>
         <test.timeout>1h</test.timeout>
         <spotless.check.skip>true</spotless.check.skip>

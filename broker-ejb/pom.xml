@@ -15,8 +15,6 @@
   <description>The engine: decisions, store, and the EJB singletons that wire them.</description>
 
   <properties>
-    <test.unit.deferred>true</test.unit.deferred>
-    <test.unit.forks>${test.waiting.forks}</test.unit.forks>
     <!-- The short form of a long run, see docs/campaigns.md -->
     <campaign.access>100</campaign.access>
     <campaign.link.faults>4</campaign.link.faults>
@@ -174,6 +172,10 @@
   <build>
     <finalName>broker-ejb</finalName>
     <plugins>
+      <plugin>
+        <groupId>io.reprise.broker</groupId>
+        <artifactId>reprise-maven-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

@@ -14,10 +14,6 @@
   <name>Reprise :: broker-model</name>
   <description>The domain words, the JPA entities and the seam between engine, adapter and web.</description>
 
-  <properties>
-    <test.unit.deferred>true</test.unit.deferred>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>jakarta.platform</groupId>
@@ -49,6 +45,10 @@
   <build>
     <finalName>broker-model</finalName>
     <plugins>
+      <plugin>
+        <groupId>io.reprise.broker</groupId>
+        <artifactId>reprise-maven-plugin</artifactId>
+      </plugin>
       <plugin>
         <!-- Records the version and commit for BuildInfo. Neither Git nor a checkout is required. -->
         <groupId>org.apache.maven.plugins</groupId>

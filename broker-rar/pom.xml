@@ -14,10 +14,6 @@
   <name>Reprise :: broker-rar</name>
   <description>The resource adapter: delivery to message-driven beans, the connection factory, XA, the Jakarta Messaging face.</description>
 
-  <properties>
-    <test.unit.deferred>true</test.unit.deferred>
-  </properties>
-
   <dependencies>
     <!-- In the EAR's lib/ -->
     <dependency>
@@ -192,6 +188,10 @@
   <build>
     <finalName>broker-rar</finalName>
     <plugins>
+      <plugin>
+        <groupId>io.reprise.broker</groupId>
+        <artifactId>reprise-maven-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-rar-plugin</artifactId>

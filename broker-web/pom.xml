@@ -14,12 +14,6 @@
   <name>Reprise :: broker-web</name>
   <description>HTTP: management, messaging, metrics, health.</description>
 
-  <properties>
-    <test.unit.deferred>true</test.unit.deferred>
-    <!-- These tests run beside those of broker-rar -->
-    <test.unit.forks>1</test.unit.forks>
-  </properties>
-
   <dependencies>
     <!-- In the EAR's lib/ -->
     <dependency>
@@ -171,6 +165,10 @@
       </resource>
     </resources>
     <plugins>
+      <plugin>
+        <groupId>io.reprise.broker</groupId>
+        <artifactId>reprise-maven-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-war-plugin</artifactId>

@@ -15,7 +15,6 @@
   <description>Our own suites and benchmarks. Its jars repackage the nested modules for users of the released coordinates.</description>
 
   <properties>
-    <test.unit.forks>${test.waiting.forks}</test.unit.forks>
     <!-- The server that the suites run on: wildfly or wildfly-preview; see docs/installation.md -->
     <server.name>wildfly</server.name>
     <server.version>${version.wildfly}</server.version>
@@ -262,6 +261,19 @@
   <build>
     <finalName>it-tests</finalName>
     <plugins>
+      <plugin>
+        <groupId>io.reprise.broker</groupId>
+        <artifactId>reprise-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>await-tests</id>
+            <phase>post-integration-test</phase>
+            <goals>
+              <goal>await-tests</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The released jars: it-tests.jar has all four modules, and the classifier "embedded" has the broker and the database -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

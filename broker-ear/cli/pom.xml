@@ -15,7 +15,6 @@
   <description>The reprise command, a client of the HTTP API, as one executable jar.</description>
 
   <properties>
-    <test.unit.forks>1</test.unit.forks>
     <executable.content>${project.build.directory}/executable</executable.content>
   </properties>
 

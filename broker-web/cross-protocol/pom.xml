@@ -17,7 +17,6 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <test.unit.forks>1</test.unit.forks>
     <!-- The short form of a long run, see docs/campaigns.md -->
     <campaign.adapters>10</campaign.adapters>
   </properties>

@@ -16,7 +16,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <test.unit.forks>1</test.unit.forks>
   </properties>
 
   <dependencies>
