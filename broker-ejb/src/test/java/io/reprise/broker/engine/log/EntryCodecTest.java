@@ -79,7 +79,9 @@ class EntryCodecTest {
             byte[] other = content.clone();
             other[bit / 8] ^= (byte) (1 << bit % 8);
             assertDecodesOrRejects(other);
-            assertDecodesOrRejects(Arrays.copyOf(other, bit / 8));
+        }
+        for (int length = 1; length < content.length; length++) {
+            assertDecodesOrRejects(Arrays.copyOf(content, length));
         }
     }
 
@@ -102,9 +104,11 @@ class EntryCodecTest {
             try {
                 EntryCodec.decodeWork(damaged);
             } catch (MalformedWireException expected) {
-                assertThat(expected).hasMessageMatching("(?s).+");
+                assertThat(expected.getMessage()).isNotEmpty();
             }
-            byte[] part = Arrays.copyOf(bytes, bit / 8);
+        }
+        for (int length = 0; length < bytes.length; length++) {
+            byte[] part = Arrays.copyOf(bytes, length);
             assertThatThrownBy(() -> EntryCodec.decodeWork(part)).isInstanceOf(MalformedWireException.class);
         }
     }
@@ -165,7 +169,7 @@ class EntryCodecTest {
         try {
             EntryCodec.decode(withChecksum(content));
         } catch (MalformedWireException expected) {
-            assertThat(expected).hasMessageMatching("(?s).+");
+            assertThat(expected.getMessage()).isNotEmpty();
         }
     }
 

@@ -65,7 +65,7 @@ class MessageCodecTest {
             try {
                 MessageCodec.decode(bytes);
             } catch (MalformedWireException expected) {
-                assertThat(expected).hasMessageMatching("(?s).+");
+                assertThat(expected.getMessage()).isNotEmpty();
             }
             bytes[bit / 8] ^= (byte) (1 << bit % 8);
         }
@@ -80,7 +80,7 @@ class MessageCodecTest {
         try {
             MessageCodec.decode(versioned);
         } catch (MalformedWireException expected) {
-            assertThat(expected).hasMessageMatching("(?s).+");
+            assertThat(expected.getMessage()).isNotEmpty();
         }
     }
 

@@ -61,7 +61,9 @@ class TypedValuesTest {
             byte[] damaged = bytes.clone();
             damaged[bit / 8] ^= (byte) (1 << bit % 8);
             assertDecodesOrRejects(damaged);
-            assertDecodesOrRejects(Arrays.copyOf(damaged, bit / 8));
+        }
+        for (int length = 0; length < bytes.length; length++) {
+            assertDecodesOrRejects(Arrays.copyOf(bytes, length));
         }
     }
 
@@ -70,7 +72,7 @@ class TypedValuesTest {
             TypedValues.readList(new WireReader(bytes));
             TypedValues.readMap(new WireReader(bytes));
         } catch (MalformedWireException expected) {
-            assertThat(expected).hasMessageMatching("(?s).+");
+            assertThat(expected.getMessage()).isNotEmpty();
         }
     }
 
