@@ -917,7 +917,8 @@
             <executions>
               <execution>
                 <id>format</id>
-                <phase>process-sources</phase>
+                <!-- By then the module's tests run in the background, and use the other core -->
+                <phase>test</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>
