@@ -4,6 +4,9 @@ import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageListener;
+import jakarta.servlet.ServletContextEvent;
+import jakarta.servlet.ServletContextListener;
+import jakarta.servlet.annotation.WebListener;
 import java.util.concurrent.Semaphore;
 
 /** Hangs on the message "hang" until its other session receives another one. It takes only messages without a correlation id. */
@@ -27,6 +30,15 @@ public class ExportBean implements MessageListener {
             }
         } catch (JMSException unreadable) {
             throw new IllegalArgumentException(unreadable);
+        }
+    }
+
+    /** Ends a hang that a failed test has left. Undeployment would wait for it, and block every later deployment on the server. */
+    @WebListener
+    public static class ReleaseAtUndeployment implements ServletContextListener {
+        @Override
+        public void contextDestroyed(ServletContextEvent event) {
+            ANSWERS.release();
         }
     }
 }
