@@ -5,7 +5,10 @@ export const password = (user) => process.env[`REPRISE_PASSWORD_${user}`];
 /** Calls the API as the administrator, independently of the browser. */
 export async function request(method, path, body, type = "application/json", more = {}) {
   const headers = { Authorization: `Basic ${btoa(`admin:${password("admin")}`)}`, "Content-Type": type, ...more };
-  const response = await fetch(`${ROOT}/${path}`, { method, headers, body });
+  const signal = AbortSignal.timeout(60_000);
+  const response = await fetch(`${ROOT}/${path}`, { method, headers, body, signal }).catch((cause) => {
+    throw new Error(`${method} ${path}: ${cause.message}`, { cause });
+  });
   if (!response.ok) throw new Error(`${method} ${path}: ${await response.text()}`);
   return response;
 }

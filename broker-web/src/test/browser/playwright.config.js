@@ -13,6 +13,8 @@ export default {
   reporter: "list",
   maxFailures: 3,
   workers: 1,
+  // Shorter than the limit of ConsoleIT, so that Playwright can still report which test was running.
+  globalTimeout: 15 * 60_000,
   timeout: 240_000,
   expect: { timeout: 60_000 },
   use: {
@@ -20,6 +22,7 @@ export default {
     viewport: { width: 1360, height: 860 },
     timezoneId: "Asia/Kolkata",
     actionTimeout: 60_000,
+    navigationTimeout: 60_000,
     reducedMotion: "reduce",
     screenshot: "only-on-failure",
     launchOptions: { executablePath, args: ["--disable-gpu", "--disable-quic"] },

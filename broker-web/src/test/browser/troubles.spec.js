@@ -38,7 +38,7 @@ test("a full queue says whom it refuses or that it discards, and shows the quota
   await ui.sees("has probably discarded this one");
   await ui.sees("Discarded2");
   await ui.inspect("full-and-discarding");
-  await ui.page.goto("about:blank");
+  await ui.page.close();
   await remove("default/queues/receipts");
 });
 
@@ -56,7 +56,7 @@ test("an empty queue says that it refuses sends because its VPN is full", async 
   await ui.sees(/Spool usage990(\.\d)? kB99% of 1 MB/);
   await expect(ui.row("scans", ui.card("Largest backlogs"))).toContainText(/990(\.\d)? kB/);
   await ui.inspect("vpn-full");
-  await page.goto("about:blank");
+  await page.close();
   for (const path of ["small/queues/scans", "small/queues/letters", "small"]) await remove(path);
 });
 
@@ -89,7 +89,7 @@ test("a webhook that answers 401 is failing, and an operator pauses and resumes 
   await ui.open("webhooks/partner");
   await ui.button("Resume").click();
   await expect.poll(() => depth("leads")).toBe(0);
-  await ui.page.goto("about:blank");
+  await ui.page.close();
   for (const path of ["restDeliveryPoints/partner", "queues/leads"]) await remove(`default/${path}`);
   target.close();
 });
@@ -132,7 +132,7 @@ test("an age limit takes units, and Retention shows what keeps the oldest messag
   await ui.link("Retention", page).click();
   await expect(ui.card("Stored messages")).toContainText(/Oldest message\d+ \w+ old.*Kept byQueue contracts/);
   await ui.inspect("retention", { phone: true });
-  await page.goto("about:blank");
+  await page.close();
   for (const path of ["records/queues/contracts", "records/replayLogs/audit", "records"]) await remove(path);
 });
 

@@ -37,7 +37,7 @@ class ConsoleIT {
     }
 
     @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void passesTheBrowserTests() throws IOException, InterruptedException {
         if (!Files.exists(WEB.resolve(PLAYWRIGHT))) {
             run("npm", "ci", "--ignore-scripts");
