@@ -3,6 +3,7 @@ package io.reprise.broker.it.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.process.JavaProcess;
 import io.reprise.broker.it.server.ServerSettings;
 import io.reprise.broker.it.server.WildFlyHome;
@@ -192,14 +193,11 @@ class DatabaseOutageIT {
         }
     }
 
-    private static void runCli(String command) throws IOException, InterruptedException {
-        Path bin = WildFlyHome.fromBuild().folder().resolve("bin");
-        Process cli = new ProcessBuilder(
-                        "sh", "-c", "sh " + bin + "/" + command + " --controller=127.0.0.1:" + server.managementPort())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(cli.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(cli.waitFor()).as(output).isZero();
+    private static void runCli(String command) throws InterruptedException {
+        new PageShell(FOLDER)
+                .withPrograms(WildFlyHome.fromBuild().folder().resolve("bin"))
+                .with(Map.of("JAVA_OPTS", System.getProperty("test.jit.args", "")))
+                .run(command + " --controller=127.0.0.1:" + server.managementPort());
     }
 
     private List<String> newLines() throws IOException {

@@ -9,7 +9,9 @@ import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.DedicatedServer;
 import io.reprise.broker.it.server.ServerConfiguration;
+import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.suite.BrokerEar;
+import io.reprise.broker.it.suite.IndexedEar;
 import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.model.error.ErrorCode;
 import jakarta.json.JsonObject;
@@ -29,6 +31,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jboss.as.controller.client.helpers.Operations;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -38,8 +41,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Tests the responses during a database outage, during start-up, and after another broker has taken over. Callers must
- * get the catalogue's temporary errors in time and with {@code Retry-After}, and rejected requests must have no effect.
+ * Tests the responses during a database outage, a restart, a suspension and a redeployment, and after another broker has taken over. Callers
+ * must get the catalogue's temporary errors in time and with {@code Retry-After}, and rejected requests must have no effect.
  */
 @Tag("system")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -140,21 +143,24 @@ class OutageErrorsIT {
     @Test
     void serverStartedWithoutDatabaseRejectsChangesUntilDatabaseIsUp() {
         String consumer = prepare();
-        dedicated.server().stop();
-        dedicated.database().stop();
-        dedicated.server().startEvenWithErrors();
+        try (BusyPublishers publishers = new BusyPublishers(api())) {
+            dedicated.server().stop();
+            dedicated.database().stop();
+            dedicated.server().startEvenWithErrors();
 
-        ApiResponse live = api().get("health/live");
-        ApiResponse ready = api().get("health/ready");
-        Map<String, ApiResponse> responses = sendAllChanges(consumer);
+            ApiResponse live = api().get("health/live");
+            ApiResponse ready = api().get("health/ready");
+            Map<String, ApiResponse> responses = sendAllChanges(consumer);
 
-        dedicated.database().start();
-        dedicated.awaitReady();
-        assertThat(live.status()).isEqualTo(200);
-        assertThat(ready.status()).isEqualTo(503);
-        assertRefused(responses, Set.of("receive", "settle"));
-        assertThat(code(responses.get("send"))).isIn("vpn-starting", "vpn-down");
-        assertNothingHappened(responses, "");
+            dedicated.database().start();
+            dedicated.awaitReady();
+            publishers.awaitService();
+            assertThat(live.status()).isEqualTo(200);
+            assertThat(ready.status()).isEqualTo(503);
+            assertRefused(responses, Set.of("receive", "settle"));
+            assertThat(code(responses.get("send"))).isIn("vpn-starting", "vpn-down");
+            assertNothingHappened(responses, "");
+        }
     }
 
     @Test
@@ -185,10 +191,21 @@ class OutageErrorsIT {
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void undeploymentRemovesTheHealthChecks() throws Exception {
-        dedicated.server().management().undeploy(BrokerEar.NAME);
+    void suspendedServerAndUndeployedBrokerAnswerInTheErrorFormatOfTheApi() throws Exception {
+        ServerManagement management = dedicated.server().management();
+        try (BusyPublishers publishers = new BusyPublishers(api())) {
+            management.call(Operations.createOperation("suspend"));
+            publishers.assertUnavailable();
+            management.call(Operations.createOperation("resume"));
+            publishers.awaitService();
 
-        health.assertAbsent();
+            management.undeploy(BrokerEar.NAME);
+            publishers.assertUnavailable();
+            assertThat(api().atServerRoot().get("reprise-other").status()).isEqualTo(404);
+            health.assertAbsent();
+            management.deploy(IndexedEar.file());
+            publishers.awaitService();
+        }
     }
 
     private static Api api() {

@@ -38,8 +38,9 @@ class WildFlyServerIT {
     @BeforeAll
     static void startServer() {
         database = EmbeddedMariaDb.startTemporary();
-        ApplicationDatasource orders = new ApplicationDatasource(
-                "Orders", ApplicationDatasource.Kind.XA, database.jdbcUrl(), database.user(), database.password());
+        // The datasources have the names of SuiteServer's, so that both use one cached configuration.
+        ApplicationDatasource shop = new ApplicationDatasource(
+                "Shop", ApplicationDatasource.Kind.XA, database.jdbcUrl(), database.user(), database.password());
         ApplicationDatasource audit = new ApplicationDatasource(
                 "Audit",
                 ApplicationDatasource.Kind.LAST_RESOURCE,
@@ -47,7 +48,7 @@ class WildFlyServerIT {
                 database.user(),
                 database.password());
         server = WildFlyServer.create(ServerSettings.in(FOLDER.resolve("server"))
-                .withConfiguration(ServerConfiguration.reprise().with(orders).with(audit))
+                .withConfiguration(ServerConfiguration.reprise().with(shop).with(audit))
                 .withJavaOptions(JavaProcess.serverOptions())
                 .withDatabase(database)
                 .withMdbPool(45)
@@ -65,7 +66,7 @@ class WildFlyServerIT {
     @Test
     void brokerAndApplicationDatasourcesConnect() {
         assertThat(connects("data-source", "RepriseDS")).isTrue();
-        assertThat(connects("xa-data-source", "Orders")).isTrue();
+        assertThat(connects("xa-data-source", "Shop")).isTrue();
         assertThat(connects("data-source", "Audit")).isTrue();
     }
 
