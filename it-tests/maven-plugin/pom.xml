@@ -36,6 +36,7 @@
   </dependencies>
 
   <build>
+    <finalName>reprise-maven-plugin</finalName>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

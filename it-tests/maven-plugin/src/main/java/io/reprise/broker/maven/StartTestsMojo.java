@@ -16,8 +16,9 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
 import org.apache.maven.project.MavenProject;
 
 /**
- * Moves a module's Surefire executions to the background. It does so only if the build ends with the phase {@code verify} and will
- * reach {@link AwaitTestsMojo}. No result is therefore lost, and nothing is installed or deployed before its tests have passed.
+ * Moves a module's Surefire executions to the background. It does so only if the build ends with the phase {@code verify} and includes
+ * {@link AwaitTestsMojo}. A build therefore cannot succeed, install or deploy before its tests have passed. If it fails elsewhere first,
+ * the tests are abandoned.
  */
 @Mojo(
         name = "start-tests",
