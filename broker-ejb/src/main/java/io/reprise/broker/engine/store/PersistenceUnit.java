@@ -26,6 +26,7 @@ final class PersistenceUnit extends HibernatePersistenceProvider {
                 dataSource,
                 AvailableSettings.JSON_FORMAT_MAPPER,
                 new NoJsonMapping(),
+                // Hibernate looks for persistence.xml with this setting, not with the service that it is given.
                 AvailableSettings.CLASSLOADERS,
                 List.of(loader));
         return Objects.requireNonNull(
