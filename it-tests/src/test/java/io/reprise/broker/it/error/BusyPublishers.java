@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ApiResponse;
-import io.reprise.broker.it.fixture.DedicatedServer;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +16,7 @@ import java.util.stream.Stream;
 
 /** Clients that keep publishing while a server is unavailable. Closing them asserts that every refusal was a 503 in the API's error format. */
 final class BusyPublishers implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String STORED = "stored";
     private static final String REFUSED = "503 1 application/problem+json";
 
@@ -35,7 +35,7 @@ final class BusyPublishers implements AutoCloseable {
                         () -> CompletableFuture.runAsync(this::keepPublishing, task -> new Thread(task).start()))
                 .limit(PUBLISHERS)
                 .toList();
-        await().atMost(DedicatedServer.TIMEOUT).until(() -> responses.contains(STORED));
+        await().atMost(TIMEOUT).until(() -> responses.contains(STORED));
     }
 
     /** Asserts that each kind of path is refused in its own format. */
@@ -50,9 +50,7 @@ final class BusyPublishers implements AutoCloseable {
     }
 
     void awaitService() {
-        await().atMost(DedicatedServer.TIMEOUT)
-                .ignoreExceptions()
-                .until(() -> publish().equals(STORED));
+        await().atMost(TIMEOUT).ignoreExceptions().until(() -> publish().equals(STORED));
     }
 
     @Override
