@@ -2,13 +2,20 @@ export const ROOT = process.env.REPRISE_URL;
 
 export const password = (user) => process.env[`REPRISE_PASSWORD_${user}`];
 
+/**
+ * Like `fetch`, but gives up after a minute, and names the request when it fails.
+ * @param {string | URL} url
+ * @param {RequestInit} options
+ */
+export const timedFetch = (url, options) =>
+  fetch(url, { ...options, signal: AbortSignal.timeout(60_000) }).catch((cause) => {
+    throw new Error(`${options.method} ${url}: ${cause.message}`, { cause });
+  });
+
 /** Calls the API as the administrator, independently of the browser. */
 export async function request(method, path, body, type = "application/json", more = {}) {
   const headers = { Authorization: `Basic ${btoa(`admin:${password("admin")}`)}`, "Content-Type": type, ...more };
-  const signal = AbortSignal.timeout(60_000);
-  const response = await fetch(`${ROOT}/${path}`, { method, headers, body, signal }).catch((cause) => {
-    throw new Error(`${method} ${path}: ${cause.message}`, { cause });
-  });
+  const response = await timedFetch(`${ROOT}/${path}`, { method, headers, body });
   if (!response.ok) throw new Error(`${method} ${path}: ${await response.text()}`);
   return response;
 }

@@ -1,13 +1,13 @@
 import { expect } from "@playwright/test";
 import mqtt from "mqtt";
-import { call, createQueue, depth, mqttPort, password, publish, ROOT } from "./broker.js";
+import { call, createQueue, depth, mqttPort, password, publish, ROOT, timedFetch } from "./broker.js";
 import { test } from "./console.js";
 
 test("an alarm shows its remedy, and an in-doubt transaction is committed", async ({ ui }) => {
   await createQueue("full", "full", { maxMsgSpoolUsage: 1 });
   await publish("full", "x".repeat(900_000), "text/plain");
   await createQueue("payments", undefined, { deadMsgQueue: "full" });
-  expect((await fetch(new URL("/alerts/prepare?queue=payments", ROOT), { method: "POST" })).status).toBe(200);
+  expect((await timedFetch(new URL("/alerts/prepare?queue=payments", ROOT), { method: "POST" })).status).toBe(200);
 
   await ui.signIn("admin", "transactions");
   await ui.button("Commit").click();

@@ -1,5 +1,5 @@
 import { expect } from "@playwright/test";
-import { act, call, createQueue, monitor, password, publish, retain, ROOT } from "./broker.js";
+import { act, call, createQueue, monitor, password, publish, retain, ROOT, timedFetch } from "./broker.js";
 import { test } from "./console.js";
 
 test("a session needs the password, guards against CSRF and ends at sign-out", async ({ ui, page, context }) => {
@@ -15,7 +15,7 @@ test("a session needs the password, guards against CSRF and ends at sign-out", a
   const cookies = await context.cookies();
   expect(cookies).toMatchObject([{ httpOnly: true, sameSite: "Strict", path: "/reprise" }]);
   const headers = { Cookie: `${cookies[0].name}=${cookies[0].value}`, "X-CSRF-Token": "wrong" };
-  const send = (method) => fetch(`${ROOT}/SEMP/v2/config/msgVpns/default/queues/archive`, { method, headers });
+  const send = (method) => timedFetch(`${ROOT}/SEMP/v2/config/msgVpns/default/queues/archive`, { method, headers });
   expect([(await send("GET")).status, (await send("DELETE")).status]).toEqual([200, 403]);
 
   await ui.button("Sign out").click();
