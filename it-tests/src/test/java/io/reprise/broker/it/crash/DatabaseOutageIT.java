@@ -6,7 +6,6 @@ import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.process.JavaProcess;
 import io.reprise.broker.it.server.ServerSettings;
-import io.reprise.broker.it.server.WildFlyHome;
 import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.IndexedEar;
 import io.reprise.broker.it.suite.RepriseClient;
@@ -194,10 +193,7 @@ class DatabaseOutageIT {
     }
 
     private static void runCli(String command) throws InterruptedException {
-        new PageShell(FOLDER)
-                .withPrograms(WildFlyHome.fromBuild().folder().resolve("bin"))
-                .with(Map.of("JAVA_OPTS", System.getProperty("test.jit.args", "")))
-                .run(command + " --controller=127.0.0.1:" + server.managementPort());
+        new PageShell(FOLDER).withJBossCli().run(command + " --controller=127.0.0.1:" + server.managementPort());
     }
 
     private List<String> newLines() throws IOException {

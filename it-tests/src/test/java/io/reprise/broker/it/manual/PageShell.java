@@ -3,6 +3,7 @@ package io.reprise.broker.it.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.server.WildFlyHome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,12 @@ public final class PageShell {
 
     public PageShell withPrograms(Path programs) {
         return with(Map.of("PATH", programs.toAbsolutePath() + ":" + environment.get("PATH")));
+    }
+
+    /** Puts the build's {@code jboss-cli.sh} on the path, with the options that make it start faster. */
+    public PageShell withJBossCli() {
+        return withPrograms(WildFlyHome.fromBuild().folder().resolve("bin"))
+                .with(Map.of("JAVA_OPTS", System.getProperty("test.jit.args", "")));
     }
 
     /** Points the system's MariaDB clients at a server, as the option files do on a database host. */

@@ -12,7 +12,6 @@ import io.reprise.broker.it.server.ApplicationDatasource;
 import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.ServerSettings;
-import io.reprise.broker.it.server.WildFlyHome;
 import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.IndexedEar;
 import io.reprise.broker.it.suite.RepriseClient;
@@ -108,8 +107,7 @@ class SharedTransactionPageIT {
     private void runInJBossCli(WildFlyServer server, String commands) throws IOException, InterruptedException {
         Files.writeString(folder.resolve("steps.cli"), commands);
         new PageShell(folder)
-                .withPrograms(WildFlyHome.fromBuild().folder().resolve("bin"))
-                .with(Map.of("JAVA_OPTS", System.getProperty("test.jit.args", "")))
+                .withJBossCli()
                 .run("jboss-cli.sh --connect --timeout=60000 --file=steps.cli --controller=127.0.0.1:"
                         + server.managementPort());
     }
