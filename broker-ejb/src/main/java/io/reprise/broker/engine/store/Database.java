@@ -21,6 +21,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.hibernate.SessionFactory;
+import org.hibernate.cfg.AvailableSettings;
+import org.hibernate.jpa.HibernatePersistenceProvider;
 
 /**
  * The broker's database: checks its settings, migrates the schema and opens the store of each VPN. The engine, not the
@@ -28,6 +30,7 @@ import org.hibernate.SessionFactory;
  */
 public final class Database implements VpnCatalog {
     private static final System.Logger LOG = SafeLogger.of(Database.class);
+    private static final String PERSISTENCE_UNIT = "reprise";
 
     /** Only known families, because variables such as wsrep_sst_auth hold passwords. */
     private static final Pattern REPORTED_VARIABLES = Pattern.compile(
@@ -61,7 +64,7 @@ public final class Database implements VpnCatalog {
         dataSource = new ConfiguredDataSource(pool, new SessionSettings(options, galera));
         levels = new SqlLevelTable(dataSource, galera, options.upgrade());
         levels.migrateAtStart();
-        factory = PersistenceUnit.open(dataSource);
+        factory = sessionFactory(dataSource);
         sessions = new SessionRunner(factory);
         rows = new VpnRows(sessions);
         opener = new VpnOpener(dataSource, factory, options, schema, galera, levels);
@@ -219,5 +222,20 @@ public final class Database implements VpnCatalog {
     public void close() {
         factory.close();
         closePool.run();
+    }
+
+    private static SessionFactory sessionFactory(DataSource dataSource) {
+        ClassLoader loader = Database.class.getClassLoader();
+        return new HibernatePersistenceProvider()
+                .createEntityManagerFactory(
+                        PERSISTENCE_UNIT,
+                        Map.of(
+                                AvailableSettings.JAKARTA_NON_JTA_DATASOURCE,
+                                dataSource,
+                                AvailableSettings.JSON_FORMAT_MAPPER,
+                                new NoJsonMapping(),
+                                AvailableSettings.CLASSLOADERS,
+                                List.of(loader)))
+                .unwrap(SessionFactory.class);
     }
 }

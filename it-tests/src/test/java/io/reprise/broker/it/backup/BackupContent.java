@@ -41,7 +41,7 @@ final class BackupContent {
         assertThat(work).containsAll(neverReceived);
     }
 
-    private static String otherOfPair(String name) {
+    static String otherOfPair(String name) {
         int dash = name.indexOf('-');
         return name.substring(0, dash + 1) + (Integer.parseInt(name.substring(dash + 1)) ^ 1);
     }
