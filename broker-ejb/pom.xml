@@ -173,10 +173,6 @@
     <finalName>broker-ejb</finalName>
     <plugins>
       <plugin>
-        <groupId>io.reprise.broker</groupId>
-        <artifactId>reprise-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>

@@ -46,10 +46,6 @@
     <finalName>broker-model</finalName>
     <plugins>
       <plugin>
-        <groupId>io.reprise.broker</groupId>
-        <artifactId>reprise-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
         <!-- Records the version and commit for BuildInfo. Neither Git nor a checkout is required. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>

@@ -189,10 +189,6 @@
     <finalName>broker-rar</finalName>
     <plugins>
       <plugin>
-        <groupId>io.reprise.broker</groupId>
-        <artifactId>reprise-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-rar-plugin</artifactId>
         <configuration>
@@ -253,41 +249,7 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <groups>${test.tags.default}</groups>
-                  <excludes>
-                    <exclude>**/*$*</exclude>
-                    <exclude>**/ArchitectureTest.java</exclude>
-                    <!-- These choose their own nodes, so the property has no effect on them -->
-                    <exclude>**/AnswerBeforeCloseTest.java</exclude>
-                    <exclude>**/BeanClusterTest.java</exclude>
-                    <exclude>**/CoreFailoverTest.java</exclude>
-                    <exclude>**/EvenDistributionTest.java</exclude>
-                    <exclude>**/JmsClusterTest.java</exclude>
-                    <exclude>**/Linked*Test.java</exclude>
-                    <!-- The suites with @OverLink already run these over a link -->
-                    <exclude>**/AcknowledgingTest.java</exclude>
-                    <exclude>**/BrowsingTest.java</exclude>
-                    <exclude>**/ClientKeysTest.java</exclude>
-                    <exclude>**/ConformanceTest.java</exclude>
-                    <exclude>**/DeclarationWatchTest.java</exclude>
-                    <exclude>**/DestinationOptionsTest.java</exclude>
-                    <exclude>**/DrainTest.java</exclude>
-                    <exclude>**/DurableSubscriptionTest.java</exclude>
-                    <exclude>**/LargeMessageTest.java</exclude>
-                    <exclude>**/LinkProtocolTest.java</exclude>
-                    <exclude>**/ListenerTest.java</exclude>
-                    <exclude>**/MqttRetainedTest.java</exclude>
-                    <exclude>**/NarayanaTest.java</exclude>
-                    <exclude>**/NonDurableConsumerTest.java</exclude>
-                    <exclude>**/ReceivingTest.java</exclude>
-                    <exclude>**/RecoveryOfAllVpnsTest.java</exclude>
-                    <exclude>**/RemoteQueueTest.java</exclude>
-                    <exclude>**/RemoteTopicTest.java</exclude>
-                    <exclude>**/StockClientTest.java</exclude>
-                    <exclude>**/TemporaryDestinationTest.java</exclude>
-                    <exclude>**/TransactedSessionTest.java</exclude>
-                    <exclude>**/VpnXaResourceTest.java</exclude>
-                  </excludes>
+                  <groups>${test.tags.default} &amp; !no-linked-rerun</groups>
                   <reportNameSuffix>linked</reportNameSuffix>
                   <systemPropertyVariables>
                     <reprise.test.linked>true</reprise.test.linked>

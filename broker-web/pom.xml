@@ -166,10 +166,6 @@
     </resources>
     <plugins>
       <plugin>
-        <groupId>io.reprise.broker</groupId>
-        <artifactId>reprise-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-war-plugin</artifactId>
         <configuration>

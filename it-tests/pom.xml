@@ -147,13 +147,6 @@
     </dependency>
 
     <!-- The suites -->
-    <!-- For IndexedEar. Hibernate needs it too, so the scope cannot be test -->
-    <dependency>
-      <groupId>io.smallrye</groupId>
-      <artifactId>jandex</artifactId>
-      <version>${version.jandex}</version>
-      <scope>runtime</scope>
-    </dependency>
     <dependency>
       <groupId>com.hivemq</groupId>
       <artifactId>hivemq-mqtt-client</artifactId>
@@ -261,19 +254,6 @@
   <build>
     <finalName>it-tests</finalName>
     <plugins>
-      <plugin>
-        <groupId>io.reprise.broker</groupId>
-        <artifactId>reprise-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>await-tests</id>
-            <phase>post-integration-test</phase>
-            <goals>
-              <goal>await-tests</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
       <!-- The released jars: it-tests.jar has all four modules, and the classifier "embedded" has the broker and the database -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

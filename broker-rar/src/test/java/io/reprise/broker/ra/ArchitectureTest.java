@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.properties.HasOwner;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
@@ -27,6 +28,7 @@ import java.util.concurrent.ThreadPoolExecutor;
  * packages that need it.
  */
 @AnalyzeClasses(packages = "io.reprise.broker.ra", importOptions = DoNotIncludeTests.class)
+@ArchTag("no-linked-rerun")
 class ArchitectureTest {
     @ArchTest
     static final ArchTests usesTheSpi = ArchTests.in(SpiRules.class);

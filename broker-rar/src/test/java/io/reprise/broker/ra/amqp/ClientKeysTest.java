@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Message keys through Jakarta Messaging, inside the broker's JVM and with stock Qpid JMS. */
+@Tag("no-linked-rerun")
 class ClientKeysTest extends AmqpFixture {
     private final Queue keyed = createQueue(
             "keyed", Map.of("accessType", "non-exclusive", "groupOrderEnabled", true, "lastValueKey", "_AMQ_LVQ_NAME"));

@@ -43,12 +43,14 @@ import org.apache.qpid.protonj2.types.transport.Flow;
 import org.apache.qpid.protonj2.types.transport.Open;
 import org.apache.qpid.protonj2.types.transport.Role;
 import org.apache.qpid.protonj2.types.transport.Transfer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requirements of AMQP 1.0 that the protocol engine leaves to the broker. */
+@Tag("no-linked-rerun")
 class ConformanceTest extends AmqpFixture {
     private static final Symbol ANY = Symbol.valueOf("x-opt-any");
     private static final Symbol KEPT = Symbol.valueOf("x-opt-kept");

@@ -39,6 +39,7 @@ import org.apache.qpid.protonj2.types.transport.LinkError;
 import org.apache.qpid.protonj2.types.transport.Open;
 import org.apache.qpid.protonj2.types.transport.Role;
 import org.apache.qpid.protonj2.types.transport.Transfer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Outcomes, flow control and refusals, frame by frame. */
+@Tag("no-linked-rerun")
 class LinkProtocolTest extends AmqpFixture {
     private static final byte[] DURABLE = RawPeer.encode(new Header().setDurable(true), new AmqpValue<>("a"));
 

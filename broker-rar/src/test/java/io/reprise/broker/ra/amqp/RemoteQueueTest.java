@@ -35,11 +35,13 @@ import org.apache.qpid.jms.JmsQueue;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.transport.Attach;
 import org.apache.qpid.protonj2.types.transport.Detach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queues, transactions and replay through stock Qpid JMS. */
+@Tag("no-linked-rerun")
 class RemoteQueueTest extends AmqpFixture {
     @Test
     void keepsOrderBeyondEveryCreditWindow() {

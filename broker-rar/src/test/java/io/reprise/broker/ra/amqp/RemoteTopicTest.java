@@ -14,11 +14,13 @@ import jakarta.jms.TemporaryTopic;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.qpid.jms.JmsTopic;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Subscriptions through stock Qpid JMS. */
+@Tag("no-linked-rerun")
 class RemoteTopicTest extends AmqpFixture {
     private final JmsTopic prices = new JmsTopic("prices/eu");
 

@@ -41,11 +41,13 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The way from a server's configuration to the real engine. */
+@Tag("no-linked-rerun")
 class DeclarationWatchTest {
     private static final String VPN = Broker.DEFAULT_VPN;
     private static final ObjectName COPY = ObjectName.of(ObjectKind.DIVERT, "copy");

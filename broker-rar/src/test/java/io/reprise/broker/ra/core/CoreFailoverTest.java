@@ -27,9 +27,11 @@ import org.apache.activemq.artemis.api.core.TransportConfiguration;
 import org.apache.activemq.artemis.core.client.impl.ClientSessionFactoryInternal;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A client that knows one node of a cluster, with the settings of WildFly's HA profiles. */
+@Tag("no-linked-rerun")
 final class CoreFailoverTest {
     private final InMemoryCluster cluster = InMemoryCluster.start(3);
     private final Map<Integer, WireServer> servers = new HashMap<>();

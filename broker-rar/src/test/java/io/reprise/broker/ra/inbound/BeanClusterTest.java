@@ -34,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A transacted bean on the node that does not own the VPN. */
+@Tag("no-linked-rerun")
 class BeanClusterTest {
     @RegisterExtension
     final TwoNodes nodes = new TwoNodes();

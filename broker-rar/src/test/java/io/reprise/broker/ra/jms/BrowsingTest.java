@@ -16,9 +16,11 @@ import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.NoSuchElementException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a queue browser lists messages without consuming them. */
+@Tag("no-linked-rerun")
 class BrowsingTest extends ClientFixture {
     private static List<String> texts(Enumeration<?> messages) throws JMSException {
         List<String> texts = new ArrayList<>();

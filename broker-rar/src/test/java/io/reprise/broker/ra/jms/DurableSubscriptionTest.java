@@ -16,9 +16,11 @@ import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests durable subscriptions, which are implemented as topic endpoints. */
+@Tag("no-linked-rerun")
 class DurableSubscriptionTest extends ClientFixture {
     private final RepriseTopic quakes = new RepriseTopic("quakes/>");
 

@@ -25,6 +25,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.qpid.jms.JmsConnectionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients in the server and stock Qpid JMS clients, on two nodes. */
+@Tag("no-linked-rerun")
 class JmsClusterTest {
     private static final long WAIT_MILLIS = 30_000;
     private static final RepriseQueue ORDERS = new RepriseQueue("orders");

@@ -30,11 +30,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import javax.transaction.xa.XAResource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Large messages and Artemis's stream properties on a declared queue. */
+@Tag("no-linked-rerun")
 class LargeMessageTest {
     private static final String INPUT = "JMS_AMQ_InputStream";
     private static final String SAVE = "JMS_AMQ_SaveStream";

@@ -16,12 +16,14 @@ import jakarta.jms.TopicSession;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests topic consumers without a durable subscription. They use a temporary topic endpoint, with acknowledgements and
  * redelivery.
  */
+@Tag("no-linked-rerun")
 class NonDurableConsumerTest extends ClientFixture {
     private final RepriseTopic quakes = new RepriseTopic("quakes/>");
     private Session session;

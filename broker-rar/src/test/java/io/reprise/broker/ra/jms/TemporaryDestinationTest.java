@@ -16,11 +16,13 @@ import jakarta.jms.TemporaryTopic;
 import jakarta.jms.TextMessage;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests temporary queues and topics, which belong to one connection and are deleted when it closes [JMS 3.1 §6.2.2].
  */
+@Tag("no-linked-rerun")
 class TemporaryDestinationTest extends ClientFixture {
     private Session session;
 

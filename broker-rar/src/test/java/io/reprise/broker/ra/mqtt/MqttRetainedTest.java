@@ -10,10 +10,12 @@ import io.reprise.broker.model.testing.MqttPeer;
 import io.reprise.broker.model.testing.MqttPeer.Packet;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("no-linked-rerun")
 class MqttRetainedTest extends MqttFixture {
     @Test
     void appliesRetainHandlingAndRetainAsPublished() throws IOException {

@@ -16,12 +16,14 @@ import java.util.HexFormat;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.qpid.jms.JmsConnectionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What bridges and client libraries do beyond the specification, and their exchanges with AMQP clients. */
+@Tag("no-linked-rerun")
 class StockClientTest extends MqttFixture {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})

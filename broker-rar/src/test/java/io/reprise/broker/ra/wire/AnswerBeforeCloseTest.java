@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stock clients on node 1 of two, whose connection the broker ends while an acknowledgement is being stored. */
+@Tag("no-linked-rerun")
 class AnswerBeforeCloseTest {
     private static final Duration WAIT = Duration.ofSeconds(40);
     private static final Executor OWN_THREAD = task -> new Thread(task).start();

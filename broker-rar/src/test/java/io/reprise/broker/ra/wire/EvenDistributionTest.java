@@ -14,12 +14,14 @@ import jakarta.jms.Topic;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Idle remote consumers with the stock clients' large buffers, on the VPN's owner and on another node. */
+@Tag("no-linked-rerun")
 class EvenDistributionTest {
     private static final long WAIT_MILLIS = 30_000;
 

@@ -16,10 +16,12 @@ import jakarta.transaction.TransactionManager;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the XA resource with Narayana, WildFly's transaction manager. */
+@Tag("no-linked-rerun")
 class NarayanaTest {
     private final TransactionManager manager = TestTransactions.manager();
 

@@ -17,6 +17,7 @@ import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The server runs XA recovery through a connection factory, which belongs to one VPN. It must still recover the
  * branches that beans prepared in every VPN.
  */
+@Tag("no-linked-rerun")
 class RecoveryOfAllVpnsTest {
     private static final CommitOutcome DOWN = new CommitOutcome.Rejected(ErrorCode.VPN_DOWN, "down");
 

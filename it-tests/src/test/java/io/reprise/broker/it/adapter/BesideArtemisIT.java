@@ -10,7 +10,7 @@ import io.reprise.broker.it.adapter.probe.LegacyWorker;
 import io.reprise.broker.it.cli.Cli;
 import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.WildFlyServer;
-import io.reprise.broker.it.suite.IndexedEar;
+import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SuiteServer;
 import io.reprise.broker.it.suite.SuiteUsers;
@@ -39,7 +39,7 @@ class BesideArtemisIT {
                 SuiteServer.settings(Path.of("target", "it", "beside-artemis"), TestSchema.create())
                         .withConfiguration(ServerConfiguration.reprise().withArtemis()));
         server.start();
-        SuiteServer.install(server.management(), IndexedEar.file());
+        SuiteServer.install(server.management(), BrokerEar.file());
         application = new ProbeApplication(server::management, server.httpUri(), "legacy")
                 .deploy(ArtemisApplication.class, LegacyWorker.class, LegacyReader.class, LegacyInvalid.class);
         server.stop();

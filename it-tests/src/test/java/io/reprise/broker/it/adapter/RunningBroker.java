@@ -1,7 +1,7 @@
 package io.reprise.broker.it.adapter;
 
 import io.reprise.broker.it.server.WildFlyServer;
-import io.reprise.broker.it.suite.IndexedEar;
+import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SuiteServer;
 import io.reprise.broker.it.suite.SuiteUsers;
@@ -17,7 +17,7 @@ record RunningBroker(TestSchema database, WildFlyServer server, RepriseClient cl
         TestSchema database = TestSchema.create();
         WildFlyServer server = WildFlyServer.create(SuiteServer.settings(Path.of("target", "it", folder), database));
         server.start();
-        SuiteServer.install(server.management(), IndexedEar.file());
+        SuiteServer.install(server.management(), BrokerEar.file());
         RepriseClient client =
                 new RepriseClient(server.httpUri(), SuiteUsers.SUITE.name(), SuiteUsers.SUITE.password());
         client.awaitReady(Duration.ofMinutes(2));

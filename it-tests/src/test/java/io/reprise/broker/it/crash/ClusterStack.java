@@ -12,7 +12,7 @@ import io.reprise.broker.it.server.ClusterNode;
 import io.reprise.broker.it.server.ServerSettings;
 import io.reprise.broker.it.server.WildFlyCluster;
 import io.reprise.broker.it.server.WildFlyServer;
-import io.reprise.broker.it.suite.IndexedEar;
+import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.it.wire.Listeners;
@@ -99,7 +99,7 @@ final class ClusterStack implements AutoCloseable {
         replayed = replayedMessages;
         CrashStack.createEffectTable(effects);
         Campaign.log("starting the nodes");
-        cluster.start(IndexedEar.file());
+        cluster.start(BrokerEar.file());
         ClusterNode owner = owner();
         RepriseClient client = owner.client();
         // The quota holds 100 of the messages, so the replay has to wait for the beans.

@@ -12,7 +12,7 @@ import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.ServerSettings;
 import io.reprise.broker.it.server.WildFlyServer;
-import io.reprise.broker.it.suite.IndexedEar;
+import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,7 +97,7 @@ final class CrashStack implements AutoCloseable {
         try {
             createEffectTable(stack.effects);
             server.start();
-            server.management().deploy(IndexedEar.file());
+            server.management().deploy(BrokerEar.file());
             stack.client().awaitReady(TIMEOUT);
             server.management().deploy(LoadArchive.create());
             stack.awaitConsumers();

@@ -7,7 +7,7 @@ import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.process.JavaProcess;
 import io.reprise.broker.it.server.ServerSettings;
 import io.reprise.broker.it.server.WildFlyServer;
-import io.reprise.broker.it.suite.IndexedEar;
+import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SuiteUsers;
 import java.io.IOException;
@@ -71,7 +71,7 @@ class DatabaseOutageIT {
                 .withProperty("reprise.engine.publishTimeout", "15000")
                 .withUser(SuiteUsers.SUITE));
         server.start();
-        server.management().deploy(IndexedEar.file());
+        server.management().deploy(BrokerEar.file());
         client = new RepriseClient(server.httpUri(), SuiteUsers.SUITE.name(), SuiteUsers.SUITE.password());
         client.awaitReady(Duration.ofMinutes(2));
         List.of("second", "third").forEach(client::createVpn);

@@ -12,7 +12,7 @@ import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.server.WildFlyServer;
-import io.reprise.broker.it.suite.IndexedEar;
+import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SuiteServer;
 import io.reprise.broker.it.suite.SuiteUsers;
@@ -74,7 +74,7 @@ class ErasureKillIT {
         api = Api.at(server.httpUri(), admin);
         clients = new Clients(broker, api);
         cli.with("REPRISE_URL", server.httpUri() + "/reprise");
-        server.management().deploy(IndexedEar.file());
+        server.management().deploy(BrokerEar.file());
         broker.awaitReady(WAIT);
         broker.changeVpn(Map.of("maxMsgHistoryUsage", 10, "cacheExpireTime", 3_600));
         cli.run("log create").ok();

@@ -11,7 +11,6 @@ import io.reprise.broker.it.fixture.DedicatedServer;
 import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.suite.BrokerEar;
-import io.reprise.broker.it.suite.IndexedEar;
 import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.model.error.ErrorCode;
 import jakarta.json.JsonObject;
@@ -203,7 +202,7 @@ class OutageErrorsIT {
             publishers.assertUnavailable();
             assertThat(api().atServerRoot().get("reprise-other").status()).isEqualTo(404);
             health.assertAbsent();
-            management.deploy(IndexedEar.file());
+            management.deploy(BrokerEar.file());
             publishers.awaitService();
         }
     }

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.reprise.broker.it.fixture.DeliveryPoints;
 import io.reprise.broker.it.process.TcpSwitch;
 import io.reprise.broker.it.server.WildFlyServer;
-import io.reprise.broker.it.suite.IndexedEar;
+import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SuiteServer;
 import io.reprise.broker.it.suite.TestSchema;
@@ -65,7 +65,7 @@ class SlowReadersIT {
                 .withProperty("reprise.wire.idleTimeout", "600000")
                 .withJavaOptions("-Xmx320m", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1"));
         server.start();
-        SuiteServer.install(server.management(), IndexedEar.file());
+        SuiteServer.install(server.management(), BrokerEar.file());
         broker = new RepriseClient(server.httpUri(), SUITE.name(), SUITE.password());
         broker.awaitReady(TIMEOUT);
         broker.createVpn("other");

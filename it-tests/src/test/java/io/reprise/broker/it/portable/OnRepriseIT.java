@@ -7,7 +7,7 @@ import io.reprise.broker.it.manual.ClientExample;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.setup.Installation;
 import io.reprise.broker.it.setup.ShippedServer;
-import io.reprise.broker.it.suite.IndexedEar;
+import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.wire.Listeners;
 import java.io.IOException;
@@ -74,7 +74,7 @@ class OnRepriseIT extends PortableApplications implements DeclarationCases, Logi
             add.get("value").set(value);
             management.call(add);
         });
-        management.deploy(IndexedEar.file());
+        management.deploy(BrokerEar.file());
     }
 
     @Override
@@ -103,7 +103,7 @@ class OnRepriseIT extends PortableApplications implements DeclarationCases, Logi
     @Test
     void applicationsSurviveABrokerUpgrade() throws Exception {
         try (ServerManagement management = ShippedServer.management()) {
-            management.deploy(IndexedEar.file());
+            management.deploy(BrokerEar.file());
         }
 
         assertAllApplicationsWork();

@@ -40,7 +40,6 @@ final class LocalRepository implements AutoCloseable {
         install("reprise-embedded", "it-tests/embedded", ".jar");
         install("reprise-test", "it-tests/kit", ".jar");
         install("reprise-launcher", "it-tests/launcher", ".jar");
-        install("reprise-maven-plugin", "it-tests/maven-plugin", ".jar");
         install("it-tests", "it-tests", ".jar", "-embedded.jar");
     }
 

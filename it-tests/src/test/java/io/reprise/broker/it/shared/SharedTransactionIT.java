@@ -15,7 +15,6 @@ import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.ServerSettings;
 import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.BrokerEar;
-import io.reprise.broker.it.suite.IndexedEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.TestSchema;
 import java.io.IOException;
@@ -142,7 +141,7 @@ class SharedTransactionIT {
                         .withUser(ADMIN),
                 AGROAL);
         server.start();
-        server.management().deploy(IndexedEar.file());
+        server.management().deploy(BrokerEar.file());
         client().awaitReady(TIMEOUT);
         grantWhatTheAlarmAsksFor();
         client().createQueue(Shop.OUT, Map.of());

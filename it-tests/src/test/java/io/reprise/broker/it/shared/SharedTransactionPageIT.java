@@ -13,7 +13,7 @@ import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.ServerSettings;
 import io.reprise.broker.it.server.WildFlyServer;
-import io.reprise.broker.it.suite.IndexedEar;
+import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.TestSchema;
 import java.io.IOException;
@@ -95,7 +95,7 @@ class SharedTransactionPageIT {
                 "GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, INDEX, ALTER, DROP ON reprise.* TO broker IDENTIFIED BY '"
                         + PASSWORD + "'");
         server.start();
-        server.management().deploy(IndexedEar.file());
+        server.management().deploy(BrokerEar.file());
         RepriseClient broker = new RepriseClient(server.httpUri(), ADMIN.name(), ADMIN.password());
         broker.awaitReady(LIMIT);
         broker.createQueue("orders", Map.of());

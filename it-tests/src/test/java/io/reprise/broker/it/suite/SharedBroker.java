@@ -56,7 +56,7 @@ public class SharedBroker implements ServerSetupTask {
 
     /** Replaces the EAR while applications are running. */
     public static void redeploy() {
-        management().deploy(IndexedEar.file());
+        management().deploy(BrokerEar.file());
         client().awaitReady(READY_TIMEOUT);
     }
 

@@ -8,7 +8,7 @@ import io.reprise.broker.it.process.JavaProcess;
 import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.server.ServerSettings;
 import io.reprise.broker.it.server.WildFlyServer;
-import io.reprise.broker.it.suite.IndexedEar;
+import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.TestSchema;
 import io.reprise.broker.it.trace.Collector.Span;
@@ -56,7 +56,7 @@ class TracingIT {
         addSubsystem();
         server.stop();
         server.start();
-        server.management().deploy(IndexedEar.file());
+        server.management().deploy(BrokerEar.file());
         broker = new RepriseClient(server.httpUri(), ADMIN.name(), ADMIN.password());
         api = Api.at(server.httpUri(), ADMIN);
         broker.awaitReady(WAIT);

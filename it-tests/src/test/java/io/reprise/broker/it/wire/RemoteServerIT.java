@@ -8,7 +8,7 @@ import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.ServerSettings;
 import io.reprise.broker.it.server.WildFlyServer;
-import io.reprise.broker.it.suite.IndexedEar;
+import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.it.suite.TestSchema;
@@ -104,7 +104,7 @@ class RemoteServerIT {
 
     private static RepriseClient start(WildFlyServer broker, WildFlyServer shop) {
         broker.start();
-        broker.management().deploy(IndexedEar.file());
+        broker.management().deploy(BrokerEar.file());
         RepriseClient client = new RepriseClient(broker.httpUri(), ADMIN.name(), ADMIN.password());
         client.awaitReady(WAIT);
         client.awaitListener("core", WAIT);

@@ -34,10 +34,12 @@ import java.util.stream.Stream;
 import org.apache.activemq.artemis.core.message.impl.CoreMessage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("no-linked-rerun")
 class DrainTest {
     private static final String ORDERS = "jms.queue.orders";
     private static final String DLQ = "jms.queue.DLQ";

@@ -21,12 +21,14 @@ import java.time.Instant;
 import java.util.Objects;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests consumers that request a replay through options in the destination name. */
+@Tag("no-linked-rerun")
 public class DestinationOptionsTest extends ClientFixture {
     private static final ReplicationGroupMsgId ID = new ReplicationGroupMsgId(7, 42);
     private Session session;

@@ -12,11 +12,13 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the acknowledge modes: when a message is consumed, and with which delivery count it returns. */
+@Tag("no-linked-rerun")
 public class AcknowledgingTest extends ClientFixture {
     @Test
     void autoAcknowledgesEachMessageWhenItIsReceived() throws JMSException {

@@ -12,9 +12,11 @@ import jakarta.jms.Session;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Message listeners in a plain JVM. */
+@Tag("no-linked-rerun")
 public class ListenerTest extends ClientFixture {
     private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
 

@@ -15,9 +15,11 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests when a receive blocks and which events end it. */
+@Tag("no-linked-rerun")
 public class ReceivingTest extends ClientFixture {
     private final BlockingQueue<String> results = new LinkedBlockingQueue<>();
 

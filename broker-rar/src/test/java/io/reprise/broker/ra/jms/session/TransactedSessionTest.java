@@ -18,9 +18,11 @@ import jakarta.jms.Session;
 import jakarta.jms.TransactionRolledBackException;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a session's local transaction. */
+@Tag("no-linked-rerun")
 public class TransactedSessionTest extends ClientFixture {
     private Session session;
     private MessageConsumer consumer;
