@@ -26,7 +26,7 @@ final class CommandNames {
         CommandNames names = new CommandNames();
         try (var loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader())) {
             names.command("command reprise", get(parser(loader), "getCommandSpec"));
-            Class<?> exitCodes = loader.loadClass(PACKAGE + "ExitCode");
+            Class<?> exitCodes = load(loader, "terminal", "ExitCode");
             Method value = exitCodes.getDeclaredMethod("value");
             value.setAccessible(true);
             for (Object code : exitCodes.getEnumConstants()) {
@@ -37,12 +37,21 @@ final class CommandNames {
     }
 
     private static Object parser(ClassLoader loader) throws ReflectiveOperationException {
-        Class<?> session = loader.loadClass(PACKAGE + "Session");
-        Constructor<?> newSession = session.getDeclaredConstructor(Map.class, loader.loadClass(PACKAGE + "Terminal"));
+        Class<?> session = load(loader, "connection", "Session");
+        Constructor<?> newSession = session.getDeclaredConstructor(Map.class, load(loader, "terminal", "Terminal"));
         Method commands = loader.loadClass(PACKAGE + "Reprise").getDeclaredMethod("commands", session);
         newSession.setAccessible(true);
         commands.setAccessible(true);
         return commands.invoke(null, newSession.newInstance(Map.of(), null));
+    }
+
+    /** Up to release 1.0.0, these classes were in the main class's package. */
+    private static Class<?> load(ClassLoader loader, String subpackage, String name) throws ClassNotFoundException {
+        try {
+            return loader.loadClass(PACKAGE + subpackage + "." + name);
+        } catch (ClassNotFoundException e) {
+            return loader.loadClass(PACKAGE + name);
+        }
     }
 
     private void command(String command, Object spec) throws ReflectiveOperationException {

@@ -9,8 +9,8 @@ import java.util.List;
  * @param names a {@code *} stands for any text
  * @param command what to run instead; empty if Reprise has no such operation
  */
-public record ArtemisOperation(String resource, List<String> names, String command) {
-    public static final List<ArtemisOperation> ALL = List.of(
+record ArtemisOperation(String resource, List<String> names, String command) {
+    static final List<ArtemisOperation> ALL = List.of(
             queue("count-messages *-count messages-added", "reprise queue show QUEUE"),
             queue("list-consumers* list-message-counter*", "reprise queue show QUEUE"),
             queue("list-messages* list-scheduled-* list-delivering-*", "reprise queue browse QUEUE"),

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Predicts what a move to replace mode does, with the {@link ConfigurationMapping} that the broker applies at run time. */
-public final class MigrationCheck {
+final class MigrationCheck {
     private static final String DEAD = EndpointName.DEAD_MESSAGE_QUEUE.text();
 
     /** The settings that are listed even if the configuration does not give them. */
@@ -27,14 +27,14 @@ public final class MigrationCheck {
     private final Report report = new Report();
 
     /** @param properties the system properties that the server is started with */
-    public MigrationCheck(
+    MigrationCheck(
             Path configurationFile, Map<String, String> properties, Function<String, Optional<String>> environment) {
         this.configurationFile = configurationFile;
         this.expressions = new Expressions(properties, environment);
     }
 
     /** Runs the check, once. Throws {@link UnreadableInputException}. */
-    public Report run(byte[] configuration, List<Path> applications) {
+    Report run(byte[] configuration, List<Path> applications) {
         Xml root = ServerFile.parse(configurationFile.toString(), configuration, expressions);
         SecurityChecks security = SecurityChecks.beside(configurationFile, report);
         boolean installable = new VersionCheck(root, report).run();

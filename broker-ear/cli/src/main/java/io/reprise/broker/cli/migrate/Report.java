@@ -8,30 +8,30 @@ import java.util.List;
 import java.util.Set;
 
 /** The result of a check. The move is safe if there are no problems. Filled by one thread. */
-public final class Report {
+final class Report {
     private final List<Destination> destinations = new ArrayList<>();
     private final Set<Item> problems = new LinkedHashSet<>();
     private final Set<Item> notes = new LinkedHashSet<>();
 
     /** @param kind {@code queue} or {@code topic}; a topic's settings are those of its subscriptions */
-    public record Destination(String kind, String name, String file, List<Setting> settings) {}
+    record Destination(String kind, String name, String file, List<Setting> settings) {}
 
-    public record Setting(String name, Object value, String source) {}
+    record Setting(String name, Object value, String source) {}
 
     /** @param addresses the destinations concerned; empty if they are not known or it concerns all */
-    public record Item(String file, Finding finding, Set<String> addresses) {}
+    record Item(String file, Finding finding, Set<String> addresses) {}
 
-    public List<Destination> destinations() {
+    List<Destination> destinations() {
         return Collections.unmodifiableList(destinations);
     }
 
     /** Returns what changes an application's behaviour. */
-    public List<Item> problems() {
+    List<Item> problems() {
         return List.copyOf(problems);
     }
 
     /** Returns what the operator should know, but need not change. */
-    public List<Item> notes() {
+    List<Item> notes() {
         return List.copyOf(notes);
     }
 

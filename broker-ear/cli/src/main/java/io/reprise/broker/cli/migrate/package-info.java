@@ -1,4 +1,4 @@
-/** The offline check of a WildFly configuration and its applications before a move from Artemis. */
+/** The move from Artemis: the offline check of a WildFly configuration and its applications, and the drain. */
 @NullMarked
 package io.reprise.broker.cli.migrate;
 

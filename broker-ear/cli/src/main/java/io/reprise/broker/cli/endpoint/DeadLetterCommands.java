@@ -1,0 +1,186 @@
+package io.reprise.broker.cli.endpoint;
+
+import io.reprise.broker.cli.connection.Semp;
+import io.reprise.broker.cli.connection.Session;
+import io.reprise.broker.cli.terminal.CommandFailure;
+import io.reprise.broker.cli.terminal.ExitCode;
+import io.reprise.broker.cli.terminal.Fields;
+import io.reprise.broker.cli.terminal.SuggestedCommand;
+import io.reprise.broker.cli.terminal.Table;
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "dead", description = "See why messages failed, and retry them.")
+public record DeadLetterCommands(Session session) {
+    public static final String DEFAULT_QUEUE = "#DEAD_MSG_QUEUE";
+
+    /** Selects the dead message queue, and optionally the messages from one source. */
+    static final class Source {
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "QUEUE",
+                description = "The queue or topic endpoint on which the messages failed. Default: any.")
+        private @Nullable String queue;
+
+        @Option(
+                names = "--dead-queue",
+                paramLabel = "NAME",
+                description = "Default: the dead message queue of QUEUE, or " + DEFAULT_QUEUE + ".")
+        private @Nullable String deadQueue;
+
+        Optional<String> origin() {
+            return Optional.ofNullable(queue).filter(name -> !name.equals(DEFAULT_QUEUE));
+        }
+
+        @Nullable
+        String where() {
+            return origin().map(DeadLetterCommands::failedOn).orElse(null);
+        }
+
+        String deadQueue(Semp semp) {
+            return deadQueue != null ? deadQueue : DeadLetterCommands.deadQueue(semp, queue);
+        }
+    }
+
+    /** Returns the dead message queue of the queue with this name, or else of the topic endpoint. Without a name, returns the default one. */
+    public static String deadQueue(Semp semp, @Nullable String name) {
+        if (name == null || name.equals(DEFAULT_QUEUE)) {
+            return DEFAULT_QUEUE;
+        }
+        try {
+            return deadQueueOf(semp, Endpoint.queue(name));
+        } catch (CommandFailure noQueue) {
+            if (noQueue.exitCode() != ExitCode.NOT_FOUND) {
+                throw noQueue;
+            }
+            return deadQueueOfTopicEndpoint(semp, name, noQueue);
+        }
+    }
+
+    private static String deadQueueOfTopicEndpoint(Semp semp, String name, CommandFailure ifMissing) {
+        try {
+            return deadQueueOf(semp, new Endpoint(Endpoint.Kind.TOPIC_ENDPOINT, name));
+        } catch (CommandFailure failure) {
+            throw failure.exitCode() == ExitCode.NOT_FOUND ? ifMissing : failure;
+        }
+    }
+
+    /** Returns advice if the endpoint's dead message queue holds messages from it. */
+    public static Optional<String> retryAdvice(Session session, Endpoint endpoint) {
+        Semp semp = session.semp();
+        String deadQueue = deadQueueOf(semp, endpoint);
+        if (semp.list(Semp.queue(deadQueue) + "/msgs", failedOn(endpoint.name()), 1)
+                .isEmpty()) {
+            return Optional.empty();
+        }
+        SuggestedCommand retry = session.suggest("dead retry");
+        // A queue hides a topic endpoint of the same name.
+        if (endpoint.kind() == Endpoint.Kind.TOPIC_ENDPOINT && !deadQueue.equals(deadQueue(semp, endpoint.name()))) {
+            retry = retry.with("--dead-queue", deadQueue);
+        }
+        return Optional.of(deadQueue + " holds messages from " + endpoint.name() + ". To retry them, run: "
+                + retry.on(endpoint.name()));
+    }
+
+    private static String failedOn(String endpointName) {
+        return Semp.equalTo("deathEndpointName", endpointName);
+    }
+
+    private static String deadQueueOf(Semp semp, Endpoint endpoint) {
+        String name = Fields.text(semp.monitor(endpoint.path()), "deadMsgQueue");
+        return name.isEmpty() ? DEFAULT_QUEUE : name;
+    }
+
+    @Command(description = "List dead messages with the reason and the last exception.")
+    void list(@Mixin Source source, @Mixin MessageList messages) {
+        session.print(
+                messages.read(session, Endpoint.queue(source.deadQueue(session.semp())), source.where()),
+                new Table()
+                        .column("ID", "msgId")
+                        .time("FAILED", "deathTime")
+                        .column("SOURCE", "deathEndpointName")
+                        .column("REASON", "deathReason")
+                        .column("DELIVERIES", "deathCount")
+                        .column(
+                                "TWIN OF",
+                                row -> Fields.number(row, "twinMsgId") == 0 ? "" : Fields.text(row, "twinMsgId"))
+                        .column("EXCEPTION", "cause"));
+    }
+
+    @Command(description = "Group dead messages by cause, largest group first.")
+    void causes(@Mixin Source source) {
+        session.print(
+                groups(source),
+                new Table()
+                        .column("CAUSE ID", "groupId")
+                        .column("MESSAGES", "msgCount")
+                        .column("SOURCE", "deathEndpointName")
+                        .column("REASON", "deathReason")
+                        .time("LAST", "lastDeathTime")
+                        .column(
+                                "CAUSE",
+                                group -> Fields.text(group, "groupId").isEmpty()
+                                        ? "(not grouped)"
+                                        : Fields.text(group, "cause")));
+    }
+
+    private List<JsonObject> groups(Source source) {
+        Semp semp = session.semp();
+        return semp.list(Semp.queue(source.deadQueue(semp)) + "/deadLetterGroups", source.where(), Long.MAX_VALUE);
+    }
+
+    @Command(description = "Return dead messages to their source queues. Exits with 1 if some could not be returned.")
+    void retry(
+            @Mixin Source source,
+            @Option(names = "--id", paramLabel = "ID", description = "Retry only this message.") @Nullable Long id,
+            @Option(names = "--cause", paramLabel = "CAUSE_ID", description = "Retry only this group of 'dead causes'.")
+                    @Nullable
+                    String cause) {
+        if (id != null && cause != null) {
+            throw ExitCode.USAGE.failure("Give either --id or --cause.");
+        }
+        String deadQueue = source.deadQueue(session.semp());
+        if (id != null) {
+            retryOne(source, Semp.queue(deadQueue) + "/msgs/" + id);
+            return;
+        }
+        String selector = source.origin()
+                .map(name -> "JMS_Reprise_DeathQueue = '" + name.replace("'", "''") + "'")
+                .orElse(null);
+        JsonObject result = BulkAction.run(
+                session,
+                Endpoint.queue(deadQueue),
+                "retryMsgs",
+                cause == null ? BulkAction.selecting(selector) : group(source, cause));
+        session.print(result, "Retried " + Fields.messages(result, "retriedMsgCount") + ".");
+        if (Fields.number(result, "stayedMsgCount") > 0) {
+            throw ExitCode.FAILED.failure(Fields.messages(result, "stayedMsgCount") + " could not be retried: "
+                    + Fields.text(result, "stayed"));
+        }
+    }
+
+    private Map<String, String> group(Source source, String id) {
+        if (groups(source).stream()
+                .noneMatch(group -> Fields.text(group, "groupId").equalsIgnoreCase(id))) {
+            throw ExitCode.NOT_FOUND.failure(
+                    "No dead messages have the cause '" + id + "'. See " + session.mention("dead causes") + ".");
+        }
+        return Map.of("groupId", id);
+    }
+
+    private void retryOne(Source source, String message) {
+        String origin = Fields.text(session.semp().monitor(message), "deathEndpointName");
+        if (!source.origin().orElse(origin).equals(origin)) {
+            throw ExitCode.FAILED.failure("The message came from another endpoint: '" + origin + "'.");
+        }
+        session.semp().action(message + "/retry", Map.of());
+        session.print(Fields.object(Map.of("retriedMsgCount", 1, "stayedMsgCount", 0)), "Retried 1 message.");
+    }
+}

@@ -1,0 +1,66 @@
+package io.reprise.broker.cli.endpoint;
+
+import io.reprise.broker.cli.connection.BrokerHttp;
+import io.reprise.broker.cli.connection.Session;
+import io.reprise.broker.cli.terminal.CommandFailure;
+import io.reprise.broker.cli.terminal.ExitCode;
+import io.reprise.broker.cli.terminal.Fields;
+import io.reprise.broker.cli.terminal.Table;
+import jakarta.json.JsonObject;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What the commands for queues and for topic endpoints have in common. */
+record EndpointActions(Session session, Endpoint endpoint) {
+
+    void delete() {
+        JsonObject state = session.semp().monitor(endpoint.path());
+        long hidden = Fields.number(state, "replayHeldBackMsgCount") + Fields.number(state, "replaySetAsideMsgCount");
+        session.confirm("This deletes " + endpoint.describe() + " and its " + Fields.messages(state, "spooledMsgCount")
+                + (hidden == 0 ? "." : ", and " + hidden + " more behind its replay."));
+        session.semp().delete(endpoint.path());
+        session.print(endpoint.label(Fields.object(Map.of("deleted", true))), "Deleted " + endpoint.describe() + ".");
+    }
+
+    void browse(MessageList messages) {
+        session.print(
+                messages.read(session, endpoint, null),
+                new Table()
+                        .column("ID", "msgId")
+                        .time("RECEIVED", "spooledTime")
+                        .column("TOPIC", "topic")
+                        .column("STATE", "state")
+                        .column("DELIVERIES", "deliveryCount")
+                        .column("PAYLOAD", MessageList::preview));
+    }
+
+    /** Deletes all messages if {@code selector} is null. */
+    void purge(@Nullable String selector) {
+        if (selector != null && selector.isBlank()) {
+            throw ExitCode.USAGE.failure("The selector is empty. Omit it to delete all messages.");
+        }
+        JsonObject state = session.semp().monitor(endpoint.path());
+        session.confirm(() -> "This deletes " + (selector == null ? "" : countMatches(selector) + " of ")
+                + Fields.messages(state, "spooledMsgCount") + " from " + endpoint.describe() + ".");
+        JsonObject result = BulkAction.run(session, endpoint, "deleteMsgs", BulkAction.selecting(selector));
+        session.print(result, "Deleted " + Fields.messages(result, "deletedMsgCount") + ".");
+        if (Fields.number(result, "pendingMsgCount") > 0) {
+            session.terminal()
+                    .note(Fields.messages(result, "pendingMsgCount") + " will follow when the running attempt ends.");
+        }
+    }
+
+    /** A user who may delete messages but not read them cannot search either. */
+    private String countMatches(String selector) {
+        try {
+            return Long.toString(session.semp()
+                    .count(endpoint.path() + "/msgs?select=msgId&selector=" + BrokerHttp.encode(selector)));
+        } catch (CommandFailure failure) {
+            if (failure.exitCode() != ExitCode.DENIED) {
+                throw failure;
+            }
+            session.terminal().note("The matches cannot be counted: " + failure.getMessage());
+            return "an unknown number";
+        }
+    }
+}

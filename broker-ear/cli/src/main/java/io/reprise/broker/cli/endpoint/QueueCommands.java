@@ -1,0 +1,241 @@
+package io.reprise.broker.cli.endpoint;
+
+import io.reprise.broker.cli.argument.Durations;
+import io.reprise.broker.cli.client.BeanCommands;
+import io.reprise.broker.cli.connection.BrokerHttp;
+import io.reprise.broker.cli.connection.Semp;
+import io.reprise.broker.cli.connection.Session;
+import io.reprise.broker.cli.definition.Losses;
+import io.reprise.broker.cli.terminal.ExitCode;
+import io.reprise.broker.cli.terminal.Fields;
+import io.reprise.broker.cli.terminal.Table;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.settings.Attribute;
+import jakarta.json.JsonObject;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+
+@Command(name = "queue", description = "List, inspect, create, change and delete queues.")
+public record QueueCommands(Session session) {
+
+    @Command(description = "List the queues, largest backlog first.")
+    void list(
+            @Option(
+                            names = "--where",
+                            paramLabel = "CONDITION",
+                            description = "A filter, such as 'queueName==orders*'.")
+                    @Nullable
+                    String where) {
+        List<JsonObject> queues = session.semp().list("/queues", where, Long.MAX_VALUE);
+        queues.sort(Comparator.comparingLong(queue -> -Fields.number(queue, "spooledMsgCount")));
+        session.print(
+                queues,
+                new Table()
+                        .column("QUEUE", "queueName")
+                        .column("MESSAGES", "spooledMsgCount")
+                        .column("IN FLIGHT", "inFlightMsgCount")
+                        .column("CONSUMERS", "bindCount")
+                        .column("REDELIVERED", "redeliveredMsgs")
+                        .column("CONDITION", "condition")
+                        .column("NOTE", "conditionReason"));
+    }
+
+    private static String quota(JsonObject queue) {
+        long bytes = Fields.number(queue, "quotaBytes");
+        if (bytes == 0) {
+            return "the newest message";
+        }
+        return bytes % 1_000_000 == 0 ? bytes / 1_000_000 + " MB" : bytes + " bytes";
+    }
+
+    private static String deliveryLimit(JsonObject queue) {
+        long limit = Fields.number(queue, "effectiveMaxRedelivery");
+        String source = Fields.text(queue, "effectiveMaxRedeliverySource");
+        return (limit == 0 ? "none" : Long.toString(limit))
+                + (source.startsWith("consumer") ? ", set by " + source : "");
+    }
+
+    @Command(description = "Show a queue with its subscriptions and consumers. --json has every attribute.")
+    void show(@Parameters(paramLabel = "QUEUE") String name) {
+        JsonObject queue = session.semp().monitor(Semp.queue(name));
+        List<JsonObject> subscriptions = session.semp().list(Semp.queue(name) + "/subscriptions");
+        List<JsonObject> flows = session.semp().list(Semp.queue(name) + "/txFlows");
+        session.print(Fields.with(Fields.with(queue, "subscriptions", subscriptions), "txFlows", flows), () -> {
+            new Table()
+                    .column("Queue", "queueName")
+                    .column("Messages", "spooledMsgCount")
+                    .column("In flight", "inFlightMsgCount")
+                    .column("Delayed", "delayedMsgCount")
+                    .column("Bytes", "spooledBytes")
+                    .column("Quota", QueueCommands::quota)
+                    .column("Quota used (%)", "quotaUsedPercent")
+                    .column("Access type", "accessType")
+                    .column("Permission", "permission")
+                    .column("Delivery limit", QueueCommands::deliveryLimit)
+                    .column("Dead message queue", "deadMsgQueue")
+                    .column("Replay", "replayState")
+                    .column("Published", "acceptedMsgs")
+                    .column("Acknowledged", "acknowledgedMsgs")
+                    .column("Redelivered", "redeliveredMsgs")
+                    .column("Dead-lettered", "deadLetteredMsgs")
+                    .column("Condition", "condition")
+                    .column("Note", "conditionReason")
+                    .describe(queue, session.terminal());
+            new Table().column("SUBSCRIPTION", "subscriptionTopic").append(subscriptions, session.terminal());
+            subscriptions.stream()
+                    .map(row -> Fields.text(row, "warning"))
+                    .filter(text -> !text.isEmpty())
+                    .forEach(text -> session.terminal().note("Warning: " + text));
+            new Table()
+                    .column("CONSUMER", "clientName")
+                    .column("STATE", "activityState")
+                    .column("UNACKNOWLEDGED", "unackedMsgCount")
+                    .column("SELECTOR", "selector")
+                    .append(flows, session.terminal());
+            if (List.of("stuck", "refusing-sends").contains(Fields.text(queue, "condition"))) {
+                showRunning(name);
+            }
+        });
+    }
+
+    private void showRunning(String queue) {
+        String where = "endpointType==queue,runningSeconds>0," + Semp.equalTo("endpointName", queue);
+        BeanCommands.runningTable()
+                .append(session.semp().list("/runningDeliveries", where, Long.MAX_VALUE), session.terminal());
+    }
+
+    @Command(description = "Create a queue that accepts and delivers messages.")
+    void create(
+            @Parameters(paramLabel = "QUEUE") String name,
+            @Option(
+                            names = "--set",
+                            paramLabel = "NAME=VALUE",
+                            description = "A queue attribute, such as maxRedelivery=5 or permission=consume.")
+                    @Nullable
+                    Map<String, String> settings) {
+        Map<String, Object> attributes = new HashMap<>(Map.of("ingressEnabled", true, "egressEnabled", true));
+        attributes.putAll(attributes(name, settings == null ? Map.of() : settings));
+        Losses.review(session, "queues", attributes, true);
+        session.print(session.semp().create("/queues", attributes), "Created queue " + name + ".");
+    }
+
+    @Command(description = "Change some of a queue's settings. The others stay as they are.")
+    void update(
+            @Parameters(paramLabel = "QUEUE") String name,
+            @Option(
+                            names = "--set",
+                            required = true,
+                            paramLabel = "NAME=VALUE",
+                            description = "A queue attribute, such as maxRedelivery=5 or egressEnabled=false.")
+                    Map<String, String> settings) {
+        Map<String, Object> attributes = attributes(name, settings);
+        JsonObject before = session.semp().config(Semp.queue(name));
+        Losses.review(session, "queues", attributes, false);
+        JsonObject after = session.semp().change(Semp.queue(name), attributes);
+        // One setting can replace another, as a quota in MB does an exact one. Aliases would repeat a change.
+        String changes = after.keySet().stream()
+                .filter(key -> settings.containsKey(key) || declared(key).isPresent())
+                .filter(key -> !Fields.text(before, key).equals(Fields.text(after, key)))
+                .map(key -> key + ": " + Fields.text(before, key) + " -> " + Fields.text(after, key))
+                .collect(Collectors.joining(", "));
+        session.print(
+                after,
+                changes.isEmpty()
+                        ? "Queue " + name + " already has these settings."
+                        : "Changed queue " + name + ". " + changes);
+    }
+
+    private static Map<String, Object> attributes(String queue, Map<String, String> settings) {
+        Map<String, Object> attributes = new HashMap<>();
+        settings.forEach((attribute, value) -> attributes.put(attribute, typed(attribute, value)));
+        if (attributes.put("queueName", queue) != null) {
+            throw ExitCode.USAGE.failure("The queue's name is the argument QUEUE and cannot be given with --set.");
+        }
+        return attributes;
+    }
+
+    private static Optional<Attribute<?>> declared(String name) {
+        return EndpointAttributes.ALL.stream()
+                .<Attribute<?>>flatMap(each -> Stream.ofNullable(each.on(EndpointKind.QUEUE)))
+                .filter(attribute -> attribute.name().equals(name))
+                .findFirst();
+    }
+
+    private static Object typed(String attribute, String value) {
+        // A name or a selector may look like a number or a flag.
+        if (declared(attribute).filter(known -> known.read(value) != null).isPresent()) {
+            return value;
+        }
+        if (declared(attribute).filter(known -> known.unit().equals("s")).isPresent()
+                && value.matches("\\d.*[A-Za-z]|P.+")) {
+            try {
+                return Durations.seconds(value);
+            } catch (TypeConversionException invalid) {
+                throw ExitCode.USAGE.failure(attribute + ": " + invalid.getMessage());
+            }
+        }
+        if (value.matches("(?i)true|false")) {
+            return Boolean.valueOf(value);
+        }
+        return value.matches("-?\\d{1,18}") ? Long.valueOf(value) : value;
+    }
+
+    @Command(description = "Delete a queue and its messages.")
+    void delete(@Parameters(paramLabel = "QUEUE") String name) {
+        actions(name).delete();
+    }
+
+    @Command(description = "Subscribe a queue to topics. Quote filters that contain > or *.")
+    void subscribe(
+            @Parameters(index = "0", paramLabel = "QUEUE") String name,
+            @Parameters(index = "1..*", arity = "1..*", paramLabel = "FILTER") List<String> filters) {
+        for (String filter : filters) {
+            session.warn(session.semp().put(subscription(name, filter)));
+            session.print(
+                    Fields.object(Map.of("queueName", name, "subscriptionTopic", filter)),
+                    "Subscribed " + name + " to " + filter);
+        }
+    }
+
+    @Command(description = "Remove a subscription. The queue keeps its messages.")
+    void unsubscribe(@Parameters(paramLabel = "QUEUE") String name, @Parameters(paramLabel = "FILTER") String filter) {
+        session.semp().delete(subscription(name, filter));
+        session.print(
+                Fields.object(Map.of("queueName", name, "subscriptionTopic", filter)),
+                "Unsubscribed " + name + " from " + filter);
+    }
+
+    private static String subscription(String queue, String filter) {
+        return Semp.queue(queue) + "/subscriptions/" + BrokerHttp.encode(filter);
+    }
+
+    @Command(description = "List a queue's messages without consuming them.")
+    void browse(@Parameters(paramLabel = "QUEUE") String name, @Mixin MessageList messages) {
+        actions(name).browse(messages);
+    }
+
+    @Command(description = "Delete a queue's messages, except those in their first attempt.")
+    void purge(
+            @Parameters(paramLabel = "QUEUE") String name,
+            @Option(names = "--selector", paramLabel = "SELECTOR", description = "Delete only the messages that match.")
+                    @Nullable
+                    String selector) {
+        actions(name).purge(selector);
+    }
+
+    private EndpointActions actions(String name) {
+        return new EndpointActions(session, Endpoint.queue(name));
+    }
+}

@@ -1,0 +1,104 @@
+package io.reprise.broker.cli.message;
+
+import io.reprise.broker.cli.connection.BrokerHttp;
+import io.reprise.broker.cli.connection.Semp;
+import io.reprise.broker.cli.connection.Session;
+import io.reprise.broker.cli.endpoint.DeadLetterCommands;
+import io.reprise.broker.cli.endpoint.MessageList;
+import io.reprise.broker.cli.replay.LogCommands;
+import io.reprise.broker.cli.terminal.ExitCode;
+import io.reprise.broker.cli.terminal.Table;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "search", description = "Find messages on a queue, among the dead letters or in the replay log.")
+public final class SearchCommand implements Runnable {
+
+    @Parameters(arity = "0..1", paramLabel = "QUEUE", description = "The queue to search.")
+    private @Nullable String queue;
+
+    @Option(names = "--dead", description = "Search the dead letters of QUEUE, or the default dead message queue.")
+    private boolean dead;
+
+    @Option(names = "--log", description = "Search the replay log, newest message first.")
+    private boolean log;
+
+    @Option(names = "--correlation-id", paramLabel = "ID", description = "The whole correlation id.")
+    private @Nullable String correlationId;
+
+    @Option(names = "--message-id", paramLabel = "ID", description = "The sender's message id, or an rmid1: id.")
+    private @Nullable String messageId;
+
+    @Option(
+            names = "--selector",
+            paramLabel = "SELECTOR",
+            description = "A message selector, such as \"customer = 42\".")
+    private @Nullable String selector;
+
+    @Mixin
+    private final SearchPages pages = new SearchPages();
+
+    private final Session session;
+
+    public SearchCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public void run() {
+        if (log == (queue != null || dead)) {
+            throw ExitCode.USAGE.failure("Give either a queue, --dead or --log.");
+        }
+        if ((correlationId == null && messageId == null && selector == null)
+                || (selector != null && selector.isBlank())) {
+            throw ExitCode.USAGE.failure("Say what to find, with --correlation-id, --message-id or --selector.");
+        }
+        String where = where();
+        String query = collection()
+                + (where.isEmpty() ? "" : "&where=" + BrokerHttp.encode(where))
+                + (selector == null ? "" : "&selector=" + BrokerHttp.encode(selector));
+        pages.run(session, query, rows -> session.print(rows, table()));
+    }
+
+    private String collection() {
+        Semp semp = session.semp();
+        if (log) {
+            return LogCommands.path(LogCommands.require(session)) + "/msgs?order=desc";
+        }
+        return Semp.queue(queue == null || dead ? DeadLetterCommands.deadQueue(semp, queue) : queue)
+                + "/msgs?content=true";
+    }
+
+    private String where() {
+        List<String> comparisons = new ArrayList<>();
+        if (correlationId != null) {
+            comparisons.add(Semp.equalTo("correlationId", correlationId));
+        }
+        if (messageId != null) {
+            comparisons.add(
+                    Semp.equalTo(messageId.startsWith("rmid1:") ? "replicationGroupMsgId" : "messageId", messageId));
+        }
+        if (dead && queue != null && !queue.equals(DeadLetterCommands.DEFAULT_QUEUE)) {
+            comparisons.add(Semp.equalTo("deathEndpointName", queue));
+        }
+        return String.join(",", comparisons);
+    }
+
+    private Table table() {
+        Table table = new Table()
+                .column("ID", "msgId")
+                .time("RECEIVED", "spooledTime")
+                .column("TOPIC", "topic");
+        if (dead) {
+            table.column("SOURCE", "deathEndpointName").column("REASON", "deathReason");
+        } else if (!log) {
+            table.column("STATE", "state");
+        }
+        return table.column("CORRELATION ID", "correlationId").column("PAYLOAD", MessageList::preview);
+    }
+}

@@ -1,0 +1,5 @@
+/** Publishing from arguments, standard input and message files. */
+@NullMarked
+package io.reprise.broker.cli.publish;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,185 @@
+package io.reprise.broker.cli.recovery;
+
+import io.reprise.broker.cli.argument.Count;
+import io.reprise.broker.cli.connection.Session;
+import io.reprise.broker.cli.endpoint.Endpoint;
+import io.reprise.broker.cli.terminal.CommandFailure;
+import io.reprise.broker.cli.terminal.ExitCode;
+import io.reprise.broker.cli.terminal.SuggestedCommand;
+import jakarta.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "recover",
+        description =
+                "Recover an application's database: stop delivery, wait for the restore, and redo what was consumed since a restore point.")
+public final class RecoverCommand implements Callable<Integer> {
+
+    @Parameters(paramLabel = "POINT", description = "The restore point of the backup. Its endpoints are the default.")
+    String point = "";
+
+    @Mixin
+    EndpointOptions named = new EndpointOptions();
+
+    @Option(
+            names = "--exec",
+            paramLabel = "COMMAND",
+            description = "The shell command that restores the database. Default: ask when that is done.")
+    @Nullable
+    ShellCommand restore;
+
+    @Option(names = "--dry-run", description = "Only show what would be redone.")
+    boolean dryRun;
+
+    @Option(names = "--pause", description = "Only stop delivery. Restore the database, and then use --restored.")
+    boolean pauseOnly;
+
+    @Option(names = "--restored", description = "Continue after a restore during which delivery was stopped.")
+    boolean restored;
+
+    @Option(names = "--accept-gap", description = "Continue even if some consumed messages cannot be replayed.")
+    boolean acceptGap;
+
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            converter = Count.class,
+            description = "Replay at most N messages per second to each endpoint.")
+    int rate;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            converter = Pause.Limit.class,
+            description = "How long to wait for open transactions. Default: 1m.")
+    Duration timeout = Pause.DEFAULT_LIMIT;
+
+    @Option(names = "--no-wait", description = "Return as soon as delivery has resumed.")
+    boolean noWait;
+
+    private final Session session;
+
+    public RecoverCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        checkOptions();
+        Recovery recovery = new Recovery(
+                session, endpoints(), Map.of("restorePoint", point, "acceptGap", acceptGap, "ratePerSecond", rate));
+        RecoveryPlan plan = recovery.plan();
+        if (dryRun) {
+            plan.print(session);
+            return 0;
+        }
+        requireNoGap(plan);
+        if (restored) {
+            recovery.requireStopped();
+        } else {
+            session.preview(plan::describe);
+            session.confirm(
+                    "Delivery from " + Endpoint.names(recovery.endpoints()) + " stops until the database is restored.");
+        }
+        plan = stopAndReplay(recovery);
+        if (!pauseOnly) {
+            recovery.resume();
+            new RecoveryProgress(session, recovery.endpoints(), plan.total()).report(!noWait);
+            if (!noWait) {
+                recovery.noteWaitingMessages();
+            }
+            recovery.noteDeadLetters();
+        }
+        return 0;
+    }
+
+    private void checkOptions() {
+        long ways = Stream.of(restore != null, pauseOnly, restored)
+                .filter(given -> given)
+                .count();
+        if (ways > 1) {
+            throw ExitCode.USAGE.failure("Give only one of --exec, --pause and --restored.");
+        }
+        if (ways == 0 && !dryRun && !session.terminal().isInteractive()) {
+            throw ExitCode.USAGE.failure(
+                    "Without a terminal, give the restore command in --exec, or use --pause and then --restored.");
+        }
+        if (pauseOnly && (noWait || rate > 0)) {
+            throw ExitCode.USAGE.failure("Give --rate and --no-wait with --restored, not with --pause.");
+        }
+    }
+
+    /** It never defaults to all endpoints, because other applications would repeat work that they have not lost. */
+    private List<Endpoint> endpoints() {
+        JsonObject stored = session.semp().monitor(RestorePointCommands.path(point));
+        List<Endpoint> endpoints = named.list().isEmpty() ? Endpoint.listedIn(stored) : named.list();
+        if (endpoints.isEmpty()) {
+            throw ExitCode.USAGE.failure("Restore point " + point
+                    + " is for the whole VPN. Name the application's endpoints with --queue or --topic-endpoint.");
+        }
+        return endpoints;
+    }
+
+    /** A failure leaves delivery stopped, because the database may be half restored. */
+    private RecoveryPlan stopAndReplay(Recovery recovery) throws InterruptedException {
+        recovery.stop();
+        String next = "Delivery stays stopped. Restore the database, and then run: " + continuation();
+        try {
+            recovery.awaitDrained(timeout);
+        } catch (CommandFailure failure) {
+            throw failure.followedBy("Delivery stays stopped. Repeat this command before you restore the database.");
+        }
+        try {
+            RecoveryPlan plan = requireNoGap(recovery.plan());
+            if (pauseOnly) {
+                plan.print(session);
+                session.terminal().note(next);
+            } else {
+                plan.describe(session.printsJson() ? session.terminal().aside() : session.terminal());
+                awaitRestore();
+                recovery.startReplays();
+            }
+            return plan;
+        } catch (CommandFailure failure) {
+            throw failure.followedBy(next);
+        }
+    }
+
+    private String continuation() {
+        SuggestedCommand command = session.suggest("recover --restored")
+                .with("--accept-gap", acceptGap)
+                .with("--rate", rate > 0 ? Integer.toString(rate) : null)
+                .with("--timeout", timeout.equals(Pause.DEFAULT_LIMIT) ? null : timeout.toString())
+                .with("--no-wait", noWait);
+        return named.addTo(command).on(point);
+    }
+
+    private RecoveryPlan requireNoGap(RecoveryPlan plan) {
+        if (!acceptGap && !plan.gaps().isEmpty()) {
+            throw ExitCode.FAILED.failure(String.join(" ", plan.gaps()) + " Add --accept-gap to redo the rest.");
+        }
+        return plan;
+    }
+
+    /** {@code --yes} does not answer the question, because a replay before the restore would be lost again. */
+    private void awaitRestore() throws InterruptedException {
+        if (restore != null) {
+            restore.run(session, point, null);
+        } else if (!restored
+                && session.terminal()
+                        .ask("Delivery has stopped. Restore the backup of " + point + " now. Is it restored? [y/N]")
+                        .filter(answer -> answer.matches("(?i)y|yes"))
+                        .isEmpty()) {
+            throw ExitCode.USAGE.failure("Cancelled.");
+        }
+    }
+}

@@ -1,0 +1,222 @@
+package io.reprise.broker.cli.replay;
+
+import io.reprise.broker.cli.argument.Count;
+import io.reprise.broker.cli.argument.LogPosition;
+import io.reprise.broker.cli.connection.Semp;
+import io.reprise.broker.cli.connection.Session;
+import io.reprise.broker.cli.terminal.CommandFailure;
+import io.reprise.broker.cli.terminal.ExitCode;
+import io.reprise.broker.cli.terminal.Fields;
+import io.reprise.broker.cli.terminal.Table;
+import jakarta.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "replay", description = "Deliver logged messages to a queue again.")
+public record ReplayCommands(Session session) {
+    private static final long REFRESH_MILLIS = 200;
+
+    @Command(
+            description =
+                    "Start a replay. On a terminal it shows the counts and asks. A script needs --yes only to replace a backlog.")
+    void start(
+            @Parameters(paramLabel = "QUEUE") String queue,
+            @Option(
+                            names = "--from",
+                            paramLabel = "POSITION",
+                            converter = Start.class,
+                            description = "'beginning' (the default), " + LogPosition.FORMS + ".")
+                    @Nullable
+                    LogPosition from,
+            @Option(names = "--to", paramLabel = "POSITION", description = "Default: the end of the log.") @Nullable
+                    LogPosition to,
+            @Mixin ConsumedOptions consumed,
+            @Option(
+                            names = "--rate",
+                            paramLabel = "N",
+                            converter = Count.class,
+                            description = "Replay at most N messages per second.")
+                    @Nullable
+                    Integer rate,
+            @Option(
+                            names = "--selector",
+                            paramLabel = "SELECTOR",
+                            description = "Replay only the matching messages. Implies --keep-backlog.")
+                    @Nullable
+                    String selector,
+            @Option(
+                            names = "--keep-backlog",
+                            negatable = true,
+                            description = "Keep the waiting messages, and deliver them after the replayed ones.")
+                    @Nullable
+                    Boolean keepBacklog,
+            @Option(names = "--dry-run", description = "Only count what the replay would do.") boolean dryRun,
+            @Option(names = "--wait", description = "Wait until the queue has received the whole range.") boolean wait)
+            throws InterruptedException {
+        if (dryRun && wait) {
+            throw ExitCode.USAGE.failure("--wait cannot be combined with --dry-run.");
+        }
+        Map<String, Object> request = new HashMap<>(from == null ? Map.of() : from.as("fromTime", "afterMsg"));
+        if (to != null) {
+            request.putAll(to.as("toTime", "toMsg"));
+        }
+        if (rate != null) {
+            request.put("ratePerSecond", rate);
+        }
+        if (selector != null) {
+            request.put("selector", selector);
+        }
+        if (keepBacklog != null) {
+            request.put("keepBacklog", keepBacklog);
+        }
+        consumed.addTo(request);
+        JsonObject plan = plan(queue, request, from == null || consumed.hasPeriod() ? null : from.age());
+        if (dryRun) {
+            session.print(plan, consequences(plan));
+            return;
+        }
+        consumed.requireNoGap(plan);
+        if (session.terminal().isInteractive() || Fields.number(plan, "removedMsgCount") > 0) {
+            session.confirm(consequences(plan));
+        }
+        JsonObject started = session.semp().action(Semp.queue(queue) + "/startReplay", request);
+        if (wait) {
+            JsonObject end = awaitEnd(queue, Fields.number(plan, "matchingMsgCount"));
+            session.print(end, "Replayed " + Fields.messages(end, "replayedTxMsgCount") + " to " + queue + ".");
+            warnOfDeadLetters(end);
+        } else {
+            session.print(
+                    started, "Started a replay of " + Fields.messages(plan, "matchingMsgCount") + " to " + queue + ".");
+        }
+    }
+
+    static final class Start implements ITypeConverter<LogPosition> {
+        @Override
+        public @Nullable LogPosition convert(String text) {
+            return text.equalsIgnoreCase("beginning") ? null : LogPosition.parse(text);
+        }
+    }
+
+    /** Makes a dry run. If the requested start is before the log's creation, which the broker rejects, removes it from the request. */
+    private JsonObject plan(String queue, Map<String, Object> request, @Nullable Duration age) {
+        Map<String, Object> dryRun = new HashMap<>(request);
+        dryRun.put("dryRun", true);
+        try {
+            return session.semp().action(Semp.queue(queue) + "/startReplay", dryRun);
+        } catch (CommandFailure rejected) {
+            if (age == null || rejected.exitCode() != ExitCode.FAILED) {
+                throw rejected;
+            }
+            JsonObject log = LogCommands.require(session);
+            if (Instant.now().getEpochSecond() - Fields.number(log, "createdTime") > age.toSeconds()) {
+                throw rejected;
+            }
+            request.remove("fromTime");
+            JsonObject plan = plan(queue, request, null);
+            session.terminal()
+                    .note("The log was created at " + Fields.time(log, "createdTime")
+                            + ", so the replay starts there.");
+            return plan;
+        }
+    }
+
+    private static String consequences(JsonObject plan) {
+        return (Fields.text(plan, "summary") + " " + Fields.text(plan, "topicFilterRemark")).strip();
+    }
+
+    private JsonObject awaitEnd(String queue, long total) throws InterruptedException {
+        JsonObject state = state(queue);
+        long replay = Fields.number(state, "replayStartCount");
+        boolean warned = false;
+        while (Set.of("initializing", "active").contains(Fields.text(state, "replayState"))) {
+            long added = Fields.number(state, "replayedTxMsgCount");
+            session.terminal().progress(added, total, added + " of " + total + " messages");
+            Thread.sleep(REFRESH_MILLIS);
+            state = state(queue);
+            if (Fields.number(state, "replayStartCount") != replay) {
+                throw ExitCode.FAILED.failure("Another replay was started on " + queue + ".");
+            }
+            if (!warned
+                    && added > 0
+                    && Fields.number(state, "replayedTxMsgCount") == added
+                    && Fields.number(state, "bindCount") == 0) {
+                session.terminal()
+                        .note("Queue " + queue
+                                + " has no consumer. A replay of more than 1,000 messages needs one to finish.");
+                warned = true;
+            }
+        }
+        if (Fields.text(state, "replayState").equals("failed")) {
+            throw ExitCode.FAILED.failure("The replay failed: " + Fields.text(state, "lastReplayFailureReason"));
+        }
+        return state;
+    }
+
+    private void warnOfDeadLetters(JsonObject state) {
+        String queue = Fields.text(state, "queueName");
+        if (Fields.number(state, "replayDeadLetteredMsgCount") > 0) {
+            session.terminal()
+                    .note("Warning: the replay has dead-lettered "
+                            + Fields.messages(state, "replayDeadLetteredMsgCount") + ". To list them, run: "
+                            + session.suggest("dead list").on(queue));
+        }
+        if (Fields.text(state, "replayState").equals("pending-complete")) {
+            session.terminal()
+                    .note("Not all are consumed yet. For their outcome, run: "
+                            + session.suggest("replay status").on(queue));
+        }
+    }
+
+    /** The API counts every copy that has left the queue, and a failed replay has removed an unknown number of them. */
+    private static String acknowledged(JsonObject state) {
+        return Fields.text(state, "replayState").equals("failed")
+                ? ""
+                : Long.toString(Fields.number(state, "replayedAckedMsgCount")
+                        - Fields.number(state, "replayDeadLetteredMsgCount")
+                        - Fields.number(state, "replayDiscardedMsgCount"));
+    }
+
+    private JsonObject state(String queue) {
+        return session.semp().monitor(Semp.queue(queue) + "?select=queueName,bindCount,replay*,lastReplay*");
+    }
+
+    @Command(description = "Show the last replay of a queue, or of every queue that has had one.")
+    void status(@Parameters(arity = "0..1", paramLabel = "QUEUE") @Nullable String queue) {
+        Table table = new Table()
+                .column("QUEUE", "queueName")
+                .column("STATE", "replayState")
+                .time("STARTED", "lastReplayStartTime")
+                .column("REPLAYED", "replayedTxMsgCount")
+                .column("ACKNOWLEDGED", ReplayCommands::acknowledged)
+                .column("DEAD-LETTERED", "replayDeadLetteredMsgCount")
+                .column("DISCARDED", "replayDiscardedMsgCount")
+                .column("REMAINING", "replayRemainingMsgCount")
+                .column(
+                        "FAILURE",
+                        row -> Fields.text(row, "replayState").equals("failed")
+                                ? Fields.text(row, "lastReplayFailureReason")
+                                : "");
+        if (queue == null) {
+            session.print(session.semp().list("/queues", "replayStartCount>0", Long.MAX_VALUE), table);
+        } else {
+            JsonObject state = state(queue);
+            session.print(state, () -> table.print(List.of(state), session.terminal()));
+        }
+    }
+
+    @Command(description = "Cancel a replay and restore the queue's earlier backlog.")
+    void cancel(@Parameters(paramLabel = "QUEUE") String queue) {
+        session.semp().action(Semp.queue(queue) + "/cancelReplay", Map.of());
+        session.print(state(queue), "Cancelled the replay to " + queue + ".");
+    }
+}

@@ -1,0 +1,255 @@
+package io.reprise.broker.cli.server;
+
+import io.reprise.broker.cli.connection.BrokerHttp;
+import io.reprise.broker.cli.connection.Connection;
+import io.reprise.broker.cli.connection.Session;
+import io.reprise.broker.cli.status.DatabaseTimes;
+import io.reprise.broker.cli.terminal.CommandFailure;
+import io.reprise.broker.cli.terminal.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Does the steps of docs/installation.md that are not done yet. Every check that can precede the first change does. */
+@Command(
+        name = "install",
+        description = {
+            "Set up a WildFly server, deploy the broker and send a message through it.",
+            "The administrator is --user (default: admin), with REPRISE_PASSWORD or a prompt."
+        })
+public final class InstallCommand implements Runnable {
+    static final String PASSWORD_VARIABLE = "REPRISE_DB_PASSWORD";
+    private static final String END_OF_CHECKS = "# A dry run ends here.";
+
+    @Mixin
+    private final ServerTarget target;
+
+    @Mixin
+    private final DatasourceOptions datasource;
+
+    @Option(
+            names = "--mode",
+            paramLabel = "MODE",
+            description = "replace (the default) takes Artemis's place; coexist leaves it its connection factories.")
+    private @Nullable String mode;
+
+    @Option(names = "--keep-on-failure", description = "Do not remove a first installation that fails its check.")
+    private boolean keepOnFailure;
+
+    @Option(
+            names = "--hold-format-level",
+            description = "Keep the database usable by the previous release until 'reprise upgrade finalize'.")
+    private boolean holdFormatLevel;
+
+    @Option(
+            names = "--hold-until-drained",
+            description =
+                    "Keep new messages behind those that wait in Artemis, until 'reprise migrate drain' has moved these.")
+    private boolean holdUntilDrained;
+
+    private final Session session;
+
+    public InstallCommand(Session session) {
+        this.session = session;
+        this.target = new ServerTarget(session);
+        this.datasource = new DatasourceOptions(session, target);
+    }
+
+    @Override
+    public void run() {
+        if (mode != null && !mode.matches("replace|coexist")) {
+            throw ExitCode.USAGE.failure("--mode must be replace or coexist.");
+        }
+        target.inspectAnd(this::install);
+    }
+
+    private void install(ServerState state) throws IOException, InterruptedException {
+        requireCompatible(state);
+        Optional<DatabaseSetup> database = datasource.resolve(state);
+        Administrator administrator = administrator(state);
+        Path ear = Distribution.file(ServerState.EAR);
+        boolean deployed = state.brokerDigest().equals(Distribution.digest(ear));
+        String change = deployed ? "" : describeDeployment(state, ear);
+        boolean hasUser = administrator.isComplete();
+        if (database.isEmpty()) {
+            target.report("Database", "is not checked, because only the server can resolve the datasource's values");
+        }
+        boolean lacksDatabase = database.isPresent() && !database.get().check();
+        confirm(state, change);
+
+        if (lacksDatabase
+                && target.begin("Database", "create " + database.get().url().database())) {
+            database.get().create();
+        }
+        try {
+            new ArrivalFile(target).announce(state, holdUntilDrained, () -> {
+                configure(state, database, change, ear);
+                addUser(administrator, hasUser);
+                check(state, database, administrator);
+            });
+        } catch (CommandFailure failure) {
+            throw state.isSetUp() || state.hasBroker() ? failure : undoFirstInstallation(failure);
+        }
+    }
+
+    private void requireCompatible(ServerState state) {
+        if (!state.hasMessaging()) {
+            throw ExitCode.USAGE.failure(
+                    target.configurationFile()
+                            + " has no messaging subsystem. Use standalone-full.xml, or provision the Galleon layer embedded-activemq.");
+        }
+        if (state.isSetUp()) {
+            DatasourceOptions.requireSame("mode", state.mode(), mode);
+        }
+    }
+
+    private Administrator administrator(ServerState state) throws IOException {
+        String name = session.namedUser()
+                .orElse(state.isSetUp() ? Administrator.existingName(target.wildFly()) : Administrator.DEFAULT_NAME);
+        return new Administrator(
+                target.wildFly(), name, session.password("REPRISE_PASSWORD", "Password of the user " + name));
+    }
+
+    private static String describeDeployment(ServerState state, Path ear) {
+        String version = new DeployedContent(ServerState.EAR, ear, true).brokerVersion();
+        return state.hasBroker()
+                ? "upgrade from " + state.broker().brokerVersion() + " to " + version
+                : "deploy " + version;
+    }
+
+    private void addUser(Administrator administrator, boolean hasUser) throws IOException {
+        String roles = " with the roles " + String.join(" and ", Administrator.ROLES);
+        if (hasUser) {
+            target.report("User", administrator.name() + " exists" + roles);
+        } else if (target.begin("User", "add " + administrator.name() + roles)) {
+            administrator.add();
+        }
+    }
+
+    /** In replace mode no application starts without the broker, so one that does not work must not stay. */
+    private CommandFailure undoFirstInstallation(CommandFailure failure) throws IOException, InterruptedException {
+        ServerState state = target.readState();
+        if (keepOnFailure || !state.isSetUp() || RoundTrip.showsWorkingBroker(failure)) {
+            return failure;
+        }
+        try {
+            new Removal(target, state).run(Dependents.find(state));
+        } catch (CommandFailure second) {
+            return failure.followedBy("Run 'reprise server uninstall', because the installation could not be undone: "
+                    + second.getMessage());
+        }
+        return failure.followedBy("The installation was undone; --keep-on-failure leaves it in place.");
+    }
+
+    /** @param change the deployment or upgrade of the broker; empty if this build is deployed */
+    private void confirm(ServerState state, String change) {
+        boolean deployed = change.isEmpty();
+        if (target.isDryRun()) {
+            return;
+        }
+        if (state.hasBroker() && !deployed) {
+            boolean held = holdFormatLevel || state.isClusterNode() || Boolean.parseBoolean(state.hold());
+            session.confirm("The deployed broker will be replaced. The " + change
+                    + " may migrate its database. Take a backup first."
+                    + (held ? "" : " To keep a way back, add --hold-format-level."));
+        } else if (state.hasApplications() && target.runningAt().isEmpty()) {
+            if (!state.isClusterNode()) {
+                session.confirm("The check starts the server for a moment, with its applications.");
+            }
+        } else if (state.hasApplications() && !deployed) {
+            session.confirm("The server will be reloaded, and its applications will use Reprise.");
+        }
+    }
+
+    /** Uses one run of WildFly's CLI, which stops at the first command that fails. A dry run has only the script's checks. */
+    private void configure(ServerState state, Optional<DatabaseSetup> database, String change, Path ear)
+            throws IOException, InterruptedException {
+        StringBuilder commands = new StringBuilder();
+        String chosenMode = mode == null ? "replace" : mode;
+        if (state.isSetUp()) {
+            target.report("Server", "is set up in " + state.mode() + " mode");
+        } else if (target.begin("Server", "run reprise-setup.cli in " + chosenMode + " mode")) {
+            commands.append(Distribution.script("reprise-setup.cli"));
+        } else {
+            String script = Distribution.script("reprise-setup.cli");
+            commands.append(script, 0, script.indexOf(END_OF_CHECKS));
+        }
+        commands.append(holdCommand(state));
+        boolean needsReload = target.runningAt().isPresent() && !(state.isSetUp() && state.hasBroker());
+        if (needsReload && target.begin("Server", "reload")) {
+            commands.append("reload\n");
+        }
+        if (change.isEmpty()) {
+            target.report("Broker", "is deployed");
+        } else if (target.begin("Broker", change)) {
+            commands.append("deploy " + ServerState.EAR + (state.hasBroker() ? " --force --enabled\n" : "\n"));
+        }
+        if (!commands.isEmpty()) {
+            Map<String, String> values = new HashMap<>(Map.of("reprise.mode", chosenMode));
+            database.map(datasource::scriptValues).ifPresent(values::putAll);
+            target.execute(
+                    commands.toString(),
+                    values,
+                    Map.of(DatasourceOptions.DRIVER, datasource.driverJar(), ServerState.EAR, ear));
+        }
+    }
+
+    private String holdCommand(ServerState state) {
+        if (Boolean.parseBoolean(state.hold())) {
+            target.report("Server", "raises the format level only at 'reprise upgrade finalize'");
+        } else if (holdFormatLevel
+                && target.begin("Server", "hold the format level until 'reprise upgrade finalize'")) {
+            return "/system-property=" + ServerState.HOLD
+                    + (state.hold().isEmpty() ? ":add(value=true)\n" : ":write-attribute(name=value, value=true)\n");
+        }
+        return "";
+    }
+
+    private void check(ServerState state, Optional<DatabaseSetup> database, Administrator administrator)
+            throws IOException, InterruptedException {
+        String address = target.runningAt().orElse(null);
+        if (state.isClusterNode() && address == null) {
+            // A node starts only with its own transaction node identifier, which is on its usual command line.
+            target.report("Check", "skipped on a stopped cluster node. Start it as usual, and run this command again");
+            return;
+        }
+        if (!state.hasHttpListener()) {
+            target.report("Check", "skipped on a server without an HTTP listener. Run 'reprise status' over HTTPS");
+            return;
+        }
+        if (!target.begin(
+                "Check", address == null ? "start the server, send a message, and stop it" : "send a message")) {
+            return;
+        }
+        if (address != null) {
+            roundTrip(address, administrator);
+            target.report("Installed", "the console is at http://" + address + "/reprise/console/");
+            return;
+        }
+        try (var server =
+                new TrialStart(target.wildFly(), target.configurationFile(), database.map(DatabaseSetup::password))) {
+            roundTrip(server.awaitAddress(), administrator);
+        }
+        target.report(
+                "Installed",
+                "start the server with " + target.wildFly().script("standalone") + " -c " + target.configurationFile());
+    }
+
+    private void roundTrip(String address, Administrator administrator) throws InterruptedException {
+        String authorization = Connection.basic(administrator.name(), administrator.password());
+        try (var http = new BrokerHttp(BrokerHttp.baseUrl(address), authorization)) {
+            RoundTrip trip = new RoundTrip(http, session.vpnWithoutContext());
+            trip.awaitReady();
+            new ArrivalFile(target).awaitTaken();
+            trip.run();
+            target.report("Check", "a message was stored, received and acknowledged");
+            DatabaseTimes.measure(http).ifPresent(times -> target.report("Database", times.describe()));
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.reprise.broker.cli.server;
+
+import io.reprise.broker.cli.terminal.CommandFailure;
+import java.io.IOException;
+import java.util.Map;
+
+/** Removes the broker and the set-up from a server, for {@code server uninstall} and after a failed installation. */
+record Removal(ServerTarget target, ServerState state) {
+    void run(Dependents dependents) throws IOException, InterruptedException {
+        boolean keepDriver = !dependents.ofDriver().isEmpty();
+        if (keepDriver) {
+            target.report("Driver", ServerState.DRIVER + " stays for " + String.join(", ", dependents.ofDriver()));
+        }
+        Map<String, String> values = Map.of("reprise.undo.keepDriver", String.valueOf(keepDriver));
+        // The undo script comes first: if it refuses, the server is still complete.
+        StringBuilder commands = new StringBuilder();
+        if (state.isSetUp() && target.begin("Server", "run reprise-undo.cli")) {
+            commands.append(Distribution.script("reprise-undo.cli"));
+        }
+        if (state.hasBroker() && target.begin("Broker", "undeploy " + ServerState.EAR)) {
+            commands.append("undeploy " + ServerState.EAR + "\n");
+        }
+        if (target.runningAt().isPresent() && target.begin("Server", "reload")) {
+            executeWithoutApplications(commands.toString(), values);
+        } else if (!target.isDryRun()) {
+            target.execute(commands.toString(), values, Map.of());
+        }
+    }
+
+    /** Applications depend on the broker, so it can be removed only while none of them runs. */
+    private void executeWithoutApplications(String commands, Map<String, String> values)
+            throws IOException, InterruptedException {
+        String resume = "reload --start-mode=normal\n";
+        try {
+            target.execute("reload --start-mode=admin-only\n" + commands + resume, values, Map.of());
+        } catch (CommandFailure failure) {
+            target.execute(resume, Map.of(), Map.of());
+            throw failure;
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package io.reprise.broker.cli.status;
+
+import io.reprise.broker.cli.connection.Response;
+import io.reprise.broker.cli.connection.Session;
+import io.reprise.broker.cli.terminal.CommandFailure;
+import io.reprise.broker.cli.terminal.ExitCode;
+import io.reprise.broker.cli.terminal.Fields;
+import io.reprise.broker.cli.terminal.Table;
+import io.reprise.broker.cli.terminal.Terminal;
+import io.reprise.broker.model.build.BuildInfo;
+import jakarta.json.JsonObject;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+
+@Command(
+        name = "status",
+        description =
+                "Show health, versions, the format level, totals, endpoints in trouble and the active alarms of all VPNs. Exits with 4 if the broker or the VPN is not ready.")
+public record StatusCommand(Session session) implements Callable<Integer> {
+
+    private static final int MAX_ENDPOINTS = 100;
+    private static final List<String> SEVERITIES = List.of("critical", "warning", "info");
+
+    @Override
+    public Integer call() {
+        Response response = session.http().send("GET", "/health", Map.of(), null);
+        JsonObject health = Fields.parse(response.body())
+                .filter(body -> body.containsKey("checks"))
+                .orElseThrow(response::failure);
+        boolean ready = response.status() == 200
+                && !isDown(health, "committer." + session.semp().vpn());
+        Map<String, Object> fields = new LinkedHashMap<>(health);
+        try {
+            fields.putAll(Fields.child(session.http().get("/SEMP/v2/monitor/about"), "data"));
+            fields.put("nodes", NodeVersions.read(session).nodes());
+            fields.put("alarms", alarms());
+            fields.put("vpn", session.semp().monitor(""));
+            fields.put("queues", session.semp().list("/queues", "condition!=ok", MAX_ENDPOINTS));
+            fields.put("topicEndpoints", session.semp().list("/topicEndpoints", "condition!=ok", MAX_ENDPOINTS));
+            if (ready) {
+                DatabaseTimes.measure(session.http()).ifPresent(times -> fields.put("databaseLatency", times.fields()));
+            }
+        } catch (CommandFailure failure) {
+            if (ready) {
+                throw failure;
+            }
+            session.terminal().note("Statistics are unavailable: " + failure.getMessage());
+        }
+        JsonObject status = Fields.object(fields);
+        session.print(status, () -> describe(status));
+        return ready ? 0 : ExitCode.UNAVAILABLE.value();
+    }
+
+    /** Returns the active alarms, most severe first. */
+    private List<JsonObject> alarms() {
+        return session.semp().listGlobal("/alarms", "active==true").stream()
+                .sorted(Comparator.comparingInt(alarm -> SEVERITIES.indexOf(Fields.text(alarm, "severity"))))
+                .toList();
+    }
+
+    private static boolean isDown(JsonObject health, String name) {
+        return Fields.rows(health, "checks").stream()
+                .anyMatch(check -> Fields.text(check, "name").equals(name)
+                        && !Fields.text(check, "status").equals("UP"));
+    }
+
+    private void describe(JsonObject status) {
+        Terminal terminal = session.terminal();
+        terminal.line("Reprise is " + Fields.text(status, "status") + ".");
+        if (status.containsKey("version")) {
+            terminal.line("Version "
+                    + new BuildInfo(Fields.text(status, "version"), Fields.text(status, "commit")).describe());
+        }
+        if (status.containsKey("databaseLatency")) {
+            terminal.line("Database: " + new DatabaseTimes(Fields.child(status, "databaseLatency")).describe());
+        }
+        new NodeVersions(Fields.rows(status, "nodes")).describe(terminal);
+        new Table()
+                .column("CHECK", "name")
+                .column("STATUS", "status")
+                .column("DETAIL", check -> Fields.text(check, "status").equals("UP") ? "" : Fields.text(check, "data"))
+                .append(Fields.rows(status, "checks"), terminal);
+        if (status.containsKey("vpn")) {
+            new Table()
+                    .column("VPN", "msgVpnName")
+                    .column("STATE", "state")
+                    .column("MESSAGES", "spooledMsgCount")
+                    .column("BYTES", "spooledBytes")
+                    .column("IN FLIGHT", "inFlightMsgCount")
+                    .column("REPLAYS", "runningReplays")
+                    .append(List.of(Fields.child(status, "vpn")), terminal);
+        }
+        conditions("QUEUE", "queueName").append(Fields.rows(status, "queues"), terminal);
+        conditions("TOPIC ENDPOINT", "topicEndpointName").append(Fields.rows(status, "topicEndpoints"), terminal);
+        for (JsonObject alarm : Fields.rows(status, "alarms")) {
+            terminal.line("");
+            new Table()
+                    .column("Alarm", "alarmName")
+                    .column("Severity", "severity")
+                    .column("VPN", "msgVpnName")
+                    .column("Subject", "subject")
+                    .column("Node", "nodeName")
+                    .time("Since", "since")
+                    .column("Detail", "detail")
+                    .column("Remedy", "whatToDo")
+                    .column("Link", "subjectUri")
+                    .describe(alarm, terminal);
+        }
+        describeAcceptors(Fields.text(status, "artemisAcceptors"), terminal);
+    }
+
+    private static Table conditions(String heading, String nameField) {
+        return new Table()
+                .column(heading, nameField)
+                .column("CONDITION", "condition")
+                .column("NOTE", "conditionReason");
+    }
+
+    private static void describeAcceptors(String addresses, Terminal terminal) {
+        if (addresses.isEmpty()) {
+            return;
+        }
+        terminal.line("");
+        if (addresses.equals("unknown")) {
+            terminal.line("Artemis's acceptors cannot be read. See the security checklist in docs/installation.md.");
+            return;
+        }
+        terminal.line("Artemis still accepts network connections on this server. Its version 2.44, in WildFly 39, has");
+        terminal.line("vulnerabilities that need no login (CVE-2026-57967, CVE-2026-27446). If no client or cluster");
+        terminal.line("needs these acceptors, close them in jboss-cli.sh:");
+        for (String address : addresses.split(",", -1)) {
+            terminal.line("  " + address + ":remove");
+        }
+        terminal.line("  reload");
+    }
+}
