@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.model.work.ExponentialBackoff;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -11,7 +12,6 @@ import java.util.Map;
 final class FailurePauses {
     private static final int FIRST_PAUSED_ATTEMPT = 10;
     private static final long FIRST_PAUSE_MILLIS = 10;
-    private static final int MAX_DOUBLINGS = 20;
 
     /** A timer removes each entry. */
     private final Map<ConsumerKey, Pause> pauses = new HashMap<>(0);
@@ -35,8 +35,8 @@ final class FailurePauses {
         ConsumerKey key = ConsumerKey.of(flow);
         Pause pause = new Pause(flow, flow.acknowledged(), msgId, attempts);
         pauses.put(key, pause);
-        long millis =
-                Math.min(maxMillis, FIRST_PAUSE_MILLIS << Math.min(attempts - FIRST_PAUSED_ATTEMPT, MAX_DOUBLINGS));
+        long millis = new ExponentialBackoff(FIRST_PAUSE_MILLIS, 2, maxMillis)
+                .millisAfter(attempts - FIRST_PAUSED_ATTEMPT + 1L);
         monitor.context().timer().schedule(millis, () -> monitor.changeAndWakeAll(() -> pauses.remove(key, pause)));
     }
 

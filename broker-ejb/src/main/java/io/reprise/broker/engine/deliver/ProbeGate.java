@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.model.work.ExponentialBackoff;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -14,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * no other message. See docs/guarantees.md. Guarded by the {@link EngineConnection}.
  */
 final class ProbeGate {
-    private static final long MAX_PAUSE_MILLIS = 60_000;
+    private static final ExponentialBackoff PAUSES =
+            ExponentialBackoff.doubling(Duration.ofSeconds(1), Duration.ofMinutes(1));
     private static final long NONE = -1;
 
     /** The links that wait to send a probe, with the number of lost connections attributed to that message. */
@@ -113,7 +116,7 @@ final class ProbeGate {
             pausedSinceMillis = nowMillis;
         }
         mostStrikes = Math.max(mostStrikes, next.strikes());
-        return pausedSinceMillis + (long) Math.min(MAX_PAUSE_MILLIS, 1_000 * Math.pow(2, Math.max(0, mostStrikes - 1)));
+        return pausedSinceMillis + PAUSES.millisAfter(Math.max(1, mostStrikes));
     }
 
     /** Ends the pause of other messages only if no delivery is open; else a client that polls with drains would keep restarting it. */

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
+import io.reprise.broker.model.work.ExponentialBackoff;
 import java.util.List;
 
 /**
@@ -19,23 +20,21 @@ public final class ConsumerPolicy implements DeliveryPolicy {
     private final String endpoint;
     private final CommitListener listener;
     private final int limit;
-    private final long initialBackoffMillis;
-    private final long maxBackoffMillis;
-    private final double backoffMultiplier;
+    private final ExponentialBackoff backoff;
 
     ConsumerPolicy(EndpointConfig config, RedeliveryOverride override, CommitListener listener) {
         EndpointSettings settings = config.settings();
         this.endpoint = config.label();
         this.listener = listener;
         this.limit = Math.max(NO_LIMIT, override.maxRedelivery().orElse(settings.maxRedelivery()));
-        this.initialBackoffMillis = override.initialIntervalMillis()
+        long initialMillis = override.initialIntervalMillis()
                 .orElse(settings.redeliveryDelayInitialInterval().toMillis());
-        this.maxBackoffMillis = override.delayEnabled().orElse(settings.redeliveryDelayEnabled())
+        long maxMillis = override.delayEnabled().orElse(settings.redeliveryDelayEnabled())
                 ? override.maxIntervalMillis()
                         .orElse(settings.redeliveryDelayMaxInterval().toMillis())
                 : 0;
-        this.backoffMultiplier =
-                override.multiplierPercent().orElse(settings.redeliveryDelayMultiplierPercent()) / 100.0;
+        double multiplier = override.multiplierPercent().orElse(settings.redeliveryDelayMultiplierPercent()) / 100.0;
+        this.backoff = new ExponentialBackoff(initialMillis, multiplier, maxMillis);
     }
 
     /** Whether a message can fail for ever on this endpoint: some consumer has no limit, or none is bound and the endpoint has none. */
@@ -64,13 +63,10 @@ public final class ConsumerPolicy implements DeliveryPolicy {
         }
     }
 
-    /** The wait is initial × multiplier^(deliveries − 1), up to the maximum. There is none after the last attempt. */
+    /** There is no wait after the last attempt. */
     @Override
     public long backoffMillis(int deliveries) {
-        if (isExhausted(deliveries)) {
-            return 0;
-        }
-        return (long) Math.min(initialBackoffMillis * Math.pow(backoffMultiplier, deliveries - 1.0), maxBackoffMillis);
+        return isExhausted(deliveries) ? 0 : backoff.millisAfter(deliveries);
     }
 
     /** A message that may have caused a crash gets its last attempt alone, so that a crash by another message cannot use that up. */

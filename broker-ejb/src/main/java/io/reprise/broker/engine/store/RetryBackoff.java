@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.store;
 
+import io.reprise.broker.model.work.ExponentialBackoff;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -9,11 +11,11 @@ import java.util.concurrent.TimeUnit;
  * [LOG.md L29]. Not thread-safe.
  */
 final class RetryBackoff implements AutoCloseable {
-    private static final long INITIAL_DELAY_MILLIS = 10;
-    private static final long MAX_DELAY_MILLIS = 500;
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.doubling(Duration.ofMillis(10), Duration.ofMillis(500));
 
     private final CountDownLatch abandoned;
-    private long nextDelayMillis;
+    private long attempts;
     private boolean interrupted = Thread.interrupted();
 
     RetryBackoff(CountDownLatch abandoned) {
@@ -22,8 +24,7 @@ final class RetryBackoff implements AutoCloseable {
 
     /** Waits until the next attempt is due; the first is due at once. Returns false if the operation was abandoned. */
     boolean awaitNextAttempt() {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(nextDelayMillis);
-        nextDelayMillis = nextDelayMillis == 0 ? INITIAL_DELAY_MILLIS : Math.min(MAX_DELAY_MILLIS, nextDelayMillis * 2);
+        long deadline = System.nanoTime() + BACKOFF.delayAfter(attempts++).toNanos();
         while (true) {
             try {
                 interrupted |= Thread.interrupted();

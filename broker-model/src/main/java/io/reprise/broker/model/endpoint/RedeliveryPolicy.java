@@ -1,5 +1,7 @@
 package io.reprise.broker.model.endpoint;
 
+import io.reprise.broker.model.work.ExponentialBackoff;
+
 /**
  * The delivery limit and back-off that result from an endpoint's settings and a consumer's overrides.
  *
@@ -28,10 +30,7 @@ public record RedeliveryPolicy(
      * Returns 0 if the delay is disabled.
      */
     public long delayMillis(int failures) {
-        if (!delayEnabled || failures < 1) {
-            return 0;
-        }
-        double delay = initialIntervalMillis * Math.pow(multiplierPercent / 100.0, failures - 1.0);
-        return (long) Math.min(delay, maxIntervalMillis);
+        var backoff = new ExponentialBackoff(initialIntervalMillis, multiplierPercent / 100.0, maxIntervalMillis);
+        return delayEnabled ? backoff.millisAfter(failures) : 0;
     }
 }

@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.work.ExponentialBackoff;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterExecutor;
@@ -17,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ActivationWatch {
     private static final Logger LOG = SafeLogger.of(ActivationWatch.class);
-    private static final long FIRST_DELAY_MILLIS = 200;
-    private static final long LONGEST_DELAY_MILLIS = 10_000;
+    private static final ExponentialBackoff INTERVALS =
+            ExponentialBackoff.doubling(Duration.ofMillis(200), Duration.ofSeconds(10));
 
     private final InboundDelivery inbound;
     private final AdapterEnvironment environment;
     private final FactoryAlarms factoryAlarms = new FactoryAlarms();
     private final Supplier<ArtemisSnapshot> artemis;
-    private long delayMillis;
+    private long checks;
     private AdapterExecutor.@Nullable ScheduledTask next;
 
     public ActivationWatch(InboundDelivery inbound, AdapterEnvironment environment, Supplier<ArtemisSnapshot> artemis) {
@@ -35,7 +36,7 @@ public final class ActivationWatch {
 
     /** Called after each activation. */
     public synchronized void restart() {
-        delayMillis = FIRST_DELAY_MILLIS;
+        checks = 0;
         schedule();
     }
 
@@ -43,8 +44,7 @@ public final class ActivationWatch {
         if (next != null) {
             next.cancel();
         }
-        next = environment.executor().schedule(Duration.ofMillis(delayMillis), this::runOnce);
-        delayMillis = Math.min(2 * delayMillis, LONGEST_DELAY_MILLIS);
+        next = environment.executor().schedule(INTERVALS.delayAfter(++checks), this::runOnce);
     }
 
     private void runOnce() {

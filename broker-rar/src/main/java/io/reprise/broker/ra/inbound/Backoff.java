@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.work.ExponentialBackoff;
 import java.time.Duration;
 
 /**
@@ -8,11 +9,10 @@ import java.time.Duration;
  * thread-safe.
  */
 final class Backoff {
-    private static final Duration INITIAL_FAILURE_DELAY = Duration.ofMillis(10);
-    private static final Duration MAX_FAILURE_DELAY = Duration.ofSeconds(1);
-    private static final Duration INITIAL_REFUSAL_DELAY = Duration.ofMillis(100);
-    private static final Duration MAX_REFUSAL_DELAY = Duration.ofSeconds(5);
-    private static final int MAX_DOUBLINGS = 20;
+    private static final ExponentialBackoff AFTER_FAILURE =
+            ExponentialBackoff.doubling(Duration.ofMillis(10), Duration.ofSeconds(1));
+    private static final ExponentialBackoff AFTER_REFUSAL =
+            ExponentialBackoff.doubling(Duration.ofMillis(100), Duration.ofSeconds(5));
 
     private int failures;
     private int refusals;
@@ -25,16 +25,8 @@ final class Backoff {
                 yield Duration.ZERO;
             }
             case BATCH_FAILED -> Duration.ZERO;
-            case FAILED -> exponentialDelay(INITIAL_FAILURE_DELAY, failures++ - 1, MAX_FAILURE_DELAY);
-            case REFUSED -> exponentialDelay(INITIAL_REFUSAL_DELAY, refusals++, MAX_REFUSAL_DELAY);
+            case FAILED -> AFTER_FAILURE.delayAfter(failures++);
+            case REFUSED -> AFTER_REFUSAL.delayAfter(++refusals);
         };
-    }
-
-    private static Duration exponentialDelay(Duration first, int doublings, Duration longest) {
-        if (doublings < 0) {
-            return Duration.ZERO;
-        }
-        Duration pause = first.multipliedBy(1L << Math.min(doublings, MAX_DOUBLINGS));
-        return pause.compareTo(longest) > 0 ? longest : pause;
     }
 }
