@@ -91,7 +91,7 @@ public final class ConfigurationDraft {
                 now,
                 List.of()));
         ObjectReferences.builtInObjects(now).forEach(directory.objects()::put);
-        return new ConfigurationDraft(vpn, directory, new RoutingTable(), new VpnState(), now, FormatLevel.TWO);
+        return new ConfigurationDraft(vpn, directory, new RoutingTable(), new VpnState(), now, FormatLevel.LATEST);
     }
 
     /** Runs a step on the committer, and waits until its change is on disk. Throws if the change is rejected. */

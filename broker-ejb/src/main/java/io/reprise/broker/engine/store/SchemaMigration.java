@@ -42,9 +42,11 @@ final class SchemaMigration {
             "V17__message_history.sql",
             "V18__commit_slots.sql");
 
-    /** These run while messages flow, so they must not copy or rewrite a table. */
+    /** These and all later ones run while messages flow, so they must not copy or rewrite a table. */
     private static final List<String> LEVEL_TWO = List.of(
             "V19__format_levels.sql", "V20__acknowledgements.sql", "V21__restore_points.sql", "V22__erasures.sql");
+
+    private static final List<String> LEVEL_THREE = List.of("V23__format_level_3.sql");
 
     private SchemaMigration() {}
 
@@ -52,6 +54,7 @@ final class SchemaMigration {
         return switch (level) {
             case ONE -> LEVEL_ONE;
             case TWO -> LEVEL_TWO;
+            case THREE -> LEVEL_THREE;
         };
     }
 

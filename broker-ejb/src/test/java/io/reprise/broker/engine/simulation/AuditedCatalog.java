@@ -50,7 +50,9 @@ final class AuditedCatalog {
             steps.add(
                     steps.size() - choices.below(STEPS / 2),
                     new AuditedOperatorSteps.SetFormatLevel(FormatLevel.LATEST));
-            steps.add(0, new AuditedOperatorSteps.SetFormatLevel(FormatLevel.OLDEST));
+            steps.add(
+                    0,
+                    new AuditedOperatorSteps.SetFormatLevel(choices.percent(50) ? FormatLevel.ONE : FormatLevel.TWO));
         }
         for (int erasures = choices.pick(0, 1, 3); erasures > 0; erasures--) {
             steps.add(steps.size() - 1 - choices.below(STEPS), AuditedErasures.Erase.draw(choices));

@@ -57,7 +57,7 @@ final class AuditedOperatorSteps {
         }
     }
 
-    /** A trace may begin at the oldest level, and finalize the upgrade at any later step. */
+    /** A trace may begin at a released level, and finalize the upgrade at any later step. */
     record SetFormatLevel(FormatLevel level) implements Step {
         @Override
         public void apply(World world) {

@@ -205,7 +205,7 @@ class GaleraStoreTest {
             } while (!finalizing.isDone());
             finalizing.join();
 
-            assertThat(owner.levels().refresh()).isEqualTo(FormatLevel.TWO);
+            assertThat(owner.levels().refresh()).isEqualTo(FormatLevel.LATEST);
             try (Database third = connect(member(2));
                     VpnStore next = takeOver(third)) {
                 assertThat(next.openingCommitNo()).isEqualTo(last + 1);

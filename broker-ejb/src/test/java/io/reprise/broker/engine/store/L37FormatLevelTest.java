@@ -15,38 +15,43 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Map;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mariadb.jdbc.MariaDbDataSource;
 
 @NullMarked
 class L37FormatLevelTest {
 
-    private static final long RELEASED_VERSION = 18;
+    private static final Map<FormatLevel, Long> RELEASED_VERSIONS = Map.of(FormatLevel.ONE, 18L, FormatLevel.TWO, 22L);
 
     private final MariaDbServer server = MariaDbServer.shared();
     private final String schema = server.newDatabase();
 
-    @Test
-    void onlyASingleServerWithoutALiveOwnerRaisesTheLevelAtItsStart() throws SQLException {
+    @ParameterizedTest
+    @MethodSource("releasedLevels")
+    void onlyASingleServerWithoutALiveOwnerRaisesTheLevelAtItsStart(FormatLevel released) throws SQLException {
+        createAt(released);
         try (Database held = connect(UpgradePolicy.HOLD)) {
-            assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(FormatLevel.ONE);
+            assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(released);
             try (VpnStore owned = held.openVpn("default", "active")) {
-                assertThat(owned.formatLevel()).isEqualTo(FormatLevel.ONE);
-                assertThat(levelAtStart(UpgradePolicy.AUTOMATIC)).isEqualTo(FormatLevel.ONE);
+                assertThat(owned.formatLevel()).isEqualTo(released);
+                assertThat(levelAtStart(UpgradePolicy.AUTOMATIC)).isEqualTo(released);
             }
-            assertThat(recordedVersion()).isEqualTo(RELEASED_VERSION);
+            assertThat(recordedVersion()).isEqualTo(RELEASED_VERSIONS.get(released));
             soon().until(() -> number("SELECT IS_FREE_LOCK('" + OwnerLock.name(schema, "default") + "')") == 1);
 
-            assertThat(levelAtStart(UpgradePolicy.AUTOMATIC)).isEqualTo(FormatLevel.TWO);
+            assertThat(levelAtStart(UpgradePolicy.AUTOMATIC)).isEqualTo(FormatLevel.LATEST);
 
             try (VpnStore owned = held.openVpn("default", "standby")) {
-                assertThat(owned.formatLevel()).as("a takeover reads the level").isEqualTo(FormatLevel.TWO);
+                assertThat(owned.formatLevel()).as("a takeover reads the level").isEqualTo(FormatLevel.LATEST);
             }
-            assertThat(levelAtStart(UpgradePolicy.HOLD)).isEqualTo(FormatLevel.TWO);
+            assertThat(levelAtStart(UpgradePolicy.HOLD)).isEqualTo(FormatLevel.LATEST);
         }
     }
 
@@ -55,34 +60,58 @@ class L37FormatLevelTest {
     void aClusterMigratesASchemaThatCannotRollAllTheWay(int version) throws SQLException {
         SchemaMigration.run(dataSource(server.user(), server.password()), false, version);
 
-        assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(FormatLevel.TWO);
+        assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(FormatLevel.LATEST);
     }
 
-    @Test
-    void aMissingPrivilegeLeavesTheWayBackOpen() throws SQLException {
-        levelAtStart(UpgradePolicy.HOLD);
+    @ParameterizedTest
+    @MethodSource("releasedLevels")
+    void aMissingPrivilegeLeavesTheWayBackOpen(FormatLevel released) throws SQLException {
+        createAt(released);
         server.execute("GRANT SELECT, INSERT, UPDATE, DELETE ON " + schema + ".* TO no_ddl@'%' IDENTIFIED BY 'no_ddl'");
         LevelTable levels = new SqlLevelTable(dataSource("no_ddl", "no_ddl"), false, UpgradePolicy.HOLD);
 
-        assertThatThrownBy(levels::excludeOlderBrokers).hasMessageContaining("CREATE command denied");
+        assertThatThrownBy(levels::excludeOlderBrokers).hasMessageContaining("command denied");
 
         assertThat(levels.excludesOlderBrokers()).isFalse();
-        assertThat(recordedVersion()).isEqualTo(RELEASED_VERSION);
+        assertThat(recordedVersion()).isEqualTo(RELEASED_VERSIONS.get(released));
     }
 
-    @Test
-    void anInterruptedFinalizingKeepsTheOldLevelAndCanBeCompleted() {
+    @ParameterizedTest
+    @MethodSource("releasedLevels")
+    void anInterruptedFinalizingKeepsTheOldLevelAndCanBeCompleted(FormatLevel released) throws SQLException {
+        createAt(released);
         try (Database first = connect(UpgradePolicy.HOLD)) {
             first.levels().excludeOlderBrokers();
 
             try (Database second = connect(UpgradePolicy.ROLLING)) {
-                assertThat(second.levels().level()).isEqualTo(FormatLevel.ONE);
+                assertThat(second.levels().level()).isEqualTo(released);
                 assertThat(second.levels().excludesOlderBrokers()).isTrue();
                 second.levels().raise();
             }
 
-            assertThat(first.levels().refresh()).isEqualTo(FormatLevel.TWO);
+            assertThat(first.levels().refresh()).isEqualTo(FormatLevel.LATEST);
         }
+    }
+
+    @Test
+    void aNodeFollowsThePreviousReleaseToItsLevelAndKeepsTheWayBackOpen() throws SQLException {
+        try (Database held = connect(UpgradePolicy.HOLD)) {
+            assertThat(held.levels().level()).isEqualTo(FormatLevel.ONE);
+
+            createAt(FormatLevel.TWO);
+
+            assertThat(held.levels().refresh()).isEqualTo(FormatLevel.TWO);
+            assertThat(held.levels().excludesOlderBrokers()).isFalse();
+        }
+    }
+
+    @Test
+    void aNodeStartsBetweenTheMigrationsOfASkippedLevelAndCanFinalize() throws SQLException {
+        SchemaMigration.run(
+                dataSource(server.user(), server.password()), false, SchemaMigration.firstVersion(FormatLevel.TWO));
+
+        assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(FormatLevel.ONE);
+        assertThat(levelAtStart(UpgradePolicy.AUTOMATIC)).isEqualTo(FormatLevel.LATEST);
     }
 
     @Test
@@ -106,7 +135,7 @@ class L37FormatLevelTest {
 
             active.close(Duration.ZERO);
 
-            soon().until(() -> upgrade.level() == FormatLevel.TWO);
+            soon().until(() -> upgrade.level() == FormatLevel.LATEST);
         } finally {
             standby.close(Duration.ZERO);
             active.close(Duration.ZERO);
@@ -121,6 +150,18 @@ class L37FormatLevelTest {
                         .flatMap(file -> ((MigrationScript) MigrationScript.load(file)).statements().stream()))
                 .isNotEmpty()
                 .allMatch(sql -> sql.matches("(?s)CREATE TABLE .*|ALTER TABLE \\w+ WAIT 1\\s.*ALGORITHM ?= ?INSTANT"));
+    }
+
+    private static Stream<FormatLevel> releasedLevels() {
+        return RELEASED_VERSIONS.keySet().stream().sorted();
+    }
+
+    /** Leaves the database as the release of that level does. */
+    private void createAt(FormatLevel released) throws SQLException {
+        SchemaMigration.run(dataSource(server.user(), server.password()), false, SchemaMigration.lastVersion(released));
+        if (released != FormatLevel.OLDEST) {
+            server.execute("INSERT INTO " + schema + ".format_level (level) VALUES (" + released.number() + ")");
+        }
     }
 
     private FormatLevel levelAtStart(UpgradePolicy policy) {

@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Describes the types, methods, attributes and columns that are stored or sent at the oldest format level, one per line. */
+/** Describes the types, methods, attributes and columns that are stored or sent at a format level, one per line. */
 final class DeclaredFormats {
 
     private static final String ROOT = "io.reprise.broker.";
@@ -44,6 +44,8 @@ final class DeclaredFormats {
             "engine.state.BacklogRoles$Role",
             "engine.state.KeyTable$Kind",
             "engine.log.KeyDigest$Use",
+            "engine.erasure.JobRecord$Phase",
+            "model.replay.RestorePoint$Source",
             "model.replay.ReplayState",
             "model.message.DeliveryMode",
             "model.message.BodyKind",
@@ -64,36 +66,43 @@ final class DeclaredFormats {
             "model.live.LiveStatistics");
 
     private final Set<String> lines = new TreeSet<>();
+    private final FormatLevel level;
 
-    private DeclaredFormats() {}
+    private DeclaredFormats(FormatLevel level) {
+        this.level = level;
+    }
 
-    static Set<String> describe() throws ClassNotFoundException {
-        DeclaredFormats formats = new DeclaredFormats();
+    static Set<String> describe(FormatLevel level) throws ClassNotFoundException {
+        DeclaredFormats formats = new DeclaredFormats(level);
         for (String name : HAND_WRITTEN) {
-            formats.addType(Class.forName(ROOT + name), true);
+            Class<?> type = Class.forName(ROOT + name);
+            if (formats.isReleased(type.getNestHost())) {
+                formats.addType(type, true);
+            }
         }
         for (String name : ANSWERS) {
             formats.addType(Class.forName(ROOT + name), false);
         }
-        ForwardedMethods.all().filter(DeclaredFormats::isReleased).forEach(formats::addMethod);
-        fieldsIn("engine.cluster")
+        ForwardedMethods.all().filter(formats::isReleased).forEach(formats::addMethod);
+        formats.fieldsIn("engine.cluster")
                 .filter(field -> field.getType() == ValueCodec.class)
                 .forEach(field -> formats.addType(field.getGenericType(), false));
-        fieldsIn("model.store").filter(DeclaredFormats::isColumn).forEach(formats::addColumn);
+        formats.fieldsIn("model.store").filter(DeclaredFormats::isColumn).forEach(formats::addColumn);
         Stream.of(VpnAttributes.ALL, ReplayLogAttributes.ALL).forEach(formats::addAttributes);
-        releasedConstants(EndpointKind.class)
+        formats.releasedConstants(EndpointKind.class)
                 .forEach(kind -> formats.addAttributes(
                         EndpointSettings.defaults((EndpointKind) kind).values().declaration()));
-        releasedConstants(ObjectKind.class).forEach(kind -> formats.addAttributes(((ObjectKind) kind).attributes()));
+        formats.releasedConstants(ObjectKind.class)
+                .forEach(kind -> formats.addAttributes(((ObjectKind) kind).attributes()));
         return formats.lines;
     }
 
-    private static Stream<Field> fieldsIn(String packageName) {
+    private Stream<Field> fieldsIn(String packageName) {
         return new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages(ROOT + packageName).stream()
                         .filter(type -> !type.getPackageName().endsWith(".jgroups"))
                         .map(JavaClass::reflect)
-                        .filter(DeclaredFormats::isReleased)
+                        .filter(this::isReleased)
                         .flatMap(type -> Stream.of(type.getDeclaredFields()));
     }
 
@@ -119,7 +128,7 @@ final class DeclaredFormats {
 
     private void addAttributes(AttributeList list) {
         list.all().stream()
-                .filter(attribute -> attribute.level() == FormatLevel.OLDEST)
+                .filter(attribute -> level.allows(attribute.level()))
                 .forEach(attribute -> lines.add("attribute " + list.ofWhat() + "." + attribute.name() + " = '"
                         + list.defaults().toStoredMap().get(attribute.name()) + "': "
                         + (attribute.type() instanceof AttributeType.Choice<?> choice
@@ -127,7 +136,7 @@ final class DeclaredFormats {
                                 : attribute.allowed())));
     }
 
-    private static <E extends Enum<E>> List<String> releasedWords(AttributeType.Choice<E> choice) {
+    private <E extends Enum<E>> List<String> releasedWords(AttributeType.Choice<E> choice) {
         return releasedConstants(choice.type())
                 .map(choice.type()::cast)
                 .map(choice.word())
@@ -158,7 +167,9 @@ final class DeclaredFormats {
                         : names));
         for (Field constant : type.getFields()) {
             SinceLevel since = constant.getAnnotation(SinceLevel.class);
-            if (since != null && (type == ErrorCode.class || !since.fallback().isEmpty())) {
+            if (since != null
+                    && since.value() == level.number() + 1
+                    && (type == ErrorCode.class || !since.fallback().isEmpty())) {
                 assertThat(since.fallback()).as("the fallback of %s", constant).isIn(names);
             }
         }
@@ -179,14 +190,14 @@ final class DeclaredFormats {
         lines.add("record " + name(type) + ": " + members);
     }
 
-    private static Stream<Enum<?>> releasedConstants(Class<?> type) {
+    private Stream<Enum<?>> releasedConstants(Class<?> type) {
         return Stream.of(type.getEnumConstants())
                 .<Enum<?>>map(constant -> (Enum<?>) constant)
-                .filter(constant -> FormatLevel.ofConstant(constant) == FormatLevel.OLDEST);
+                .filter(constant -> level.allows(FormatLevel.ofConstant(constant)));
     }
 
-    private static boolean isReleased(AnnotatedElement declaration) {
-        return FormatLevel.of(declaration) == FormatLevel.OLDEST;
+    private boolean isReleased(AnnotatedElement declaration) {
+        return level.allows(FormatLevel.of(declaration));
     }
 
     private static String name(Type type) {

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.format.FormatLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,19 +10,22 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Everything that is stored or sent without {@code @SinceLevel} must be what a broker of the previous release reads. */
+/** Everything that is stored or sent at a released format level must be what the brokers of that release read. */
 class ReleasedFormatsTest {
-
-    private static final Path BASELINE = Path.of("src/test/resources/format-level-1.txt");
-    private static final Path CURRENT = Path.of("target/format-level-1.txt");
-
-    @Test
-    void formatsWithoutALevelAreThoseOfThePreviousRelease() throws Exception {
-        Set<String> current = new TreeSet<>(DeclaredFormats.describe());
-        current.addAll(WrittenFormats.describe());
-        Files.write(CURRENT, current);
-        List<String> released = Files.readAllLines(BASELINE);
+    /** The file of a level holds the lines that differ from the level below. */
+    @ParameterizedTest
+    @EnumSource(names = {"ONE", "TWO"})
+    void theFormatsOfAReleasedLevelAreUnchanged(FormatLevel level) throws Exception {
+        Path baseline = Path.of("src/test/resources/format-level-" + level.number() + ".txt");
+        Set<String> current = describe(level);
+        if (level != FormatLevel.OLDEST) {
+            current.removeAll(describe(FormatLevel.numbered(level.number() - 1)));
+        }
+        Path written = Files.write(Path.of("target").resolve(baseline.getFileName()), current);
+        List<String> released = Files.readAllLines(baseline);
 
         Stream<String> missing =
                 released.stream().filter(line -> !current.contains(line)).map(line -> "\nreleased: " + line);
@@ -30,13 +34,13 @@ class ReleasedFormatsTest {
 
         assertThat(Stream.concat(missing, added))
                 .as(
-                        "Declare a new format with @SinceLevel; see CONTRIBUTING.md. Only if the bytes are unchanged, copy the line from %s to %s",
-                        CURRENT, BASELINE)
+                        "Declare a new format with @SinceLevel(%d); see CONTRIBUTING.md. Only if the bytes are unchanged, copy the line from %s to %s",
+                        FormatLevel.LATEST.number(), written, baseline)
                 .isEmpty();
     }
 
     @Test
-    void aWriteCountsUnlessItsMethodDeclaresALevel() {
+    void aWriteCountsUnlessItsMethodDeclaresAHigherLevel() {
         String source = """
     static final int TAG = 7;
     %s
@@ -48,9 +52,17 @@ class ReleasedFormatsTest {
     }
     """;
 
-        assertThat(WrittenFormats.describe("A", source.formatted("")))
+        assertThat(WrittenFormats.describe("A", source.formatted(""), FormatLevel.ONE))
                 .containsExactly("bytes A: Long NAME.write Byte(7)");
-        assertThat(WrittenFormats.describe("A", source.formatted("@SinceLevel(2)")))
+        assertThat(WrittenFormats.describe("A", source.formatted("@SinceLevel(2)"), FormatLevel.TWO))
+                .containsExactly("bytes A: Long NAME.write Byte(7)");
+        assertThat(WrittenFormats.describe("A", source.formatted("@SinceLevel(3)"), FormatLevel.TWO))
                 .containsExactly("bytes A: NAME.write Byte(7)");
+    }
+
+    private static Set<String> describe(FormatLevel level) throws Exception {
+        Set<String> lines = new TreeSet<>(DeclaredFormats.describe(level));
+        lines.addAll(WrittenFormats.describe(level));
+        return lines;
     }
 }

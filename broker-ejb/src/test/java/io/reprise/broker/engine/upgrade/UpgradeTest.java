@@ -20,13 +20,25 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
+/** Release 1.0.0 can hold its database at either level. */
+@ParameterizedClass
+@EnumSource(names = {"ONE", "TWO"})
 class UpgradeTest {
 
-    private static final UpgradeSpi.Release OLD = new UpgradeSpi.Release(new BuildInfo("0.9", "unknown"), 1);
+    private static final UpgradeSpi.Release OLD = new UpgradeSpi.Release(new BuildInfo("1.0.0", "unknown"), 2);
 
-    private final InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.ONE, 2);
-    private final UpgradeSpi upgrade = UpgradeSpi.of(cluster.node(1).broker());
+    private final FormatLevel before;
+    private final InMemoryCluster cluster;
+    private final UpgradeSpi upgrade;
+
+    UpgradeTest(FormatLevel before) {
+        this.before = before;
+        cluster = InMemoryCluster.startAt(before, 2);
+        upgrade = UpgradeSpi.of(cluster.node(1).broker());
+    }
 
     @AfterEach
     void close() {
@@ -37,14 +49,14 @@ class UpgradeTest {
     void finalizingRaisesTheLevelAndClearsTheAlarmOnEveryNode() {
         soon().until(() -> hasAlarm(cluster.node(0)) && hasAlarm(cluster.node(1)));
         assertThat(cluster.node(1).broker().cluster().remoteAlarms().get("node0"))
-                .as("an older node could not read the alarm")
-                .isEmpty();
+                .as("a node of level 1 could not read the alarm")
+                .hasSize(before == FormatLevel.ONE ? 0 : 1);
 
-        assertThat(upgrade.finalizeUpgrade()).isEqualTo(FormatLevel.ONE);
+        assertThat(upgrade.finalizeUpgrade()).isEqualTo(before);
 
-        assertThat(upgrade.level()).isEqualTo(FormatLevel.TWO);
+        assertThat(upgrade.level()).isEqualTo(FormatLevel.LATEST);
         soon().until(() -> !hasAlarm(cluster.node(0)) && !hasAlarm(cluster.node(1)));
-        assertThat(upgrade.finalizeUpgrade()).isEqualTo(FormatLevel.TWO);
+        assertThat(upgrade.finalizeUpgrade()).isEqualTo(FormatLevel.LATEST);
     }
 
     @Test
@@ -54,7 +66,7 @@ class UpgradeTest {
         assertThat(upgrade.releases()).containsEntry("old", OLD).containsEntry("node0", UpgradeSpi.Release.CURRENT);
         assertThatThrownBy(upgrade::finalizeUpgrade)
                 .hasMessage(
-                        "Cannot finalize the upgrade: node 'old' runs version 0.9, which supports at most format level 1");
+                        "Cannot finalize the upgrade: node 'old' runs version 1.0.0, which supports at most format level 2");
         assertThat(cluster.catalog().levels().excludesOlderBrokers()).isFalse();
     }
 
@@ -71,10 +83,10 @@ class UpgradeTest {
         cluster.catalog().levels().afterExclusion(this::addOldNode);
 
         assertThatThrownBy(upgrade::finalizeUpgrade).hasMessageContainingAll("Finalizing has begun", "node 'old'");
-        assertThat(upgrade.level()).isEqualTo(FormatLevel.ONE);
+        assertThat(upgrade.level()).isEqualTo(before);
 
         cluster.node(2).stop();
-        soon().until(() -> upgrade.level() == FormatLevel.TWO);
+        soon().until(() -> upgrade.level() == FormatLevel.LATEST);
     }
 
     @Test
@@ -84,21 +96,21 @@ class UpgradeTest {
         Node old = cluster.add("old", "old", OLD);
 
         soon().untilAsserted(() -> assertThat(old.broker().health())
-                .anyMatch(check ->
-                        !check.up() && check.detail().contains("has been finalized, but node 'old' runs version 0.9")));
+                .anyMatch(check -> !check.up()
+                        && check.detail().contains("has been finalized, but node 'old' runs version 1.0.0")));
         assertThat(upgrade.releases()).containsOnlyKeys("node0", "node1");
     }
 
     @Test
     void theCommitterRefusesARowOfTheNewLevelAndGoesOn() {
-        @SinceLevel(2)
+        @SinceLevel(3)
         record NewRow() {}
         VpnCore core =
                 Objects.requireNonNull(EngineInternals.core(cluster.node(0).engine(), Broker.DEFAULT_VPN));
         ConfigurationPlan plan = new ConfigurationPlan(List.of(), writes -> writes.insert(new NewRow()), () -> {});
 
         assertThatThrownBy(() -> core.configure(state -> plan).await().orThrow())
-                .hasMessageContainingAll("NewRow needs format level 2", "reprise upgrade finalize");
+                .hasMessageContainingAll("NewRow needs format level 3", "reprise upgrade finalize");
         core.configure(state -> ConfigurationPlan.NOTHING).await().orThrow();
     }
 

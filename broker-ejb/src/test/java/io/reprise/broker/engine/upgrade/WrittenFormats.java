@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.upgrade;
 
+import io.reprise.broker.model.format.FormatLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,14 +16,14 @@ import java.util.stream.Stream;
 
 /**
  * Describes the formats that have no declaration, from the sources of all modules: the sequence of writes in each hand-written codec, and
- * the text of each stored procedure. Methods and classes with {@code @SinceLevel} are left out.
+ * the text of each stored procedure. Methods and classes with the {@code @SinceLevel} of a higher level are left out.
  */
 final class WrittenFormats {
 
     private static final List<String> MODULES = List.of("broker-model", "broker-ejb", "broker-rar", "broker-web");
 
-    /** An annotated declaration with a body, up to the closing brace at the same indentation. */
-    private static final Pattern NEWER = Pattern.compile("(?ms)^( *)@SinceLevel\\([^)]*\\)$[^;{]*\\{$.*?^\\1}");
+    /** A declaration with a body and at least the given level, up to the closing brace at the same indentation. */
+    private static final String NEWER = "(?ms)^( *)@SinceLevel\\([%d-9]\\)$[^;{]*\\{$.*?^\\1}";
 
     private static final Pattern CODEC =
             Pattern.compile("WireWriter|ValueCodec|\\bCodecs\\.|\\b(Command|Notice|BodyRequest)\\.[A-Z]");
@@ -33,20 +34,21 @@ final class WrittenFormats {
 
     private WrittenFormats() {}
 
-    static Set<String> describe() throws IOException {
+    static Set<String> describe(FormatLevel level) throws IOException {
         Set<String> lines = new TreeSet<>();
         for (String module : MODULES) {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    lines.addAll(describe(file.getFileName().toString().replace(".java", ""), Files.readString(file)));
+                    lines.addAll(describe(
+                            file.getFileName().toString().replace(".java", ""), Files.readString(file), level));
                 }
             }
         }
         return lines;
     }
 
-    static List<String> describe(String name, String source) {
-        String released = NEWER.matcher(source).replaceAll("");
+    static List<String> describe(String name, String source, FormatLevel level) {
+        String released = source.replaceAll(NEWER.formatted(level.number() + 1), "");
         List<String> lines = new ArrayList<>();
         if (CODEC.matcher(released).find() && WRITE.matcher(released).find()) {
             lines.add("bytes " + name + ": "

@@ -11,11 +11,13 @@ import java.util.stream.Stream;
 public enum FormatLevel {
     /** Schema V18. */
     ONE,
-    /** Release 1.0: schema V19 and later. */
-    TWO;
+    /** Release 1.0: schemas V19 to V22. */
+    TWO,
+    /** Release 1.1: schema V23 and later. */
+    THREE;
 
     public static final FormatLevel OLDEST = ONE;
-    public static final FormatLevel LATEST = TWO;
+    public static final FormatLevel LATEST = THREE;
 
     private static final ClassValue<List<FormatLevel>> OF_CONSTANTS = new ClassValue<>() {
         @Override

@@ -16,7 +16,7 @@ public @interface SinceLevel {
     /** The number of the first format level that has it. */
     int value();
 
-    /** For an enum constant, the one that a link sends instead below that level. Without one, sending is refused. */
+    /** For an enum constant, the older one that a link sends instead below that level, which may fall back in turn. Without one, sending is refused. */
     String fallback() default "";
 
     /** For a record component, whether a link drops its value below that level. Otherwise only an empty value can be sent. */

@@ -62,7 +62,7 @@ public final class SelectorParser {
      * @throws BrokerException {@code INVALID_SELECTOR} with the position and the reason
      */
     public static Expression parse(String text) {
-        return parse(text, FormatLevel.TWO);
+        return parse(text, FormatLevel.LATEST);
     }
 
     /** Throws {@code NOT_ALLOWED} if a node of this level could not read the selector, which may be blank. */

@@ -121,7 +121,7 @@ final class DerivedCodecs {
         if (fallback.isEmpty()) {
             level.requireConstant(constant);
         }
-        return fallback;
+        return nameAt(level, Enum.valueOf(constant.getDeclaringClass(), fallback));
     }
 
     private static ValueCodec<Object> ofSealed(Class<?> type) {

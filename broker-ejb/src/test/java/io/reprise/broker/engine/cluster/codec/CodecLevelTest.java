@@ -21,7 +21,9 @@ class CodecLevelTest {
         @SinceLevel(value = 2, fallback = "KNOWN")
         REFINED,
         @SinceLevel(2)
-        ADDED
+        ADDED,
+        @SinceLevel(value = 3, fallback = "REFINED")
+        REFINED_AGAIN
     }
 
     record OldRequest(OldReason reason, Map<OldReason, Long> counts) {}
@@ -49,6 +51,15 @@ class CodecLevelTest {
         assertThat(NEW.encode(List.of(new Request(Reason.REFINED, Map.of(Reason.KNOWN, 1L, Reason.ADDED, 2L), "", 7))))
                 .isEqualTo(old);
         assertThat(NEW.decode(old)).containsExactly(new Request(Reason.KNOWN, Map.of(Reason.KNOWN, 1L), "", 0));
+    }
+
+    @Test
+    void aConstantFallsBackUntilTheLevelKnowsIt() {
+        ValueCodec<Reason> codec = ValueCodec.of(Reason.class);
+
+        assertThat(List.of(FormatLevel.ONE, FormatLevel.TWO, FormatLevel.THREE))
+                .map(level -> codec.decode(codec.at(level).encode(Reason.REFINED_AGAIN)))
+                .containsExactly(Reason.KNOWN, Reason.REFINED, Reason.REFINED_AGAIN);
     }
 
     @Test

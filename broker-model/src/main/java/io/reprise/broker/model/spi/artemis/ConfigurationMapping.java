@@ -61,7 +61,7 @@ public final class ConfigurationMapping {
      * @param topicOfAddress returns the Reprise topic for an address such as {@code jms.topic.news}
      */
     public ConfigurationMapping(List<ArtemisConfiguration> servers, UnaryOperator<String> topicOfAddress) {
-        this(servers, topicOfAddress, FormatLevel.TWO);
+        this(servers, topicOfAddress, FormatLevel.LATEST);
     }
 
     /** Maps only what the nodes of a format level can read. */
