@@ -874,6 +874,36 @@
       </build>
     </profile>
     <profile>
+      <!-- Measures coverage; it-tests writes the report -->
+      <id>coverage</id>
+      <properties>
+        <test.jvm.args>@{coverage.agent} -Xms1g -Xmx1g ${test.jit.args}</test.jvm.args>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>coverage.agent</propertyName>
+                  <includes>
+                    <include>io.reprise.broker.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Spotless, Error Prone and NullAway -->
       <id>checks</id>
       <build>
