@@ -16,6 +16,8 @@
 
   <properties>
     <executable.content>${project.build.directory}/executable</executable.content>
+    <!-- These tests log nothing, and this module has no FailureLogs that would show a file -->
+    <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
   </properties>
 
   <dependencies>
@@ -52,6 +54,11 @@
       <artifactId>slf4j-nop</artifactId>
       <version>${version.slf4j}</version>
       <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit-junit5</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Runs the Playwright tests in {@code broker-web/src/test/browser} against the EAR. Needs Node.js and Chromium. */
 @Tag("system")
+@Tag("smoke")
 @ArquillianTest
 @ServerSetup(SharedBroker.class)
 class ConsoleIT {
@@ -38,7 +39,7 @@ class ConsoleIT {
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void passesTheBrowserTests() throws IOException, InterruptedException {
+    void passesTheBrowserTests() throws IOException {
         if (!Files.exists(WEB.resolve(PLAYWRIGHT))) {
             run("npm", "ci", "--ignore-scripts");
         }
@@ -47,7 +48,7 @@ class ConsoleIT {
                 .containsPattern("\\d+ passed");
     }
 
-    private static String run(String... command) throws IOException, InterruptedException {
+    private static String run(String... command) throws IOException {
         Path log = Path.of("target", "console-tests.log");
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(WEB.toFile())
@@ -61,6 +62,8 @@ class ConsoleIT {
             String output = Files.readString(log);
             assertThat(status).as("%s", output).isZero();
             return output;
+        } catch (InterruptedException timedOut) {
+            throw new AssertionError("The command did not end. Its output:\n" + Files.readString(log), timedOut);
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
