@@ -109,11 +109,13 @@
     <errorprone.args>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.annotation.Resource,jakarta.ejb.EJB,org.jboss.arquillian.test.api.ArquillianResource -Xep:MissingSummary:OFF -XepDisableAllWarnings</errorprone.args>
     <!-- See "JVM options" in CONTRIBUTING.md -->
     <test.jit.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:-PrintWarnings -XX:+UseTransparentHugePages -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576</test.jit.args>
+    <test.server.jit.args>${test.jit.args}</test.server.jit.args>
     <test.jvm.args>-Xms1g -Xmx1g ${test.jit.args}</test.jvm.args>
     <!-- The JUnit tag expression that selects the stage; see CONTRIBUTING.md -->
     <test.tags>${test.tags.default} &amp; !slow</test.tags>
     <test.tags.default>!system &amp; !campaign &amp; !bench</test.tags.default>
     <test.tags.system>system &amp; !campaign</test.tags.system>
+    <test.tags.ci>smoke &amp; !campaign</test.tags.ci>
     <!-- The JVMs for the server suites, and for each module's unit tests. Each one pays for its own warm-up -->
     <test.forks>1</test.forks>
     <test.unit.forks>1</test.unit.forks>
@@ -631,6 +633,7 @@
               <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>
               <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
               <test.jit.args>${test.jit.args}</test.jit.args>
+              <test.server.jit.args>${test.server.jit.args}</test.server.jit.args>
               <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
             </systemPropertyVariables>
@@ -654,6 +657,7 @@
               <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>
               <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
               <test.jit.args>${test.jit.args}</test.jit.args>
+              <test.server.jit.args>${test.server.jit.args}</test.server.jit.args>
               <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
             </systemPropertyVariables>
@@ -761,24 +765,36 @@
 
   <profiles>
     <profile>
-      <!-- The second stage: suites that kill processes, install the broker or run the launcher -->
+      <!-- The suites that kill processes, install the broker or run the launcher -->
       <id>system</id>
       <properties>
         <test.tags>(${test.tags.system}) | slow</test.tags>
+        <test.tags.ci>${test.tags.system}</test.tags.ci>
         <test.forks>2</test.forks>
         <test.timeout>10m</test.timeout>
         <test.sample.percent>100</test.sample.percent>
       </properties>
     </profile>
     <profile>
-      <!-- -Psystem,ci runs both stages in one build. It must follow "system", whose tags it replaces. -->
+      <!-- The second stage. With "system", which it must follow here, it has all system suites instead of the smoke tests -->
       <id>ci</id>
       <properties>
-        <test.tags>(${test.tags.default}) | (${test.tags.system})</test.tags>
+        <test.tags>(${test.tags.default}) | (${test.tags.ci})</test.tags>
+        <test.forks>2</test.forks>
+        <test.unit.forks>2</test.unit.forks>
+        <test.timeout>10m</test.timeout>
+        <test.sample.percent>100</test.sample.percent>
       </properties>
     </profile>
     <profile>
-      <!-- Both stages in their long form, with random seeds: docs/campaigns.md -->
+      <!-- The third stage is -Psystem,ci,full. Its servers have the normal JIT compiler -->
+      <id>full</id>
+      <properties>
+        <test.server.jit.args>-XX:+TieredCompilation</test.server.jit.args>
+      </properties>
+    </profile>
+    <profile>
+      <!-- All stages in their long form, with random seeds: docs/campaigns.md -->
       <id>campaign</id>
       <properties>
         <test.tags>system | !bench</test.tags>

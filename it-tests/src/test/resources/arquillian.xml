@@ -11,7 +11,7 @@
         <property name="modulePath">${reprise.wildfly.home}/modules:${reprise.suite.base}/modules</property>
         <property name="serverConfig">standalone-full.xml</property>
         <property name="jbossArguments">-P=${reprise.suite.base}/configuration/reprise.properties -Djboss.server.base.dir=${reprise.suite.base} -Djboss.http.port=${reprise.suite.http.port} -Djboss.management.http.port=${reprise.suite.management.port}</property>
-        <property name="javaVmArguments">-Xms512m -Xmx1g -XX:MetaspaceSize=256m ${test.jit.args} ${coverage.agent:} -Djava.net.preferIPv4Stack=true</property>
+        <property name="javaVmArguments">-Xms512m -Xmx1g -XX:MetaspaceSize=256m ${test.server.jit.args} ${coverage.agent:} -Djava.net.preferIPv4Stack=true</property>
         <property name="managementPort">${reprise.suite.management.port}</property>
         <property name="outputToConsole">false</property>
         <property name="startupTimeoutInSeconds">120</property>
@@ -24,7 +24,7 @@
         <property name="serverConfig">standalone-full.xml</property>
         <!-- WildFly needs more service threads than there are applications, or its boot can deadlock (WILDFLY.md 54) -->
         <property name="jbossArguments">-Dorg.jboss.server.bootstrap.maxThreads=16 -Djboss.msc.max.container.threads=16 -Djboss.server.base.dir=${reprise.shipped.home}/standalone -Djboss.socket.binding.port-offset=${reprise.shipped.offset}</property>
-        <property name="javaVmArguments">-Xms512m -Xmx1g -XX:MetaspaceSize=256m ${test.jit.args} ${coverage.agent:} -Djava.net.preferIPv4Stack=true</property>
+        <property name="javaVmArguments">-Xms512m -Xmx1g -XX:MetaspaceSize=256m ${test.server.jit.args} ${coverage.agent:} -Djava.net.preferIPv4Stack=true</property>
         <property name="managementPort">${reprise.shipped.management.port}</property>
         <property name="outputToConsole">false</property>
         <property name="startupTimeoutInSeconds">120</property>

@@ -73,6 +73,7 @@ class RollingUpgradeIT {
 
     @Test
     @Tag("system")
+    @Tag("smoke")
     void nothingIsLostWhenOneNodeGoesBackBeforeTheUpgradeIsFinalized() throws Throwable {
         assertAll(
                 this::upgradeSecondAndMakeItTheOwner,

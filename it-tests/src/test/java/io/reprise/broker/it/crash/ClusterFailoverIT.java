@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** The short form of {@link ClusterCampaignIT}. */
 @Tag("system")
+@Tag("smoke")
 class ClusterFailoverIT {
 
     @Test

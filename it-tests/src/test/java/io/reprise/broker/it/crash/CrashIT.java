@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * write to an XA datasource and forward messages.
  */
 @Tag("system")
+@Tag("smoke")
 class CrashIT {
 
     /** The number of messages that must be acknowledged after the database restarts, before it is killed again. */

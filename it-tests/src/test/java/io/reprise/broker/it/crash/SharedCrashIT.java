@@ -43,6 +43,7 @@ class SharedCrashIT {
 
     @Test
     @Tag("system")
+    @Tag("smoke")
     void oneKillOfEachProcessLeavesOneRowAndOneOutputPerMessage() throws Exception {
         run(Kind.LAST_RESOURCE, new Size(1, 1));
     }

@@ -26,19 +26,20 @@ public final class JavaProcess implements AutoCloseable {
 
     /** The JVM options for a WildFly server that a test starts. */
     public static String[] serverOptions() {
-        return Stream.concat(Stream.of("-Xms512m", "-Xmx512m", "-XX:MetaspaceSize=256m"), compilerOptions())
+        return Stream.concat(
+                        Stream.of("-Xms512m", "-Xmx512m", "-XX:MetaspaceSize=256m"), optionsIn("test.server.jit.args"))
                 .toArray(String[]::new);
     }
 
-    private static Stream<String> compilerOptions() {
-        return Stream.of(System.getProperty("test.jit.args", "").split(" ", -1)).filter(option -> !option.isEmpty());
+    private static Stream<String> optionsIn(String property) {
+        return Stream.of(System.getProperty(property, "").split(" ", -1)).filter(option -> !option.isEmpty());
     }
 
     /** Starts the main class on the tests' class path. */
     public static JavaProcess start(List<String> options, Class<?> main, List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(compilerOptions().toList());
+        command.addAll(optionsIn("test.jit.args").toList());
         command.addAll(options);
         command.add("-Dslf4j.internal.verbosity=ERROR");
         command.add("-cp");

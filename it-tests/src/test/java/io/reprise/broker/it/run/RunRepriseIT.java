@@ -276,7 +276,7 @@ class RunRepriseIT {
                 "-Xmx256m",
                 "-Dreprise.wildfly.home=" + System.getProperty("reprise.wildfly.home"),
                 "-Dreprise.ear=" + System.getProperty("reprise.ear"),
-                "-Drun.jvm.args=-Xms512m " + System.getProperty("test.jit.args", ""),
+                "-Drun.jvm.args=-Xms512m " + System.getProperty("test.server.jit.args", ""),
                 "-Drun.data=" + data,
                 "-Drun.http.port=" + FreePort.any(),
                 "-Drun.amqp.port=0",

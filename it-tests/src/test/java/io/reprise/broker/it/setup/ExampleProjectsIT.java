@@ -26,7 +26,7 @@ class ExampleProjectsIT {
 
     /** Reaches the JVMs that Galleon and the examples start themselves. */
     private static final Map<String, String> FASTER_STARTS =
-            Map.of("JAVA_TOOL_OPTIONS", System.getProperty("test.jit.args", ""));
+            Map.of("JAVA_TOOL_OPTIONS", System.getProperty("test.server.jit.args", ""));
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder = Path.of("");

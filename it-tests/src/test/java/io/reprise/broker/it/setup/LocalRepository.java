@@ -18,7 +18,8 @@ final class LocalRepository implements AutoCloseable {
     private static final String JIT_OPTIONS = System.getProperty("test.jit.args", "");
 
     /** The Maven command, with the options that make its test JVMs and servers start faster. */
-    static final String MVN = "mvn -B -ntp '-DargLine=%1$s' '-Dreprise.test.javaOptions=%1$s' ".formatted(JIT_OPTIONS);
+    static final String MVN = "mvn -B -ntp '-DargLine=%s' '-Dreprise.test.javaOptions=%s' "
+            .formatted(JIT_OPTIONS, System.getProperty("test.server.jit.args", ""));
 
     private final Path repository;
 

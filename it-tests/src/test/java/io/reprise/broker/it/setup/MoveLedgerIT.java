@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of docs/migrating.md under load: a move, a move back and a second move, with kills during the drains. */
 @Tag("system")
+@Tag("smoke")
 class MoveLedgerIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final ManualPage PAGE = ManualPage.named("migrating.md");
