@@ -27,7 +27,11 @@ public interface LinkedDelivery extends Delivery {
         @Nullable
         Delivery find(long handle);
 
-        /** Reports the outcome of a work unit that acknowledged or prepared the delivery, before the answer is sent. */
-        void acknowledged(long handle, CommitOutcome outcome);
+        /**
+         * Reports the outcome of a work unit that acknowledged or prepared the delivery, before the answer is sent.
+         *
+         * @param mayRollBack whether the unit was only prepared or leased
+         */
+        void acknowledged(long handle, CommitOutcome outcome, boolean mayRollBack);
     }
 }

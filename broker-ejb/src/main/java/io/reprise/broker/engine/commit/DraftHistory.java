@@ -59,16 +59,21 @@ public final class DraftHistory {
 
     public void attempt(EngineDelivery delivery, Outcome outcome) {
         if (on) {
-            DeliveryFailure failure = delivery.failure();
-            add(new Attempt(
-                    delivery.ref().endpointId(),
-                    delivery.msgId(),
-                    delivery.deliveryCount(),
-                    outcome,
-                    delivery.consumer(),
-                    failure == null ? "" : failure.exceptionClass(),
-                    failure == null ? "" : withoutClass(failure)));
+            add(attemptOf(delivery, outcome));
         }
+    }
+
+    /** An acknowledgement has no cause, even if its consumer was told that the commit had failed. */
+    public static Attempt attemptOf(EngineDelivery delivery, Outcome outcome) {
+        DeliveryFailure failure = outcome == Outcome.ACKNOWLEDGED ? null : delivery.failure();
+        return new Attempt(
+                delivery.ref().endpointId(),
+                delivery.msgId(),
+                delivery.deliveryCount(),
+                outcome,
+                delivery.consumer(),
+                failure == null ? "" : failure.exceptionClass(),
+                failure == null ? "" : withoutClass(failure));
     }
 
     /** Returns the exception's message and root cause, or a webhook's answer. A stack trace for each attempt would fill the quota. */

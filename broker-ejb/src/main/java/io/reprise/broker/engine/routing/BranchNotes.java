@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.routing;
 
+import io.reprise.broker.engine.commit.DraftHistory;
 import io.reprise.broker.engine.commit.RoutingDecision;
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.log.AckRef;
@@ -25,7 +26,7 @@ final class BranchNotes {
     static final BranchNotes UNKNOWN = new BranchNotes();
 
     private final List<Sent> sent = new ArrayList<>();
-    private final Map<AckRef, Attempt> attempts = new HashMap<>();
+    private final Map<AckRef, EngineDelivery> deliveries = new HashMap<>();
 
     private BranchNotes() {}
 
@@ -38,9 +39,7 @@ final class BranchNotes {
             }
         }
         for (EngineDelivery delivery : work.acknowledgements()) {
-            notes.attempts.put(
-                    delivery.ref(),
-                    new Attempt(delivery.ref(), delivery.deliveryCount(), Outcome.ACKNOWLEDGED, delivery.consumer()));
+            notes.deliveries.put(delivery.ref(), delivery);
         }
         return notes;
     }
@@ -61,9 +60,9 @@ final class BranchNotes {
     }
 
     Attempt attempt(AckRef ref, Outcome outcome) {
-        Attempt prepared = attempts.get(ref);
+        EngineDelivery prepared = deliveries.get(ref);
         return prepared == null
                 ? new Attempt(ref, 0, outcome, Client.UNKNOWN)
-                : new Attempt(ref, prepared.number(), outcome, prepared.client());
+                : DraftHistory.attemptOf(prepared, outcome);
     }
 }

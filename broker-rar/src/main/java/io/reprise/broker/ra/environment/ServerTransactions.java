@@ -78,6 +78,11 @@ public record ServerTransactions(
         return registry != null && registry.getTransactionStatus() == Status.STATUS_ACTIVE;
     }
 
+    /** Whether this thread has a transaction that is still running, but cannot commit. */
+    public boolean isMarkedForRollback() {
+        return registry != null && registry.getTransactionStatus() == Status.STATUS_MARKED_ROLLBACK;
+    }
+
     /** Whether this thread is still associated with a transaction that was rolled back, as it is after a time-out. */
     public boolean isRolledBack() {
         int status = registry == null ? Status.STATUS_NO_TRANSACTION : registry.getTransactionStatus();

@@ -4,7 +4,6 @@ import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.ra.xa.VpnAccess;
@@ -30,16 +29,14 @@ record AutoSettlement(CreditReceiver receiver, VpnAccess access) implements Sett
 
     private boolean tryAcknowledge(Delivery delivery) {
         try {
-            CommitOutcome outcome = access.vpn().commit(WorkUnit.acknowledging(delivery));
-            if (outcome instanceof CommitOutcome.Stored) {
-                return true;
-            }
+            access.vpn().commit(WorkUnit.acknowledging(delivery)).orThrow();
+            return true;
+        } catch (BrokerException e) {
             LOG.log(
                     Level.WARNING,
-                    "message " + delivery.msgId() + " was not acknowledged and will be redelivered: " + outcome);
-        } catch (BrokerException e) {
-            LOG.log(Level.WARNING, "message " + delivery.msgId() + " was not acknowledged and will be redelivered", e);
+                    "message " + delivery.msgId() + " was not acknowledged and will be redelivered: " + e.getMessage());
+            delivery.recordFailure(BeanFailures.describe(e));
+            return false;
         }
-        return false;
     }
 }

@@ -36,11 +36,15 @@ final class BeanCalls {
         running.remove(Thread.currentThread());
     }
 
-    /** @param failure null if the bean threw nothing */
+    /** @param failure null if only its acknowledgement failed */
     void failed(Delivery delivery, @Nullable DeliveryFailure failure) {
-        String cause =
-                failure == null ? "it was rolled back" : failure.rootCause().exceptionClass();
-        failures.failed(kind(delivery, cause), delivery.msgId(), delivery.deliveryCount(), cause);
+        String type = failure == null
+                ? "it was not acknowledged"
+                : failure.rootCause().exceptionClass();
+        String cause = failure != null && failure.exceptionClass().equals(RollbackCause.EXCEPTION_CLASS)
+                ? failure.message()
+                : type;
+        failures.failed(kind(delivery, type), delivery.msgId(), delivery.deliveryCount(), cause);
     }
 
     /** Whether the calling thread's message has failed in this way before. */

@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
 final class BeanEndpoint {
     private static final Logger LOG = SafeLogger.of(BeanEndpoint.class);
     private static final Method ON_MESSAGE = onMessage();
-    private static final int MAX_CAUSE_DEPTH = 5;
 
     private final MessageEndpointFactory factory;
     private final ServerTransactions transactions;
     private final Duration transactionTimeout;
     private final @Nullable XAResource resource;
     private @Nullable MessageEndpoint endpoint;
+    private Tracing.@Nullable Operation span;
 
     /** The messages of one transaction. */
     interface Messages {
@@ -77,7 +77,7 @@ final class BeanEndpoint {
 
     /**
      * Delivers the messages of one transaction. Afterwards no transaction, class loader or interrupt of the delivery is
-     * left on the thread.
+     * left on the thread. The last message's span stays open for {@link #endSpan}, so that it covers the commit.
      *
      * @param voteRollback called if the delivery fails, before the transaction ends
      */
@@ -95,6 +95,20 @@ final class BeanEndpoint {
             thread.setContextClassLoader(originalLoader);
             clearInterrupt();
         }
+    }
+
+    /** Ends the open span, if there is one. */
+    void endSpan(@Nullable DeliveryFailure failure) {
+        Tracing.Operation open = span;
+        span = null;
+        if (open == null) {
+            return;
+        }
+        if (failure != null) {
+            String type = failure.exceptionClass();
+            open.fail(type.equals(RollbackCause.EXCEPTION_CLASS) ? "rollback" : type, failure.message());
+        }
+        open.end();
     }
 
     /** Releases the message endpoint. Must not be called during a delivery [WILDFLY.md 14]. */
@@ -119,15 +133,27 @@ final class BeanEndpoint {
             close();
             return DeliveryAttempt.refused(refusal);
         }
-        DeliveryAttempt attempt = present((MessageListener) target, messages);
+        DeliveryAttempt attempt = explainRollback(present((MessageListener) target, messages));
         if (attempt.failure() != null) {
             voteRollback.run();
             transactions.markRollbackOnly();
         }
-        if (!afterDelivery(target)) {
-            close();
+        Throwable commitFailure = afterDelivery(target);
+        if (commitFailure == null) {
+            return attempt;
         }
-        return attempt;
+        close();
+        return attempt.cause() == null ? attempt.withCause(commitFailure) : attempt;
+    }
+
+    /** Reads the transaction's status before it ends, because the container reports no reason for these rollbacks [WILDFLY.md 3]. */
+    private DeliveryAttempt explainRollback(DeliveryAttempt attempt) {
+        if (transactions.isRolledBack()) {
+            return attempt.withCause(RollbackCause.timedOut(new StackTraceElement[0], attempt.failure()));
+        }
+        return attempt.failure() == null && transactions.isMarkedForRollback()
+                ? attempt.withCause(RollbackCause.marked(transactions))
+                : attempt;
     }
 
     private @Nullable Throwable beforeDelivery(MessageEndpoint target) {
@@ -162,15 +188,13 @@ final class BeanEndpoint {
         }
         try {
             while (message != null) {
-                if (Tracing.SERVER == null) {
-                    listener.onMessage(message);
-                } else {
-                    ClassLoader application = factory.getEndpointClass().getClassLoader();
-                    presentInSpan(
-                            listener,
-                            message,
-                            Tracing.SERVER.process(messages.current().message(), application));
+                if (Tracing.SERVER != null) {
+                    endSpan(null);
+                    span = Tracing.SERVER.process(
+                            messages.current().message(),
+                            factory.getEndpointClass().getClassLoader());
                 }
+                listener.onMessage(message);
                 message = messages.hasRoom()
                                 && transactions.isActive()
                                 && !Thread.currentThread().isInterrupted()
@@ -185,43 +209,17 @@ final class BeanEndpoint {
         }
     }
 
-    private void presentInSpan(MessageListener listener, Message message, Tracing.Operation span) {
-        try {
-            listener.onMessage(message);
-            if (resource != null && !transactions.isActive()) {
-                span.fail("rollback", "The transaction timed out or was marked for rollback");
-            }
-        } catch (RuntimeException | Error e) {
-            DeliveryFailure failure = BeanFailures.describe(e);
-            span.fail(failure.exceptionClass(), failure.message());
-            throw e;
-        } finally {
-            span.end();
-        }
-    }
-
-    /** Returns false if the container failed, so that the endpoint cannot be reused. This is not the transaction's outcome. */
-    private static boolean afterDelivery(MessageEndpoint target) {
+    /** Returns what the container threw, after which the endpoint cannot be reused. This is not the transaction's outcome. */
+    private static @Nullable Throwable afterDelivery(MessageEndpoint target) {
         try {
             target.afterDelivery();
-            return true;
+            return null;
         } catch (Exception | Error e) {
-            LOG.log(Level.WARNING, "a delivery was not committed: " + describeCauses(e));
-            return false;
+            LOG.log(
+                    Level.WARNING,
+                    "a delivery was not committed: " + BeanFailures.describe(e).summary());
+            return e;
         }
-    }
-
-    private static String describeCauses(Throwable failure) {
-        StringBuilder text = new StringBuilder(failure.toString());
-        Throwable cause = failure.getCause();
-        for (int depth = 0; cause != null && depth < MAX_CAUSE_DEPTH; depth++) {
-            text.append(" <- ").append(cause);
-            for (Throwable suppressed : cause.getSuppressed()) {
-                text.append(" (").append(suppressed).append(')');
-            }
-            cause = cause.getCause();
-        }
-        return text.toString();
     }
 
     /** An application's interrupt must not reach the next delivery on this thread. */

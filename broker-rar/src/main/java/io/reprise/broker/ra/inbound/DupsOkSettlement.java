@@ -2,9 +2,9 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
@@ -103,17 +103,23 @@ final class DupsOkSettlement implements Settlement {
         outcome = null;
         submittedBatch = null;
         if (pending != null && batch != null) {
-            CommitOutcome settled = pending.await();
-            if (!(settled instanceof CommitOutcome.Stored)) {
-                failBatch(batch, settled);
+            try {
+                pending.await().orThrow();
+            } catch (BrokerException e) {
+                failBatch(batch, e);
             }
         }
     }
 
-    private void failBatch(WorkUnit batch, Object cause) {
+    private void failBatch(WorkUnit batch, BrokerException cause) {
         LOG.log(
                 Level.WARNING,
-                batch.acknowledgements().size() + " messages were not acknowledged and will be redelivered: " + cause);
-        batch.acknowledgements().forEach(delivery -> receiver.settle(delivery.token(), Outcome.FAIL));
+                batch.acknowledgements().size() + " messages were not acknowledged and will be redelivered: "
+                        + cause.getMessage());
+        DeliveryFailure failure = BeanFailures.describe(cause);
+        for (Delivery delivery : batch.acknowledgements()) {
+            delivery.recordFailure(failure);
+            receiver.settle(delivery.token(), Outcome.FAIL);
+        }
     }
 }

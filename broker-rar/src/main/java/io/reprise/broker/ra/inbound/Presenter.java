@@ -52,16 +52,25 @@ record Presenter(
         } finally {
             calls.end();
         }
-        DeliveryFailure failure = null;
-        if (deliveries.size() == 1 && attempt.failure() != null && !attempt.wasRefused()) {
-            failure = BeanFailures.describe(attempt.failure());
-            delivery.recordFailure(failure);
-        }
-        DeliveryOutcome outcome = settlement.end(delivery, attempt);
-        if (outcome == DeliveryOutcome.FAILED) {
-            calls.failed(delivery, failure);
-        }
+        DeliveryOutcome outcome = settle(deliveries, attempt);
         deliveries.forEach(each -> outcomes.onOutcome(each, outcome));
+        return outcome;
+    }
+
+    /** Records the cause of a failure first, because the entry that counts the attempt may also dead-letter the message. */
+    private DeliveryOutcome settle(List<Delivery> deliveries, DeliveryAttempt attempt) {
+        Delivery first = deliveries.get(0);
+        Throwable cause = settlement.causeOf(attempt);
+        DeliveryFailure failure = cause == null ? null : BeanFailures.describe(cause);
+        endpoint.endSpan(failure);
+        if (failure != null && !attempt.wasRefused()) {
+            DeliveryFailure recorded = deliveries.size() == 1 ? failure : BeanFailures.forBatch(failure);
+            deliveries.forEach(each -> each.recordFailure(recorded));
+        }
+        DeliveryOutcome outcome = settlement.end(first, attempt);
+        if (outcome == DeliveryOutcome.FAILED) {
+            calls.failed(first, failure);
+        }
         return outcome;
     }
 

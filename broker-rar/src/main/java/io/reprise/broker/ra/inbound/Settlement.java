@@ -22,6 +22,11 @@ interface Settlement {
     /** Ensures that the delivery's transaction cannot commit, whatever the container does. */
     default void voteRollback() {}
 
+    /** Returns why a finished delivery has failed, or null. No attempt is counted before {@link #end}, which may still find it committed. */
+    default @Nullable Throwable causeOf(DeliveryAttempt attempt) {
+        return attempt.cause();
+    }
+
     /** Acknowledges, fails or releases a finished delivery. Runs on the delivery thread [WILDFLY.md 7]. */
     DeliveryOutcome end(Delivery delivery, DeliveryAttempt attempt);
 

@@ -26,8 +26,13 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     private final VpnXaResource resource;
     private final ContainerWait containerWait;
     private final List<Delivery> deliveries = new ArrayList<>();
-    private @Nullable Branch branch;
+    private volatile @Nullable Branch branch;
     private boolean mustRollBack;
+
+    // Guarded by this, because the transaction reaper also uses them.
+    private @Nullable Thread deliveryThread;
+    private StackTraceElement @Nullable [] positionAtTimeout;
+    private @Nullable Runnable deferredCompletion;
 
     TransactedSettlement(
             CreditReceiver receiver,
@@ -49,6 +54,10 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
         deliveries.add(next);
         branch = null;
         mustRollBack = false;
+        synchronized (this) {
+            deliveryThread = Thread.currentThread();
+            positionAtTimeout = null;
+        }
         containerWait.begin();
     }
 
@@ -70,7 +79,49 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     }
 
     @Override
+    public synchronized @Nullable Throwable causeOf(DeliveryAttempt attempt) {
+        if (positionAtTimeout != null) {
+            return RollbackCause.timedOut(positionAtTimeout, attempt.failure());
+        }
+        BranchState state = branch == null ? BranchState.ROLLED_BACK : branch.state();
+        if (state == BranchState.COMMITTED || (state == BranchState.PREPARED && deferredCompletion == null)) {
+            return null;
+        }
+        return attempt.cause() == null ? RollbackCause.unconfirmed() : attempt.cause();
+    }
+
+    @Override
+    public synchronized boolean defer(Branch failed, Runnable completion) {
+        if (deliveryThread == null || failed != branch) {
+            return false;
+        }
+        noteTimeout(failed);
+        deferredCompletion = completion;
+        return true;
+    }
+
+    /** Only a time-out makes another thread roll back a running delivery. */
+    private synchronized void noteTimeout(Branch failed) {
+        if (failed == branch && deliveryThread != null && !deliveryThread.equals(Thread.currentThread())) {
+            positionAtTimeout = deliveryThread.getStackTrace();
+        }
+    }
+
+    private void completeDeferred() {
+        Runnable completion;
+        synchronized (this) {
+            deliveryThread = null;
+            completion = deferredCompletion;
+            deferredCompletion = null;
+        }
+        if (completion != null) {
+            completion.run();
+        }
+    }
+
+    @Override
     public DeliveryOutcome end(Delivery delivery, DeliveryAttempt attempt) {
+        completeDeferred();
         BranchState outcome = branch == null ? BranchState.ROLLED_BACK : branch.rollBackIfAbandoned();
         List<Delivery> ended = List.copyOf(deliveries);
         deliveries.clear();
@@ -105,6 +156,7 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
 
     @Override
     public void failDeliveries(Branch decided) {
+        noteTimeout(decided);
         containerWait.rolledBack();
     }
 

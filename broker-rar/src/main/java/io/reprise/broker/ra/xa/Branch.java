@@ -137,6 +137,15 @@ public final class Branch {
         return before;
     }
 
+    /** Returns whether a participant has taken the completion over; see {@link BranchParticipant#defer}. */
+    boolean defer(Runnable completion) {
+        return participants().stream().anyMatch(participant -> participant.defer(this, completion));
+    }
+
+    private synchronized List<BranchParticipant> participants() {
+        return List.copyOf(participants);
+    }
+
     /** Completes the branch. The engine is responsible for its deliveries. */
     void settle(BranchState finalState) {
         registry.forget(this);
@@ -168,11 +177,7 @@ public final class Branch {
     }
 
     private void notifyParticipants(BiConsumer<BranchParticipant, Branch> notification) {
-        List<BranchParticipant> all;
-        synchronized (this) {
-            all = List.copyOf(participants);
-        }
-        for (BranchParticipant participant : all) {
+        for (BranchParticipant participant : participants()) {
             notifyParticipants(participant, notification);
         }
         unit.discardUploads();

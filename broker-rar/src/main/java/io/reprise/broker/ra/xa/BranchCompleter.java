@@ -32,6 +32,7 @@ import javax.transaction.xa.Xid;
 record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
     private static final Logger LOG = SafeLogger.of(BranchCompleter.class);
     private static final Set<BranchState> UNPREPARED = EnumSet.of(BranchState.ACTIVE, BranchState.ROLLBACK_ONLY);
+    private static final Set<BranchState> IN_DOUBT = EnumSet.of(BranchState.PREPARED, BranchState.PREPARE_UNKNOWN);
     private static final Set<BranchState> UNDECIDED = EnumSet.of(
             BranchState.ACTIVE, BranchState.ROLLBACK_ONLY, BranchState.PREPARED, BranchState.PREPARE_UNKNOWN);
 
@@ -96,6 +97,23 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
         if (branch.state() == BranchState.LEASED) {
             return; // SharedCommit completes it when the transaction has ended.
         }
+        boolean deferred =
+                waitsInOutage && IN_DOUBT.contains(branch.state()) && branch.defer(() -> rollbackDeferred(branch, xid));
+        if (!deferred) {
+            rollbackNow(branch, xid);
+        }
+    }
+
+    /** The transaction manager keeps no record of a rollback, so its recovery repeats one that fails here, and learns of a heuristic. */
+    private void rollbackDeferred(Branch branch, Xid xid) {
+        try {
+            rollbackNow(branch, xid);
+        } catch (XAException e) {
+            LOG.log(Level.WARNING, "A rollback is left to XA recovery: " + e.getMessage());
+        }
+    }
+
+    private void rollbackNow(Branch branch, Xid xid) throws XAException {
         switch (begin(branch, UNDECIDED)) {
             case PREPARED -> rollbackPrepared(branch, xid);
             case PREPARE_UNKNOWN -> rollbackAfterUnknownPrepare(branch, xid);

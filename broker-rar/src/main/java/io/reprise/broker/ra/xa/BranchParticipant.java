@@ -17,4 +17,14 @@ public interface BranchParticipant {
 
     /** Fails the branch's deliveries, because it was rolled back before a prepare or its outcome is unknown. */
     void failDeliveries(Branch branch);
+
+    /**
+     * Offers the last step of a failed branch whose deliveries the engine holds, after a prepare or in a slot. That step counts their
+     * attempts, so a participant that has yet to learn the cause can run it later [WILDFLY.md 55].
+     *
+     * @return whether the participant will run the step
+     */
+    default boolean defer(Branch branch, Runnable completion) {
+        return false;
+    }
 }

@@ -88,10 +88,17 @@ final class SharedCommit implements Synchronization {
             }
             return;
         }
+        // JTA reports an interrupted commit as committed.
+        boolean reportedCommitted = status == Status.STATUS_COMMITTED && !interrupted.getAsBoolean();
+        if (reportedCommitted || !branch.defer(() -> settle(ended, false))) {
+            settle(ended, reportedCommitted);
+        }
+    }
+
+    private void settle(SlotLease.Id ended, boolean reportedCommitted) {
         BranchState result = BranchState.OUTCOME_UNKNOWN;
         try {
-            // JTA reports an interrupted commit as committed.
-            result = complete(ended, status == Status.STATUS_COMMITTED && !interrupted.getAsBoolean());
+            result = complete(ended, reportedCommitted);
         } catch (RuntimeException e) {
             LOG.log(
                     System.Logger.Level.WARNING,

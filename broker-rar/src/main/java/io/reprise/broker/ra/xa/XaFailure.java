@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.xa;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import java.io.Serial;
 import javax.transaction.xa.XAException;
@@ -26,6 +27,8 @@ final class XaFailure {
         XAException result = of(code, "branch " + id + ": " + text);
         if (outcome instanceof CommitOutcome.Rejected rejected) {
             result.initCause(new BrokerException(rejected.code(), rejected.text()));
+        } else if (outcome instanceof CommitOutcome.Unknown unknown) {
+            result.initCause(new BrokerException(ErrorCode.OUTCOME_UNKNOWN, unknown.text()));
         }
         return result;
     }

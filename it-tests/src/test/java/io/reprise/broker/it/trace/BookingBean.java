@@ -14,7 +14,7 @@ import jakarta.jms.MessageListener;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Forwards the received message. The text {@code fail} makes it throw once, and then roll back once. */
+/** Forwards the received message. The text {@code fail} makes it throw, then roll back, and then fail at the commit. */
 @MessageDriven(activationConfig = {@ActivationConfigProperty(propertyName = "destination", propertyValue = "orders")})
 public class BookingBean implements MessageListener {
     private static final AtomicInteger ATTEMPTS = new AtomicInteger();
@@ -33,6 +33,8 @@ public class BookingBean implements MessageListener {
                 throw new IllegalStateException("The ledger is offline");
             } else if (attempt == 2) {
                 requireNonNull(container).setRollbackOnly();
+            } else if (attempt == 3) {
+                context.createProducer().send(context.createQueue("closed"), message);
             } else {
                 context.createProducer().send(context.createQueue("booked"), message);
             }

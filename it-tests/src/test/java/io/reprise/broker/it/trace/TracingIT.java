@@ -60,7 +60,8 @@ class TracingIT {
         broker = new RepriseClient(server.httpUri(), ADMIN.name(), ADMIN.password());
         api = Api.at(server.httpUri(), ADMIN);
         broker.awaitReady(WAIT);
-        List.of("orders", "booked", "shipped").forEach(queue -> broker.createQueue(queue, Map.of("maxRedelivery", 2)));
+        List.of("orders", "booked", "shipped").forEach(queue -> broker.createQueue(queue, Map.of("maxRedelivery", 3)));
+        broker.createQueue("closed", Map.of("maxMsgSize", 1));
         server.management()
                 .deploy(ShrinkWrap.create(EnterpriseArchive.class, "shop.ear")
                         .addAsModule(ShrinkWrap.create(WebArchive.class, "shop.war")
@@ -131,10 +132,14 @@ class TracingIT {
                         .filteredOn(span -> span.name().equals("process orders")
                                 && span.parentId().equals(CALLER))
                         .map(span -> span.attributes().get("error.type") + ": " + span.error())
-                        .containsExactlyInAnyOrder(
-                                "java.lang.IllegalStateException: The ledger is offline",
-                                "rollback: The transaction timed out or was marked for rollback",
-                                "null: "));
+                        .satisfiesExactlyInAnyOrder(
+                                error -> assertThat(error)
+                                        .isEqualTo("java.lang.IllegalStateException: The ledger is offline"),
+                                error -> assertThat(error)
+                                        .startsWith("rollback: ")
+                                        .contains("setRollbackOnly", "BookingBean.onMessage"),
+                                error -> assertThat(error).contains("BrokerException: ", "'closed'"),
+                                error -> assertThat(error).isEqualTo("null: ")));
     }
 
     @Test

@@ -67,7 +67,7 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
             case APPLY -> sessionOf(id).ifPresent(session -> session.apply(id, Codecs.constant(Codecs.ACTIONS, frame)));
             case RECORD_FAILURE ->
                 sessionOf(id)
-                        .map(session -> session.find(id))
+                        .map(session -> session.findForFailure(id))
                         .ifPresent(delivery -> delivery.recordFailure(Codecs.FAILURE.read(frame)));
             case ANNOTATE ->
                 sessionOf(id)
@@ -200,9 +200,9 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
     }
 
     @Override
-    public void acknowledged(long handle, CommitOutcome outcome) {
+    public void acknowledged(long handle, CommitOutcome outcome, boolean mayRollBack) {
         if (outcome instanceof CommitOutcome.Stored) {
-            sessionOf(handle).ifPresent(session -> session.remove(handle));
+            sessionOf(handle).ifPresent(session -> session.acknowledged(handle, mayRollBack));
         }
     }
 

@@ -36,6 +36,10 @@ final class HostedSession {
 
     private final ConsumerSession session;
     private final Map<Long, Delivery> unsettled = new HashMap<>();
+
+    /** The deliveries of the consumer's latest prepare or lease. It may report why they were rolled back until it takes another. */
+    private final Map<Long, Delivery> prepared = new HashMap<>(0);
+
     private final Deque<Sent> untaken = new ArrayDeque<>(2);
     private long untakenBytes;
     private volatile long generation;
@@ -63,6 +67,7 @@ final class HostedSession {
     }
 
     synchronized void credit(WireReader frame) {
+        forgetPrepared();
         long taken = frame.readVarLong();
         confirm(taken);
         limit = taken + frame.readVarInt();
@@ -232,6 +237,7 @@ final class HostedSession {
 
     /** Records that the application is about to get the delivery. Blocks if the attempt must first be stored in the database. */
     boolean present(long handle, boolean batch) {
+        forgetPrepared();
         Delivery delivery = find(handle);
         return delivery != null && (batch ? session.beginBatch(delivery) : session.present(delivery));
     }
@@ -258,6 +264,24 @@ final class HostedSession {
         return unsettled.get(handle);
     }
 
+    /** Like {@link #find}, but also finds a delivery whose transaction can still be rolled back. */
+    synchronized @Nullable Delivery findForFailure(long handle) {
+        return unsettled.containsKey(handle) ? unsettled.get(handle) : prepared.get(handle);
+    }
+
+    synchronized void acknowledged(long handle, boolean mayRollBack) {
+        Delivery delivery = remove(handle);
+        if (delivery != null && mayRollBack && connection == null) {
+            prepared.put(handle, delivery);
+            byHandle.put(handle, this);
+        }
+    }
+
+    private synchronized void forgetPrepared() {
+        prepared.keySet().forEach(byHandle::remove);
+        prepared.clear();
+    }
+
     synchronized @Nullable Delivery remove(long handle) {
         if (connection != null) {
             connection.enlisted().remove(handle);
@@ -277,6 +301,7 @@ final class HostedSession {
     synchronized void close() {
         stopSending();
         session.close();
+        forgetPrepared();
         for (long handle : List.copyOf(unsettled.keySet())) {
             if (connection == null || !connection.enlisted().containsKey(handle)) {
                 remove(handle);

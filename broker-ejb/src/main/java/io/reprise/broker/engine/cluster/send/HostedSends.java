@@ -141,8 +141,10 @@ final class HostedSends implements LinkHandler {
     /** Usually runs on the VPN's commit thread, so it only queues the answer. */
     private void answer(ReceivedRequest received, CommitOutcome outcome) {
         try {
+            boolean mayRollBack = received.request().step() != Step.COMMIT;
             received.handles()
-                    .forEach(handle -> link.handler(LinkedDelivery.Table.class).acknowledged(handle, outcome));
+                    .forEach(handle ->
+                            link.handler(LinkedDelivery.Table.class).acknowledged(handle, outcome, mayRollBack));
             if (outcome instanceof Rejected rejected
                     && NotExecutedException.isDeparture(rejected.code())
                     && epoch.isEnding()) {

@@ -1,0 +1,132 @@
+package io.reprise.broker.it.beans;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.process.JavaProcess;
+import io.reprise.broker.it.server.ApplicationDatasource;
+import io.reprise.broker.it.server.ApplicationDatasource.Kind;
+import io.reprise.broker.it.server.ApplicationUser;
+import io.reprise.broker.it.server.ServerConfiguration;
+import io.reprise.broker.it.server.ServerSettings;
+import io.reprise.broker.it.server.WildFlyServer;
+import io.reprise.broker.it.suite.BrokerEar;
+import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.suite.TestSchema;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The server has 16 processors, and no pool that the set-up script does not configure. */
+@Tag("system")
+class TroubledBeansIT {
+    private static final Duration WAIT = Duration.ofMinutes(1);
+    private static final String MONITOR = "SEMP/v2/monitor/msgVpns/default/";
+    private static final String DATASOURCES = "java:jboss/datasources/";
+    private static final ApplicationUser ADMIN = ApplicationUser.withGeneratedPassword("admin", "reprise-admin");
+
+    private static TestSchema ledger;
+    private static WildFlyServer server;
+    private static RepriseClient broker;
+    private static Api api;
+
+    @BeforeAll
+    static void start() throws SQLException {
+        TestSchema schema = TestSchema.create();
+        ledger = TestSchema.create();
+        ledger.execute("CREATE TABLE entries (id VARCHAR(40) PRIMARY KEY, name VARCHAR(40) UNIQUE)");
+        server = WildFlyServer.create(ServerSettings.in(Path.of("target", "it", "troubled-beans"))
+                .withConfiguration(ServerConfiguration.reprise()
+                        .withAllSubsystems()
+                        .with(new ApplicationDatasource(
+                                "Xa", Kind.XA, ledger.jdbcUrl(), ledger.user(), ledger.password()))
+                        .with(new ApplicationDatasource(
+                                "Local", Kind.LAST_RESOURCE, ledger.jdbcUrl(), ledger.user(), ledger.password())))
+                .withJavaOptions(
+                        Stream.concat(Stream.of(JavaProcess.serverOptions()), Stream.of("-XX:ActiveProcessorCount=16"))
+                                .toArray(String[]::new))
+                .withDatabase(schema.jdbcUrl() + "?" + ServerSettings.JDBC_OPTIONS, schema.user(), schema.password())
+                .withUser(ADMIN));
+        server.start();
+        server.management().deploy(BrokerEar.file());
+        broker = new RepriseClient(server.httpUri(), ADMIN.name(), ADMIN.password());
+        api = Api.at(server.httpUri(), ADMIN);
+        broker.awaitReady(WAIT);
+        broker.createQueue("full", Map.of("maxMsgSpoolUsage", 1));
+        broker.sendToQueue("full", "x".repeat(900_000));
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "xa,Xa,maxSession=15",
+        "shared,Local,sharedDataSource=" + DATASOURCES + "Local",
+        "batched,Xa,maxMessagesPerTransaction=5"
+    })
+    void eachKindOfFailedTransactionHasItsOwnRetryGroup(String queue, String dataSource, String property)
+            throws SQLException {
+        String dead = queue + "-dead";
+        ledger.execute("DELETE FROM entries");
+        ledger.execute("INSERT INTO entries VALUES ('first', 'taken')");
+        broker.createQueue(dead, Map.of());
+        broker.createQueue(queue, Map.of("maxRedelivery", 1, "deadMsgQueue", dead));
+        List.of("good", "duplicate", "long", "good", "full", "rollback", "swallowed", "duplicate", "full", "slow")
+                .forEach(text -> broker.sendToQueue(queue, text));
+
+        deployLedger(queue, dataSource, property);
+        broker.awaitDrained(queue, WAIT);
+
+        assertThat(api.get(MONITOR + "queues/" + dead + "/deadLetterGroups").column("cause"))
+                .satisfiesExactlyInAnyOrder(
+                        cause -> assertThat(cause).contains("ConstraintViolationException", "Duplicate entry 'taken'"),
+                        cause -> assertThat(cause).contains("DataException", "Data too long for column 'name'"),
+                        cause -> assertThat(cause).contains("BrokerException", "'full'"),
+                        cause -> assertThat(cause).contains("setRollbackOnly", "LedgerBean.onMessage"),
+                        cause -> assertThat(cause).contains("setRollbackOnly", "LedgerBean.flushQuietly"),
+                        cause -> assertThat(cause).contains("timed out"));
+        assertThat(broker.depth(dead)).isEqualTo(8);
+        assertThat(ledger.column("SELECT id FROM entries")).hasSize(3);
+        assertThat(broker.alarms("shared-datasource-unusable")).isEmpty();
+    }
+
+    @Test
+    void aSharedCommitThatFailsAfterItsLeaseHasACause() {
+        broker.createQueue("leased-dead", Map.of());
+        broker.createQueue("leased", Map.of("maxRedelivery", 1, "deadMsgQueue", "leased-dead"));
+        deployLedger("leased", "Local", "sharedDataSource=" + DATASOURCES + "Local");
+
+        broker.sendToQueue("leased", "truncate");
+
+        broker.awaitDrained("leased", WAIT);
+        assertThat(api.get(MONITOR + "queues/leased-dead/msgs").column("cause"))
+                .singleElement()
+                .asString()
+                .contains("ended before the commit");
+    }
+
+    private static void deployLedger(String queue, String dataSource, String property) {
+        server.management()
+                .deploy(new BeanArchive(queue + ".war")
+                        .bean(LedgerBean.class, "destination=" + queue, "transactionTimeout=8", property)
+                        .build()
+                        .addAsResource(
+                                new StringAsset("""
+                        <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+                          <persistence-unit name="ledger"><jta-data-source>%s</jta-data-source></persistence-unit>
+                        </persistence>""".formatted(DATASOURCES + dataSource)), "META-INF/persistence.xml"));
+    }
+}
