@@ -41,8 +41,8 @@ final class EntryCleaner {
     }
 
     private void delete(StatelessSession session, List<Long> commitNos) {
-        session.createNativeMutationQuery("DELETE FROM log_entry WHERE vpn = :vpn AND commit_no IN (:dead)"
-                        + " AND commit_no < (SELECT tail_from FROM checkpoint WHERE vpn = :vpn)")
+        session.createMutationQuery("delete from LogEntry e where e.vpn = :vpn and e.commitNo in :dead"
+                        + " and e.commitNo < (select c.tailFrom from Checkpoint c where c.vpn = :vpn)")
                 .setParameter("vpn", vpn)
                 .setParameterList("dead", commitNos)
                 .executeUpdate();

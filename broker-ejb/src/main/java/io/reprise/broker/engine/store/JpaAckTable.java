@@ -29,8 +29,8 @@ record JpaAckTable(SessionRunner sessions, OwnerWrites writes) implements AckTab
 
     @Override
     public void deleteBefore(long offset) {
-        writes.inTransaction(session -> session.createNativeMutationQuery(
-                        "DELETE FROM ack_block WHERE vpn = :vpn AND start_offset < :offset")
+        writes.inTransaction(session -> session.createMutationQuery(
+                        "delete from AckBlock b where b.vpn = :vpn and b.startOffset < :offset")
                 .setParameter("vpn", writes.vpn())
                 .setParameter("offset", offset)
                 .executeUpdate());

@@ -28,7 +28,7 @@ record JpaErasureTable(SessionRunner sessions, OwnerWrites writes) implements Er
     }
 
     private void delete(StatelessSession session, String jobId) {
-        session.createNativeMutationQuery("DELETE FROM erasure WHERE vpn = :vpn AND job_id = :id")
+        session.createMutationQuery("delete from ErasureRow e where e.vpn = :vpn and e.jobId = :id")
                 .setParameter("vpn", writes.vpn())
                 .setParameter("id", jobId)
                 .executeUpdate();

@@ -38,8 +38,8 @@ record JpaMessageHistoryTable(SessionRunner sessions, OwnerWrites writes) implem
 
     @Override
     public void deleteBefore(long offset) {
-        writes.inTransaction(session -> session.createNativeMutationQuery(
-                        "DELETE FROM message_history WHERE vpn = :vpn AND start_offset < :offset")
+        writes.inTransaction(session -> session.createMutationQuery(
+                        "delete from MessageHistoryBlock b where b.vpn = :vpn and b.startOffset < :offset")
                 .setParameter("vpn", writes.vpn())
                 .setParameter("offset", offset)
                 .executeUpdate());
@@ -47,9 +47,9 @@ record JpaMessageHistoryTable(SessionRunner sessions, OwnerWrites writes) implem
 
     @Override
     public void rewrite(long startOffset, byte[] idHashes, byte[] content) {
-        writes.inTransaction(session -> session.createNativeMutationQuery(
-                        "UPDATE message_history SET id_hashes = :hashes, content = :content"
-                                + " WHERE vpn = :vpn AND start_offset = :offset")
+        writes.inTransaction(session -> session.createMutationQuery(
+                        "update MessageHistoryBlock b set b.idHashes = :hashes, b.content = :content"
+                                + " where b.vpn = :vpn and b.startOffset = :offset")
                 .setParameter("hashes", idHashes)
                 .setParameter("content", content)
                 .setParameter("vpn", writes.vpn())

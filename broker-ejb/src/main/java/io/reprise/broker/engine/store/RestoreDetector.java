@@ -2,9 +2,9 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.engine.store.PositionFile.Position;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.store.Vpn;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.hibernate.StatelessSession;
 
@@ -19,10 +19,10 @@ public final class RestoreDetector {
 
     /** One statement, so that all values belong to one moment. The last is the end of the given epoch, if a later one has begun. */
     private static final String QUERY = """
-            SELECT o.epoch,
-              COALESCE((SELECT MAX(commit_no) FROM log_entry WHERE vpn = :vpn), 0),
-              (SELECT MIN(commit_no) - 1 FROM vpn_takeover WHERE vpn = :vpn AND epoch > :epoch)
-            FROM vpn_owner o JOIN vpn v ON v.name = o.vpn WHERE o.vpn = :vpn AND v.origin = :origin""";
+            select o.epoch,
+              coalesce((select max(e.commitNo) from LogEntry e where e.vpn = :vpn), 0),
+              (select min(t.commitNo) - 1 from VpnTakeover t where t.vpn = :vpn and t.epoch > :epoch)
+            from VpnOwner o join Vpn v on v.name = o.vpn where o.vpn = :vpn and v.origin = :origin""";
 
     private final SessionRunner sessions;
     private final PositionFile file;
@@ -60,17 +60,15 @@ public final class RestoreDetector {
 
     private Map<Long, Position> compareAll(StatelessSession session) {
         Map<Long, Position> seen = new HashMap<>();
-        List<Object[]> vpns = session.createNativeQuery("SELECT name, origin FROM vpn", Object[].class)
-                .getResultList();
-        for (Object[] vpn : vpns) {
-            compare(session, (String) vpn[0], number(vpn[1]), seen);
+        for (Vpn vpn : session.createSelectionQuery("from Vpn", Vpn.class).getResultList()) {
+            compare(session, vpn.name(), vpn.origin(), seen);
         }
         return seen;
     }
 
     private void compare(StatelessSession session, String vpn, long origin, Map<Long, Position> seen) {
         Position noted = durable.getOrDefault(origin, START);
-        Object[] row = session.createNativeQuery(QUERY, Object[].class)
+        Object[] row = session.createSelectionQuery(QUERY, Object[].class)
                 .setParameter("vpn", vpn)
                 .setParameter("epoch", noted.epoch())
                 .setParameter("origin", origin)

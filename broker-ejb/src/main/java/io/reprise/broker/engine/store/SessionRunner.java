@@ -45,8 +45,8 @@ record SessionRunner(SessionFactory factory) {
      */
     void inOwnerTransaction(String vpn, long epoch, Consumer<StatelessSession> work) {
         inTransaction(session -> {
-            int updatedRows = session.createNativeMutationQuery(
-                            "UPDATE vpn_owner SET touch = touch + 1 WHERE vpn = :vpn AND epoch = :epoch")
+            int updatedRows = session.createMutationQuery(
+                            "update VpnOwner o set o.touch = o.touch + 1 where o.vpn = :vpn and o.epoch = :epoch")
                     .setParameter("vpn", vpn)
                     .setParameter("epoch", epoch)
                     .executeUpdate();

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.store;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.store.LogEntry;
+import io.reprise.broker.model.store.VpnOwner;
 import io.reprise.broker.model.store.VpnTakeover;
 import java.security.SecureRandom;
 import java.util.List;
@@ -31,14 +32,10 @@ record Takeover(StatelessSession session, String vpn, String node) {
     /** Takes over without checking that the VPN exists, as is needed for the remaining rows of a deleted VPN. */
     LogEntry runWithoutExistenceCheck() {
         incrementEpoch();
-        Object[] owner = session.createNativeQuery(
-                        "SELECT epoch, since FROM vpn_owner WHERE vpn = :vpn", Object[].class)
-                .setParameter("vpn", vpn)
-                .getSingleResult();
-        long epoch = ((Number) owner[0]).longValue();
-        LogEntry opening = openingEntry(epoch);
+        VpnOwner owner = session.get(VpnOwner.class, vpn);
+        LogEntry opening = openingEntry(owner.epoch());
         session.insert(opening);
-        session.insert(new VpnTakeover(vpn, epoch, opening.commitNo(), node, ((Number) owner[1]).longValue()));
+        session.insert(new VpnTakeover(vpn, owner.epoch(), opening.commitNo(), node, owner.since()));
         return opening;
     }
 

@@ -80,8 +80,8 @@ final class Uploads {
     private void confirm(long upload, int chunks) {
         try {
             writes.inTransaction(session -> {
-                long stored = session.createNativeQuery(
-                                "SELECT COUNT(*) FROM body_chunk WHERE vpn = :vpn AND epoch = :epoch AND upload = :upload",
+                long stored = session.createSelectionQuery(
+                                "select count(*) from BodyChunk c where c.vpn = :vpn and c.epoch = :epoch and c.upload = :upload",
                                 Long.class)
                         .setParameter("vpn", vpn)
                         .setParameter("epoch", epoch)
@@ -165,14 +165,14 @@ final class Uploads {
 
     private List<UploadRef> uploadsOfFormerOwners() {
         return sessions.call(session -> session
-                .createNativeQuery(
-                        "SELECT DISTINCT epoch, upload FROM body_chunk WHERE vpn = :vpn AND epoch < :epoch",
+                .createSelectionQuery(
+                        "select distinct c.epoch, c.upload from BodyChunk c where c.vpn = :vpn and c.epoch < :epoch",
                         Object[].class)
                 .setParameter("vpn", vpn)
                 .setParameter("epoch", epoch)
                 .getResultList()
                 .stream()
-                .map(row -> new UploadRef(((Number) row[0]).longValue(), ((Number) row[1]).longValue()))
+                .map(row -> new UploadRef((long) row[0], (long) row[1]))
                 .toList());
     }
 

@@ -167,8 +167,8 @@ final class VpnOpener {
      * hide that damage by catching up with it.
      */
     private static void keepCheckpointAhead(StatelessSession session, LogEntry opening) {
-        session.createNativeMutationQuery(
-                        "UPDATE checkpoint SET as_of = as_of + 1 WHERE vpn = :vpn AND as_of = :opening")
+        session.createMutationQuery(
+                        "update Checkpoint c set c.asOf = c.asOf + 1 where c.vpn = :vpn and c.asOf = :opening")
                 .setParameter("vpn", opening.vpn())
                 .setParameter("opening", opening.commitNo())
                 .executeUpdate();

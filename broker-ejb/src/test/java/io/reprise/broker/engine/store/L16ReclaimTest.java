@@ -3,7 +3,9 @@ package io.reprise.broker.engine.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.reprise.broker.model.store.AckBlock;
 import io.reprise.broker.model.store.LogEntry;
+import io.reprise.broker.model.store.MessageHistoryBlock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -55,6 +57,22 @@ class L16ReclaimTest {
         assertThat(store.readHeads(List.of(first + 3, first + 1, first + 5), 1)).hasSize(1);
         assertThat(store.readHeads(List.of(), 1)).isEmpty();
         assertThat(store.readHeads(List.of(first + 100), 1)).isEmpty();
+    }
+
+    @Test
+    void deletesOnlyTheBlocksBeforeAnOffset() {
+        for (long offset = 0; offset < 3; offset++) {
+            store.messageHistory().insert(new MessageHistoryBlock(vpn, offset, offset + 1, first, 0, new byte[0]));
+            TestDatabase.execute("INSERT INTO ack_block VALUES ('" + vpn + "', " + offset + ", 0, 0, 0, 0, 0, 'x')");
+        }
+
+        store.messageHistory().deleteBefore(1);
+        store.acks().deleteBefore(2);
+
+        assertThat(store.messageHistory().list(0, 3, false, 3))
+                .extracting(MessageHistoryBlock::startOffset)
+                .containsExactly(1L, 2L);
+        assertThat(store.acks().oldest(3)).extracting(AckBlock::startOffset).containsExactly(2L);
     }
 
     @Test

@@ -21,6 +21,10 @@ public class VpnOwner extends VpnRow {
 
     private long since;
 
+    public long epoch() {
+        return epoch;
+    }
+
     /** Returns the owner's display name. */
     public String node() {
         return node;
