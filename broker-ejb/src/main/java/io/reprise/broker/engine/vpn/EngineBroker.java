@@ -10,18 +10,14 @@ import io.reprise.broker.engine.cluster.route.RoutedBroker;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.endpoint.VpnConfig;
 import io.reprise.broker.engine.feature.FeatureHost;
-import io.reprise.broker.engine.maintenance.FaultTolerantTask;
-import io.reprise.broker.engine.metrics.EndpointSeries;
 import io.reprise.broker.engine.metrics.EngineMetrics;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.redelivery.RedeliveryService;
 import io.reprise.broker.engine.replay.ReplayService;
-import io.reprise.broker.engine.retention.OldestMessageFinder;
 import io.reprise.broker.engine.routing.RoutingService;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.FencedException;
-import io.reprise.broker.engine.store.RestoreDetector;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.engine.store.VpnCatalog;
 import io.reprise.broker.engine.testing.TestMode;
@@ -55,13 +51,11 @@ import io.reprise.broker.model.spi.management.Events;
 import io.reprise.broker.model.spi.management.PushCountersRegistry;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.testing.TestControl;
-import io.reprise.broker.model.spi.wire.WireRegistry;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.model.vpn.VpnName;
-import io.reprise.broker.model.work.Uninterruptibly;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -72,10 +66,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -89,10 +81,6 @@ import org.jspecify.annotations.Nullable;
 public final class EngineBroker implements BrokerSpi {
     private static final System.Logger LOG = SafeLogger.of(EngineBroker.class);
     private static final long RETRY_MILLIS = 1_000;
-    private static final long HISTORY_CHECK_INTERVAL_SECONDS = 10;
-    private static final long RESTORE_CHECK_INTERVAL_SECONDS = 5;
-    private static final long BACKLOG_INTERVAL_SECONDS = 5;
-    private static final Duration LAST_RESTORE_CHECK_WAIT = Duration.ofSeconds(2);
     /** How long the VPNs' commit threads may take at shutdown to finish their current commits. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
     /** How long an administrator waits for a new VPN to be served. */
@@ -113,14 +101,8 @@ public final class EngineBroker implements BrokerSpi {
     private final HistoryListMonitor historyMonitor;
     private final EngineDefinitions definitions;
     private final Upgrade upgrade;
+    private final BrokerTasks tasks;
     private volatile @Nullable BootDefinitions definitionsFile;
-    private volatile @Nullable ScheduledFuture<?> bootDefinitionsTask;
-    private volatile @Nullable ScheduledFuture<?> vpnDiscoveryTask;
-    private volatile @Nullable ScheduledFuture<?> historyCheckTask;
-    private volatile @Nullable ScheduledFuture<?> restoreCheckTask;
-    private volatile @Nullable ScheduledFuture<?> upgradeCheckTask;
-    private volatile @Nullable ScheduledFuture<?> backlogTask;
-    private volatile Runnable lastBacklogRecord = () -> {};
     private volatile @Nullable ClusterRoutes routes;
     private volatile BrokerSpi forClients = this;
     private volatile @Nullable VpnCatalog database;
@@ -138,11 +120,11 @@ public final class EngineBroker implements BrokerSpi {
                 new HistoryListMonitor(() -> requireCatalog().historyListLength(), vpns::names, alarms, clock);
         this.definitions = new EngineDefinitions(new KnownVpns(), context.clock());
         this.upgrade = new Upgrade(new SingleServerNodes(cluster()), alarms, clock);
+        this.tasks = new BrokerTasks(context, this::databaseFault);
         shared.put(UpgradeSpi.class, upgrade);
         shared.put(FeatureHost.class, features);
         shared.put(MemoryBudget.class, context.memory());
         shared.put(ThreadFailures.class, context.failures());
-        metrics.registerMemory(context.memory(), context.failures());
         shared.put(DatabaseSettings.class, (DatabaseSettings)
                 () -> requireCatalog().serverSettings());
         shared.put(DatabaseLatency.Probe.class, (DatabaseLatency.Probe)
@@ -152,38 +134,7 @@ public final class EngineBroker implements BrokerSpi {
         shared.put(VpnDefinitions.Source.class, (VpnDefinitions.Source)
                 name -> LocalDefinitions.of(name, vpns.find(name)));
         shared.put(OwnerDirectory.class, vpns.ownership().directory());
-        metrics.registerPushes(sink -> vpns.names()
-                .forEach(vpn -> sink.accept(
-                        vpn,
-                        shared(PushCountersRegistry.class, PushCountersRegistry::new)
-                                .deliveryPointStatistics(vpn))));
-        metrics.registerVpnStatistics(sink -> vpns.supervisors()
-                .forEach(supervisor ->
-                        sink.accept(supervisor.vpn(), administration(supervisor).statistics())));
-        metrics.registerRejections(sink -> vpns.supervisors()
-                .forEach(supervisor ->
-                        sink.accept(supervisor.vpn(), supervisor.counters().rejections())));
-        metrics.registerListeners(shared(WireRegistry.class, WireRegistry::new));
-        metrics.registerEndpoints(sink -> vpns.supervisors()
-                .forEach(supervisor -> Optional.ofNullable(supervisor.epochOrNull())
-                        .ifPresent(epoch -> sink.accept(supervisor.vpn(), EndpointSeries.of(epoch)))));
-        metrics.registerStorage(sink -> vpns.supervisors()
-                .forEach(supervisor -> Optional.ofNullable(supervisor.epochOrNull())
-                        .ifPresent(epoch -> sink.accept(supervisor.vpn(), epoch.storage()))));
-        metrics.registerOldestMessages(
-                sink -> vpns.supervisors()
-                        .forEach(supervisor -> Optional.ofNullable(supervisor.epochOrNull())
-                                .ifPresent(epoch ->
-                                        sink.accept(supervisor.vpn(), new OldestMessageFinder(epoch.core())::find))),
-                threads.background());
-        metrics.registerDatabaseHistory(historyMonitor::length);
-        metrics.registerCluster(() -> forClients().cluster().nodes());
-        metrics.registerReplayLogs(sink -> vpns.supervisors()
-                .forEach(supervisor -> administration(supervisor)
-                        .replayLogMetrics()
-                        .ifPresent(logMetrics -> sink.accept(supervisor.vpn(), logMetrics))));
-        metrics.registerLive(sink ->
-                vpns.supervisors().forEach(supervisor -> sink.accept(supervisor.vpn(), supervisor.liveStatistics())));
+        new MetricSources(this, vpns).register(metrics, context, historyMonitor);
         vpns.register(Broker.DEFAULT_VPN);
     }
 
@@ -316,24 +267,12 @@ public final class EngineBroker implements BrokerSpi {
         BootDefinitions boot = new BootDefinitions(
                 file, onConflict, definitions, new BootReadiness(new KnownVpns(), routes)::of, this::reportHealth);
         definitionsFile = boot;
-        long millis = context.settings().backgroundTaskInterval().toMillis();
-        bootDefinitionsTask = context.threads()
-                .background()
-                .scheduleWithFixedDelay(
-                        new FaultTolerantTask("definitions at boot", boot::run), 0, millis, TimeUnit.MILLISECONDS);
+        tasks.applyDefinitions(boot);
     }
 
     /** Notes the endpoints that hold messages in a file: every few seconds, and when the broker stops. */
     public void recordBacklog(BacklogFile file) {
-        BacklogRecorder recorder = new BacklogRecorder(file, vpns::supervisors);
-        lastBacklogRecord = new FaultTolerantTask("last backlog record", recorder::runLast);
-        backlogTask = context.threads()
-                .background()
-                .scheduleWithFixedDelay(
-                        new FaultTolerantTask("backlog record", recorder::runOnce),
-                        BACKLOG_INTERVAL_SECONDS,
-                        BACKLOG_INTERVAL_SECONDS,
-                        TimeUnit.SECONDS);
+        tasks.recordBacklog(new BacklogRecorder(file, vpns::supervisors));
     }
 
     /** Returns a connector that opens the database through the server's datasource. */
@@ -341,41 +280,11 @@ public final class EngineBroker implements BrokerSpi {
         return () -> Database.fromDataSource(dataSource, options);
     }
 
-    /** Starts polling for VPNs that other brokers create, delete or release, the format level, and InnoDB's history list. */
     private void startMonitoring() {
-        FaultTolerantTask task =
-                new FaultTolerantTask("VPN discovery", () -> vpns.discover(STOP_TIMEOUT), this::databaseFault);
-        long millis = context.settings().backgroundTaskInterval().toMillis();
         try {
             vpns.watchOwners();
-            vpnDiscoveryTask =
-                    context.threads().background().scheduleWithFixedDelay(task, 0, millis, TimeUnit.MILLISECONDS);
-            if (formatLevel() != FormatLevel.LATEST) {
-                upgradeCheckTask = context.threads()
-                        .background()
-                        .scheduleWithFixedDelay(
-                                new FaultTolerantTask("format level check", upgrade::runOnce, this::databaseFault),
-                                0,
-                                millis,
-                                TimeUnit.MILLISECONDS);
-            }
-            restoreCheckTask = context.threads()
-                    .background()
-                    .scheduleWithFixedDelay(
-                            new FaultTolerantTask(
-                                    "Restore check",
-                                    () -> requireCatalog().restoreDetector().ifPresent(RestoreDetector::runOnce),
-                                    this::databaseFault),
-                            RESTORE_CHECK_INTERVAL_SECONDS,
-                            RESTORE_CHECK_INTERVAL_SECONDS,
-                            TimeUnit.SECONDS);
-            historyCheckTask = context.threads()
-                    .background()
-                    .scheduleWithFixedDelay(
-                            new FaultTolerantTask("InnoDB history check", historyMonitor, this::databaseFault),
-                            0,
-                            HISTORY_CHECK_INTERVAL_SECONDS,
-                            TimeUnit.SECONDS);
+            tasks.monitorDatabase(() -> vpns.discover(STOP_TIMEOUT), upgrade, historyMonitor);
+            requireCatalog().restoreDetector().ifPresent(tasks::detectRestores);
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, "VPN discovery was skipped: the server is stopping", e);
         }
@@ -559,7 +468,7 @@ public final class EngineBroker implements BrokerSpi {
         return administration(supervisor(vpnName));
     }
 
-    private EngineAdministration administration(VpnSupervisor supervisor) {
+    EngineAdministration administration(VpnSupervisor supervisor) {
         return new EngineAdministration(supervisor, this::storedVpn, features);
     }
 
@@ -653,50 +562,27 @@ public final class EngineBroker implements BrokerSpi {
         metrics.write(out);
     }
 
-    private static void cancel(@Nullable ScheduledFuture<?> task) {
-        if (task != null) {
-            task.cancel(false);
-        }
-    }
-
     @Override
     public void close(Duration drain) {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
         context.failures().brokerStopping();
-        cancel(vpnDiscoveryTask);
-        cancel(historyCheckTask);
-        cancel(restoreCheckTask);
-        cancel(upgradeCheckTask);
-        cancel(bootDefinitionsTask);
-        cancel(backlogTask);
+        tasks.stop();
         Optional<ClusterRoutes> cluster = Optional.ofNullable(routes);
         cluster.ifPresent(ClusterRoutes::beginStop);
         Runnable drained = () -> {
             cluster.ifPresent(node -> node.closeLinks(STOP_TIMEOUT));
-            lastBacklogRecord.run();
+            tasks.recordFinalBacklog();
         };
         vpns.close(drain, drained, STOP_TIMEOUT);
         cluster.ifPresent(ClusterRoutes::leave);
         shared(VpnEndListeners.class, VpnEndListeners::new).brokerStopped();
         VpnCatalog catalog = database;
         if (catalog != null) {
-            catalog.restoreDetector().ifPresent(this::noteFinalPositions);
+            catalog.restoreDetector().ifPresent(tasks::noteFinalPositions);
             catalog.close();
         }
         LOG.log(System.Logger.Level.INFO, "broker closed");
-    }
-
-    /** In the background, so that an outage of the database does not hold up the stop. */
-    private void noteFinalPositions(RestoreDetector detector) {
-        try {
-            Uninterruptibly.awaitDone(
-                    CompletableFuture.runAsync(
-                            detector::runLast, context.threads().background()),
-                    LAST_RESTORE_CHECK_WAIT.toNanos());
-        } catch (RejectedExecutionException e) {
-            LOG.log(System.Logger.Level.DEBUG, "The final log positions were not noted", e);
-        }
     }
 }
