@@ -42,6 +42,8 @@ public final class InstallCommand implements Runnable {
     @Option(names = "--keep-on-failure", description = "Do not remove a first installation that fails its check.")
     private boolean keepOnFailure;
 
+    private boolean standsBy;
+
     @Option(
             names = "--hold-format-level",
             description = "Keep the database usable by the previous release until 'reprise upgrade finalize'.")
@@ -132,10 +134,10 @@ public final class InstallCommand implements Runnable {
         }
     }
 
-    /** In replace mode no application starts without the broker, so one that does not work must not stay. */
+    /** In replace mode no application starts without the broker, so one that does not work must not stay. One that stands by or rejects the login works. */
     private CommandFailure undoFirstInstallation(CommandFailure failure) throws IOException, InterruptedException {
         ServerState state = target.readState();
-        if (keepOnFailure || !state.isSetUp() || RoundTrip.showsWorkingBroker(failure)) {
+        if (keepOnFailure || !state.isSetUp() || standsBy || failure.exitCode() == ExitCode.DENIED) {
             return failure;
         }
         try {
@@ -245,9 +247,14 @@ public final class InstallCommand implements Runnable {
         String authorization = Connection.basic(administrator.name(), administrator.password());
         try (var http = new BrokerHttp(BrokerHttp.baseUrl(address), authorization)) {
             RoundTrip trip = new RoundTrip(http, session.vpnWithoutContext());
-            trip.awaitReady();
-            new ArrivalFile(target).awaitTaken();
-            trip.run();
+            try {
+                trip.awaitReady();
+                new ArrivalFile(target).awaitTaken();
+                trip.run();
+            } catch (CommandFailure failure) {
+                standsBy = trip.standsBy();
+                throw failure;
+            }
             target.report("Check", "a message was stored, received and acknowledged");
             DatabaseTimes.measure(http).ifPresent(times -> target.report("Database", times.describe()));
         }

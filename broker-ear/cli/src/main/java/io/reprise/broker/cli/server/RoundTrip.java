@@ -8,6 +8,7 @@ import io.reprise.broker.cli.connection.Semp;
 import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
+import io.reprise.broker.model.management.AlarmCode;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +29,15 @@ record RoundTrip(BrokerHttp http, String vpn) {
         }
     }
 
-    /** Whether the check failed although the broker works: it rejected the login, or stands by for another server. */
-    static boolean showsWorkingBroker(CommandFailure failure) {
-        return failure.exitCode() == ExitCode.DENIED
-                || String.valueOf(failure.getMessage()).contains("is owned by");
+    /** Whether the broker reports that another server owns one of its VPNs. False if it cannot be asked. */
+    boolean standsBy() {
+        try {
+            return new Semp(http, vpn)
+                    .listGlobal("/alarms", "active==true").stream()
+                            .anyMatch(alarm -> Fields.text(alarm, "alarmName").equals(AlarmCode.VPN_STANDS_BY.slug()));
+        } catch (CommandFailure unavailable) {
+            return false;
+        }
     }
 
     /** A replay log would keep the message, and its export could not be published once the queue is gone. */
