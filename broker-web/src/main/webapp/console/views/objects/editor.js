@@ -133,7 +133,7 @@ function durationProblem({ minimum, maximum }, text) {
  */
 function settingField(setting, value, set) {
   const label = words(setting.name) + (setting.unit ? ` (${setting.unit})` : "");
-  const help = setting.description.split(" Allowed: ")[0].replaceAll("`", "");
+  const help = setting["x-summary"].replaceAll("`", "");
   if (setting.type === "boolean")
     return h(Field, { label, help, type: "checkbox", checked: value, onChange: () => set(!value) });
   const input = { label, help, value, onInput: (/** @type {Event} */ event) => set(valueOf(event)) };
@@ -161,8 +161,8 @@ function settingField(setting, value, set) {
  */
 export function Settings({ kind, object, overrides = {}, actions }) {
   /** @type {(setting: Row, value: any) => string} */
-  const text = ({ description, unit = "" }, value) => {
-    if (value === 0) return description.includes("0 means no limit") ? "No limit" : "0";
+  const text = ({ "x-unlimited": unlimited, unit = "" }, value) => {
+    if (value === 0) return value === unlimited ? "No limit" : "0";
     if (typeof value === "boolean") return value ? "Yes" : "No";
     return typeof value === "number" ? `${number(value)} ${unit}` : value || NONE;
   };

@@ -40,6 +40,12 @@ public final class EndpointAttribute<T> {
         return this;
     }
 
+    /** See {@link Attribute#unlimitedAtZero}. */
+    EndpointAttribute<T> unlimitedAtZero() {
+        byKind.values().forEach(Attribute::unlimitedAtZero);
+        return this;
+    }
+
     /** The attribute's name, type and default for one endpoint kind. */
     record KindVariant<T>(String name, AttributeType<T> type, T defaultValue) {}
 

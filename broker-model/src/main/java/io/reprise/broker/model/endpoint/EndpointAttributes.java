@@ -87,13 +87,14 @@ public final class EndpointAttributes {
             "Messages prefetched per session. 0 uses the default of 5 for queues and 64 for topic "
                     + "endpoints; none disables prefetch."));
     public static final EndpointAttribute<Long> MAX_REDELIVERY = declare(wholeNumber(
-            "maxRedelivery",
-            "deliveries",
-            0,
-            256,
-            0,
-            "Maximum total deliveries before a message is dead-lettered; 0 means no limit. "
-                    + "redeliveryEnabled and maxRedeliveryCount are views of it."));
+                    "maxRedelivery",
+                    "deliveries",
+                    0,
+                    256,
+                    0,
+                    "Maximum total deliveries before a message is dead-lettered; 0 means no limit. "
+                            + "redeliveryEnabled and maxRedeliveryCount are views of it."))
+            .unlimitedAtZero();
     public static final EndpointAttribute<Boolean> REDELIVERY_DELAY_ENABLED =
             declare(flag("redeliveryDelayEnabled", "Whether redelivery of a failed message is delayed."));
     public static final EndpointAttribute<Long> REDELIVERY_DELAY_INITIAL_INTERVAL = declare(
@@ -110,7 +111,13 @@ public final class EndpointAttributes {
     public static final EndpointAttribute<Long> DELIVERY_DELAY = declare(wholeNumber(
             "deliveryDelay", "s", 0, UNSIGNED_INT_MAX, 0, "How long a message waits before it is first delivered."));
     public static final EndpointAttribute<Long> MAX_TTL = declare(wholeNumber(
-            "maxTtl", "s", 0, UNSIGNED_INT_MAX, 0, "Maximum time to live, measured from arrival; 0 means no limit."));
+                    "maxTtl",
+                    "s",
+                    0,
+                    UNSIGNED_INT_MAX,
+                    0,
+                    "Maximum time to live, measured from arrival; 0 means no limit."))
+            .unlimitedAtZero();
     public static final EndpointAttribute<Long> DEFAULT_TTL = declare(wholeNumber(
             "defaultTtl",
             "ms",
@@ -210,7 +217,8 @@ public final class EndpointAttributes {
                             "Time on this queue after which a message is deleted, not dead-lettered; 0 means no limit. "
                                     + "Meant for dead message queues. It also applies to the messages that are already there.")
                     .onQueuesOnly())
-            .since(FormatLevel.TWO);
+            .since(FormatLevel.TWO)
+            .unlimitedAtZero();
 
     /** All endpoint attributes, in the order in which the management API writes them. */
     public static final List<EndpointAttribute<?>> ALL = List.copyOf(DECLARED);

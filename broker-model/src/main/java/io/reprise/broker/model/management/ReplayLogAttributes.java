@@ -36,7 +36,8 @@ public final class ReplayLogAttributes {
                     "s",
                     0L,
                     "Age at which messages are trimmed from the log; 0 means no limit. Endpoints keep their messages.")
-            .since(FormatLevel.TWO);
+            .since(FormatLevel.TWO)
+            .unlimitedAtZero();
 
     private ReplayLogAttributes() {}
 }

@@ -18,11 +18,12 @@ public final class VpnAttributes {
             "Whether clients may use the VPN. Disabling it closes consumers and streams. Messages are "
                     + "kept, and administrators retain access.");
     public static final Attribute<Long> MAX_SPOOL_USAGE = ALL.declare(
-            "maxMsgSpoolUsage",
-            new AttributeType.Whole(0, 6_000_000),
-            "MB",
-            0L,
-            "Quota for all endpoints together, excluding the replay log, in 10^6 bytes; 0 means no limit.");
+                    "maxMsgSpoolUsage",
+                    new AttributeType.Whole(0, 6_000_000),
+                    "MB",
+                    0L,
+                    "Quota for all endpoints together, excluding the replay log, in 10^6 bytes; 0 means no limit.")
+            .unlimitedAtZero();
     public static final Attribute<Boolean> REJECT_UNMATCHED = ALL.declare(
             "rejectMsgToSenderOnNoSubscriptionMatchEnabled",
             new AttributeType.Flag(),
@@ -38,11 +39,12 @@ public final class VpnAttributes {
             "Whether direct messages for endpoints are discarded, or their publishers "
                     + "wait, when storage cannot keep up.");
     public static final Attribute<Long> SNAPSHOT_EXPIRE_TIME = ALL.declare(
-            "snapshotExpireTime",
-            new AttributeType.Whole(0, 315_360_000),
-            "s",
-            0L,
-            "Lifetime of a snapshot, measured from arrival; 0 means no limit.");
+                    "snapshotExpireTime",
+                    new AttributeType.Whole(0, 315_360_000),
+                    "s",
+                    0L,
+                    "Lifetime of a snapshot, measured from arrival; 0 means no limit.")
+            .unlimitedAtZero();
     public static final Attribute<Long> MAX_SNAPSHOTS = ALL.declare(
             "maxSnapshots",
             new AttributeType.Whole(0, 100_000_000),

@@ -12,6 +12,7 @@ public final class Attribute<T> {
     private final T defaultValue;
     private final String text;
     private FormatLevel level = FormatLevel.OLDEST;
+    private boolean zeroUnlimited;
 
     Attribute(int index, String name, AttributeType<T> type, String unit, T defaultValue, String text) {
         this.index = index;
@@ -26,6 +27,16 @@ public final class Attribute<T> {
     public Attribute<T> since(FormatLevel first) {
         level = first;
         return this;
+    }
+
+    /** Declares that this is a limit, which 0 switches off. Part of the declaration: do not call it later. */
+    public Attribute<T> unlimitedAtZero() {
+        zeroUnlimited = true;
+        return this;
+    }
+
+    public boolean isUnlimitedAtZero() {
+        return zeroUnlimited;
     }
 
     public FormatLevel level() {

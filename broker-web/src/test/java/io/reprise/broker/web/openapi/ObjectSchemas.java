@@ -64,6 +64,10 @@ final class ObjectSchemas {
     private static Schema<?> settingSchema(Attribute<?> setting) {
         Schema<?> schema = constrainedSchema(setting.type());
         schema.addExtension("x-default", defaultValue(setting));
+        schema.addExtension("x-summary", setting.text());
+        if (setting.isUnlimitedAtZero()) {
+            schema.addExtension("x-unlimited", 0);
+        }
         if (!setting.unit().isEmpty()) {
             schema.addExtension("x-unit", setting.unit());
         }
