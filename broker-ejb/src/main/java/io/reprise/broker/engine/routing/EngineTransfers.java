@@ -27,7 +27,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Imports, exports and holds for a move between brokers. Stateless and thread-safe. */
-public record EngineTransfers(CallScope scope) implements Transfers {
+record EngineTransfers(CallScope scope) implements Transfers {
     private VpnCore core() {
         VpnCore core = scope.core();
         core.formatLevel().require(FormatLevel.TWO, "Moving messages from or to Artemis");

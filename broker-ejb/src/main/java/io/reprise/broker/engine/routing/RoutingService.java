@@ -13,6 +13,7 @@ import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.transfer.Transfers;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.List;
@@ -44,6 +45,11 @@ public class RoutingService extends Feature<RoutingSpi> implements RoutingSpi {
     @Override
     public VpnEndpoints endpoints(Caller caller) {
         return new EngineEndpoints(host().scope(caller));
+    }
+
+    @Override
+    public Transfers transfers(String vpnName) {
+        return new EngineTransfers(host().scope(Caller.management(vpnName)));
     }
 
     @Override

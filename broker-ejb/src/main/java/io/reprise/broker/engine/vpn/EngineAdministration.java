@@ -23,7 +23,6 @@ import io.reprise.broker.engine.repair.DamagedVpn;
 import io.reprise.broker.engine.retention.LogReaches;
 import io.reprise.broker.engine.retention.OldestMessageFinder;
 import io.reprise.broker.engine.routing.EngineTransactions;
-import io.reprise.broker.engine.routing.EngineTransfers;
 import io.reprise.broker.engine.routing.RouteTester;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
@@ -48,6 +47,7 @@ import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.spi.declaration.Deviation;
 import io.reprise.broker.model.spi.declaration.PausedDestinations;
@@ -104,7 +104,7 @@ final class EngineAdministration implements AdministrationSpi {
 
     @Override
     public Transfers transfers() {
-        return new EngineTransfers(scope);
+        return features.instance(RoutingSpi.class).transfers(supervisor.vpn());
     }
 
     @Override

@@ -62,8 +62,7 @@ class TransfersTest {
 
     private final SettableClock clock = new SettableClock();
     private final InMemoryBroker broker = InMemoryBroker.start(clock, settings -> settings);
-    private final Transfers transfers =
-            broker.broker().administration("default").transfers();
+    private final Transfers transfers = broker.broker().routing().transfers("default");
     private CommitTicket ticket = new CommitTicket(1, 0);
 
     @AfterEach

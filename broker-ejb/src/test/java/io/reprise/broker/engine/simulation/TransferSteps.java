@@ -39,7 +39,7 @@ final class TransferSteps {
     }
 
     private static Transfers transfers(World world) {
-        return world.deployment.spi(1).administration(Broker.DEFAULT_VPN).transfers();
+        return world.deployment.spi(1).routing().transfers(Broker.DEFAULT_VPN);
     }
 
     private static EndpointKey key(AuditedEndpoint endpoint) {

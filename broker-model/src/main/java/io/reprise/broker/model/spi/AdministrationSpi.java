@@ -96,6 +96,7 @@ public interface AdministrationSpi {
     @Forwarded(HANDLE)
     Transactions transactions();
 
+    /** Carries {@link RoutingSpi#transfers} over a link, under the name that released nodes know. */
     @SinceLevel(2)
     @Forwarded(HANDLE)
     Transfers transfers();

@@ -4,6 +4,7 @@ import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.spi.transfer.Transfers;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Routing;
@@ -25,4 +26,7 @@ public interface RoutingSpi {
     TemporaryEndpoint createTemporary(Caller caller, TemporaryRequest request);
 
     void setSubscriptions(Caller caller, String queueName, Set<TopicFilter> filters);
+
+    /** Returns the operations for a move from or to Artemis. Only the broker calls them, so no client's access rules apply. */
+    Transfers transfers(String vpnName);
 }

@@ -6,6 +6,7 @@ import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.spi.RoutingSpi;
+import io.reprise.broker.model.spi.transfer.Transfers;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.Set;
@@ -27,6 +28,11 @@ record RoutedRouting(ClusterRoutes routes) implements RoutingSpi {
     @Override
     public VpnEndpoints endpoints(Caller caller) {
         return routes.management(caller.vpnName()).endpoints(caller);
+    }
+
+    @Override
+    public Transfers transfers(String vpnName) {
+        return routes.management(vpnName).administration().transfers();
     }
 
     @Override

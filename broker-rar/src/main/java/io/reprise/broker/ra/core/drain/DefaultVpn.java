@@ -32,7 +32,7 @@ record DefaultVpn(BrokerSpi broker) {
     }
 
     Transfers transfers() {
-        return broker.administration(Broker.DEFAULT_VPN).transfers();
+        return broker.routing().transfers(Broker.DEFAULT_VPN);
     }
 
     VpnEndpoints endpoints() {
