@@ -7,14 +7,16 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.Statistic;
+import io.reprise.broker.model.management.WaitReason;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flows bound to an endpoint, in bind order, and which of them are active. Guarded by the {@link DispatchMonitor}.
+ * The flows bound to an endpoint, in the order in which they become active, and which of them are active. Guarded by the {@link DispatchMonitor}.
  */
 final class BoundFlows {
     private final Set<EngineFlow> flows = new LinkedHashSet<>();
@@ -68,13 +70,29 @@ final class BoundFlows {
         return List.copyOf(flows);
     }
 
-    /** Returns whether a flow receives messages. On an exclusive endpoint, only the first flow does. */
-    boolean isActive(EngineFlow flow, EndpointSettings settings) {
-        return endCode == null
-                && settings.egressEnabled()
-                && (settings.accessType() == AccessType.NON_EXCLUSIVE
-                        ? flows.contains(flow)
-                        : !flows.isEmpty() && flows.iterator().next() == flow);
+    /** Returns why a flow receives no messages; null if it is active. On an exclusive endpoint, only the first flow is. */
+    @Nullable
+    WaitReason whyInactive(EngineFlow flow, EndpointSettings settings) {
+        if (endCode != null || !flows.contains(flow)) {
+            return WaitReason.CLOSED;
+        }
+        if (!settings.egressEnabled()) {
+            return WaitReason.EGRESS_DISABLED;
+        }
+        return settings.accessType() == AccessType.NON_EXCLUSIVE
+                        || flows.iterator().next() == flow
+                ? null
+                : WaitReason.STANDBY;
+    }
+
+    /** Moves the paused flows to the end, in the order of their next probes. */
+    void demotePaused() {
+        List<EngineFlow> paused = flows.stream()
+                .filter(EngineFlow::isPaused)
+                .sorted(Comparator.comparingLong(EngineFlow::pausedUntilMillis))
+                .toList();
+        paused.forEach(flows::remove);
+        flows.addAll(paused);
     }
 
     List<EngineFlow> all() {

@@ -100,6 +100,13 @@ final class Claims {
         return claim == null ? null : claim.session.flow();
     }
 
+    /** Returns the message's running delivery, also in a prepared transaction. */
+    @Nullable
+    EngineDelivery deliveryOf(long msgId) {
+        Claim claim = inFlight.getOrDefault(msgId, prepared.get(msgId));
+        return claim == null ? null : claim.delivery;
+    }
+
     /** Returns the unsettled delivery whose consumer has gone longest without progress. */
     Optional<EngineDelivery> longestIdle() {
         return inFlight.values().stream()

@@ -76,6 +76,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
         monitor.counters().removed(reason);
         monitor.removalRequests().removed(msgId);
         monitor.streak().removed(msgId, reason);
+        monitor.pausedBeans().removed(msgId, reason == Removal.ACKNOWLEDGED);
         if (reason == Removal.REDELIVERY_LIMIT || reason == Removal.REJECTED) {
             monitor.streak().failed(msgId, monitor.context().clock().millis());
         }
@@ -164,7 +165,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
         monitor.changeAndWakeAll(() -> {
             monitor.reconfigure(changed);
             monitor.messages().buffers().releaseAll();
-            monitor.assignPartitions();
+            monitor.assignConsumers();
             if (monitor.partitions().areUsed()) {
                 monitor.flows().all().stream()
                         .filter(flow -> flow.scan() != null)

@@ -1,8 +1,11 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.model.management.ConsumerPause;
 import io.reprise.broker.model.management.MessageState;
+import io.reprise.broker.model.management.WaitReason;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The evidence that an endpoint's consumers are failing, at one moment.
@@ -16,6 +19,8 @@ import java.util.Optional;
  * @param lastHttpStatus a webhook's answer in the last failure; 0 if there was none
  * @param longestIdle the unsettled delivery whose consumer has gone longest without progress
  * @param selectsNothing whether messages are ready, and the selector of every active consumer has passed over all of them
+ * @param waitReasons see {@link DispatchMonitor#waitReasons}
+ * @param pause the longest pause of a bean
  */
 public record ConsumerTrouble(
         Optional<Suspect> suspect,
@@ -26,7 +31,9 @@ public record ConsumerTrouble(
         String webhookOutage,
         int lastHttpStatus,
         Optional<IdleDelivery> longestIdle,
-        boolean selectsNothing) {
+        boolean selectsNothing,
+        Set<WaitReason> waitReasons,
+        Optional<ConsumerPause> pause) {
     /** Fewer failures in a row are ordinary retries. */
     public static final int MIN_FAILURES = 3;
 
@@ -64,7 +71,9 @@ public record ConsumerTrouble(
                 onlyWebhooks && !outages.contains("") ? outages.get(0) : "",
                 failures.httpStatus(streak.lastMsgId()),
                 monitor.messages().claims().longestIdle().map(IdleDelivery::of),
-                selectsNothing(monitor));
+                selectsNothing(monitor),
+                monitor.waitReasons(),
+                monitor.pausedBeans().longest());
     }
 
     private static boolean selectsNothing(DispatchMonitor monitor) {

@@ -5,10 +5,15 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.traffic.Traffic;
 import io.reprise.broker.model.endpoint.AccessType;
+import io.reprise.broker.model.management.WaitReason;
 import io.reprise.broker.model.work.Uninterruptibly;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state that the parts of an {@link EndpointDispatch} share, and the monitor that guards it. Everything except the
@@ -30,6 +35,7 @@ final class DispatchMonitor {
     private final FailureStreak streak = new FailureStreak();
     private final PauseGate pauseGate = new PauseGate(this);
     private final FailurePauses pauses = new FailurePauses();
+    private final PausedBeans pausedBeans = new PausedBeans(this);
     private volatile MessageStateTable messages;
     private volatile EndpointConfig config;
     private volatile BacklogGenerations backlogs = BacklogGenerations.FIRST;
@@ -38,11 +44,15 @@ final class DispatchMonitor {
         this.context = context;
         this.config = config;
         this.messages = new MessageStateTable(partitions, config.label());
-        assignPartitions();
+        assignConsumers();
     }
 
     PauseGate pauseGate() {
         return pauseGate;
+    }
+
+    PausedBeans pausedBeans() {
+        return pausedBeans;
     }
 
     Traffic traffic() {
@@ -133,6 +143,7 @@ final class DispatchMonitor {
         partitions.endAllClaims();
         removalRequests.cancelAll("a replay replaced the backlog");
         streak.reset();
+        pausedBeans.forgetMessages();
         messages = new MessageStateTable(partitions, config.label());
         messages.free().reassignPartitions();
         flows.all().stream()
@@ -141,10 +152,17 @@ final class DispatchMonitor {
                 .forEach(scan -> messages.free().addScan(scan));
     }
 
-    /** Assigns the partitions to the currently bound flows. */
-    void assignPartitions() {
+    /** Chooses the active flow of an exclusive endpoint, or assigns the partitions. A paused bean gives way to other consumers. */
+    void assignConsumers() {
+        if (config.settings().accessType() == AccessType.EXCLUSIVE && pausedBeans.hasPaused()) {
+            flows.demotePaused();
+        }
         int count = config.settings().partitionCount();
-        partitions.assign(count, count == 0 ? List.of() : flows.all());
+        List<EngineFlow> all = count == 0 ? List.of() : flows.all();
+        List<EngineFlow> willing = all.stream()
+                .filter(flow -> flow.pausedUntilMillis() <= context.clock().millis())
+                .toList();
+        partitions.assign(count, willing.isEmpty() ? all : willing);
         messages.free().reassignPartitions();
     }
 
@@ -159,12 +177,17 @@ final class DispatchMonitor {
     }
 
     boolean isActive(EngineFlow flow) {
-        return flows.isActive(flow, config.settings()) && (!partitions.areUsed() || partitions.hasAny(flow));
+        return whyInactive(flow) == null;
+    }
+
+    private @Nullable WaitReason whyInactive(EngineFlow flow) {
+        WaitReason reason = flows.whyInactive(flow, config.settings());
+        return reason == null && partitions.areUsed() && !partitions.hasAny(flow) ? WaitReason.NO_PARTITION : reason;
     }
 
     /** Returns whether a session may take a message if one is available. */
     boolean mayTake(EngineSession session) {
-        return isReady(session) && !mustYield(session);
+        return waitReason(session) == null && !mustYield(session);
     }
 
     /** Selectors, partitions and a session's own groups decide by themselves who gets a message. */
@@ -175,27 +198,73 @@ final class DispatchMonitor {
                 && turns.mustYield(
                         session,
                         (long) messages.free().size() + messages.buffers().size(),
-                        other -> other.flow().scan() == null && isReady(other))
+                        other -> other.flow().scan() == null && waitReason(other) == null)
                 && messages.groups().nextFor(session) == FreeMessages.NONE;
     }
 
     /**
-     * Returns whether a session may take a message when it is its turn. A session waits until its failed or returned
+     * Returns why a session may not take a message in its turn, or null. A session waits until its failed or returned
      * message is back on the endpoint. On an exclusive endpoint it also waits for the deliveries of other flows to end,
      * and for the outcome of slots whose deliveries are gone. Later messages would otherwise overtake them.
      */
-    private boolean isReady(EngineSession session) {
-        return !session.isEnded()
-                && !pauseGate.isClosed()
-                && context.mayPresent().getAsBoolean()
-                && isActive(session.flow())
-                && !pauses.isPaused(session.flow())
-                && !messages.soloAttempts().blocks(session)
-                && session.flow().hasCapacity(config.settings().maxDeliveredUnackedMsgsPerFlow())
-                && !messages.claims().mustReturnBefore(session)
-                && !(config.settings().accessType() == AccessType.EXCLUSIVE
-                        && (messages.claims().isRunningElsewhere(session)
-                                || messages.undeliverable().awaitsSlot()));
+    private @Nullable WaitReason waitReason(EngineSession session) {
+        WaitReason reason = session.isEnded() ? WaitReason.CLOSED : endpointWaitReason();
+        if (reason == null) {
+            reason = flowWaitReason(session.flow());
+        }
+        return reason == null ? sessionWaitReason(session) : reason;
+    }
+
+    private @Nullable WaitReason endpointWaitReason() {
+        if (pauseGate.isClosed()) {
+            return WaitReason.RESTORE_POINT;
+        }
+        return context.mayPresent().getAsBoolean() ? null : WaitReason.OWNERSHIP_UNCONFIRMED;
+    }
+
+    private @Nullable WaitReason flowWaitReason(EngineFlow flow) {
+        WaitReason inactive = whyInactive(flow);
+        if (inactive != null) {
+            return inactive;
+        }
+        if (pauses.isPaused(flow)) {
+            return WaitReason.FAILURE_BACKOFF;
+        }
+        return flow.hasCapacity(config.settings().maxDeliveredUnackedMsgsPerFlow())
+                ? null
+                : WaitReason.UNACKNOWLEDGED_LIMIT;
+    }
+
+    private @Nullable WaitReason sessionWaitReason(EngineSession session) {
+        OutageRule rule = session.flow().outageRule();
+        if (rule != null && rule.blocks(session)) {
+            return WaitReason.CONSUMER_PAUSED;
+        }
+        if (messages.soloAttempts().blocks(session)) {
+            return WaitReason.SOLO_ATTEMPT;
+        }
+        if (messages.claims().mustReturnBefore(session)) {
+            return WaitReason.MESSAGE_RETURNING;
+        }
+        boolean follows = config.settings().accessType() == AccessType.EXCLUSIVE
+                && (messages.claims().isRunningElsewhere(session)
+                        || messages.undeliverable().awaitsSlot());
+        return follows ? WaitReason.PREVIOUS_CONSUMER : null;
+    }
+
+    /** Returns the reasons that apply to the endpoint, and the first that applies to each flow or else to its first session. */
+    Set<WaitReason> waitReasons() {
+        Set<WaitReason> reasons = EnumSet.noneOf(WaitReason.class);
+        Optional.ofNullable(endpointWaitReason()).ifPresent(reasons::add);
+        if (!config.settings().egressEnabled()) {
+            reasons.add(WaitReason.EGRESS_DISABLED);
+        }
+        for (EngineFlow flow : flows.all()) {
+            Optional.ofNullable(flowWaitReason(flow))
+                    .or(() -> flow.sessions().stream().findFirst().map(this::sessionWaitReason))
+                    .ifPresent(reasons::add);
+        }
+        return reasons;
     }
 
     /** Returns all waiting sessions if a message was returned, and otherwise one that can take a message. */

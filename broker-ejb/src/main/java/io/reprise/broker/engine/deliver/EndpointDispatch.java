@@ -16,6 +16,7 @@ import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.session.SessionChange;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -73,6 +74,15 @@ public final class EndpointDispatch {
         return remoteReturns;
     }
 
+    PausedBeans pausedBeans() {
+        return monitor.pausedBeans();
+    }
+
+    /** Decides what the rollback of its prepared acknowledgement costs a message. This may pause the bean that has it. */
+    public FailureVerdict judgeRollback(AckRef ack) {
+        return pausedBeans().judgeRollback(ack);
+    }
+
     public PauseGate pauseGate() {
         return monitor.pauseGate();
     }
@@ -103,7 +113,7 @@ public final class EndpointDispatch {
         synchronized (monitor) {
             checkSelectorAllowed(flow);
             monitor.flows().add(flow, config(), context().clock().instant());
-            monitor.assignPartitions();
+            monitor.assignConsumers();
             if (flow.scan() != null) {
                 monitor.messages().free().addScan(flow.scan());
                 monitor.messages().buffers().releaseAll();
@@ -144,7 +154,8 @@ public final class EndpointDispatch {
     void unbind(EngineFlow flow) {
         monitor.changeAndWakeAll(() -> {
             monitor.flows().remove(flow);
-            monitor.assignPartitions();
+            monitor.pausedBeans().unbound(flow);
+            monitor.assignConsumers();
             if (flow.scan() != null) {
                 monitor.messages().free().removeScan(flow.scan());
             }
@@ -165,6 +176,7 @@ public final class EndpointDispatch {
             return monitor.flows().all().stream()
                     .map(flow -> flow.view(
                             config(), monitor.isActive(flow), monitor.messages().buffers()::sizeOf))
+                    .sorted(Comparator.comparingLong(FlowView::id))
                     .toList();
         }
     }

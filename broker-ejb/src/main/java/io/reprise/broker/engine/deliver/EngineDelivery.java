@@ -67,6 +67,9 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
     private volatile @Nullable Runnable onOutcome;
 
     private volatile @Nullable DeliveryFailure failure;
+    private volatile @Nullable FailureVerdict verdict;
+    private volatile String outage = "";
+    private volatile boolean probe;
     private volatile boolean enlisted;
     private volatile boolean voided;
 
@@ -191,6 +194,42 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
         return failure;
     }
 
+    /** Returns the outage that its bean has reported; empty if there is none. */
+    String outage() {
+        return outage;
+    }
+
+    void markOutage(String cause) {
+        outage = cause;
+    }
+
+    /** Whether it was given to a paused bean; see {@link OutageRule}. */
+    boolean isProbe() {
+        return probe;
+    }
+
+    void markProbe() {
+        probe = true;
+    }
+
+    /** A crash does not count against a probe, unless its message may have caused the previous crash too. */
+    private boolean isExemptFromMark() {
+        return probe && !isSuspect();
+    }
+
+    /** Returns what its failure costs, apart from the rule for {@linkplain #isBatched batches}. */
+    public FailureVerdict verdict() {
+        return Objects.requireNonNullElse(verdict, FailureVerdict.COUNTED);
+    }
+
+    void verdict(FailureVerdict decided) {
+        verdict = decided;
+    }
+
+    boolean isJudged() {
+        return verdict != null;
+    }
+
     public HistoryNote.Client consumer() {
         return session.flow().consumer();
     }
@@ -290,9 +329,12 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
         marked = true;
     }
 
-    /** The new value of {@link #strikes}; empty unless its connection ended before settlement, or its batch failed. */
+    /** The new value of {@link #strikes}; empty unless its connection ended before settlement, or it failed uncounted. */
     public OptionalInt strikesAfterLoss() {
-        return isBatched() ? OptionalInt.of(0) : strikesAfterLoss;
+        if (isBatched()) {
+            return OptionalInt.of(0);
+        }
+        return verdict().counts() ? strikesAfterLoss : OptionalInt.of(strikes());
     }
 
     /** The reason to record if this attempt is the last. */
@@ -324,7 +366,7 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
 
     @Nullable
     PendingDeliveryMark requiredMark() {
-        return requiredMark;
+        return isExemptFromMark() ? null : requiredMark;
     }
 
     /** Records that the delivery is being marked in the log before it is presented. */
@@ -347,7 +389,7 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
      * race with a thread that gives the delivery back, at least one of the two sees the other's change.
      */
     public boolean beginMarking() {
-        if (marked || !isPresented() || batchRole.isShareable()) {
+        if (marked || !isPresented() || batchRole.isShareable() || isExemptFromMark()) {
             return false;
         }
         marked = true;

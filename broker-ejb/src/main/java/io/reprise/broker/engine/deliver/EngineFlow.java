@@ -12,9 +12,12 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.ConsumerPause;
 import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.PausePolicy;
+import io.reprise.broker.model.spi.consumer.ProbingFlow;
 import io.reprise.broker.model.spi.consumer.WebhookFlow;
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * A consumer's binding to an endpoint. Thread-safe: the {@link DispatchMonitor} guards its counters, and its closed
  * state is volatile.
  */
-public abstract class EngineFlow implements ConsumerFlow, WebhookFlow, Revocable {
+public abstract class EngineFlow implements ConsumerFlow, ProbingFlow, WebhookFlow, Revocable {
     private static final int DEFAULT_MAX_UNACKED =
             EndpointSettings.defaults(EndpointKind.QUEUE).maxDeliveredUnackedMsgsPerFlow();
     private static final long STALL_MILLIS = 10_000;
@@ -42,6 +45,7 @@ public abstract class EngineFlow implements ConsumerFlow, WebhookFlow, Revocable
 
     private final List<EngineSession> sessions = new CopyOnWriteArrayList<>();
     private volatile @Nullable CachedPolicy policy;
+    private volatile @Nullable OutageRule outageRule;
     private volatile boolean closed;
     private volatile Optional<FlowEnd> end = Optional.empty();
     private volatile Optional<String> webhookOutage = Optional.empty();
@@ -192,6 +196,47 @@ public abstract class EngineFlow implements ConsumerFlow, WebhookFlow, Revocable
     /** Returns the last reported outage; absent if the consumer is not a webhook. */
     Optional<String> webhookOutage() {
         return webhookOutage;
+    }
+
+    @Override
+    public boolean enableProbes(PausePolicy pausePolicy, Runnable onChange) {
+        dispatch.pausedBeans().enable(this, pausePolicy, onChange);
+        return true;
+    }
+
+    @Override
+    public Optional<ConsumerPause> pause() {
+        return dispatch.pausedBeans().pauseOf(this);
+    }
+
+    @Override
+    public void markOutage(long msgId, String cause) {
+        dispatch.pausedBeans().markOutage(this, msgId, cause);
+    }
+
+    @Override
+    public void resume() {
+        dispatch.pausedBeans().resume(this);
+    }
+
+    /** Returns null unless the consumer is a bean that can pause. */
+    @Nullable
+    OutageRule outageRule() {
+        return outageRule;
+    }
+
+    void outageRule(OutageRule rule) {
+        outageRule = rule;
+    }
+
+    boolean isPaused() {
+        return pausedUntilMillis() != 0;
+    }
+
+    /** See {@link OutageRule#dueMillis}. Requires the dispatch monitor. */
+    long pausedUntilMillis() {
+        OutageRule rule = outageRule;
+        return rule == null ? 0 : rule.dueMillis();
     }
 
     String clientName() {

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -156,6 +157,15 @@ final class EngineSession implements ConsumerSession {
         if (timedOut instanceof Poll) {
             dispatcher.endFailurePause(flow);
         }
+        OutageRule rule = flow.outageRule();
+        return rule != null && rule.isFailing()
+                ? dispatcher.untriedFirst(rule, this).take(timedOut)
+                : takeNext(timedOut, msgId -> false);
+    }
+
+    /** @param skip gets each claimed message, and returns whether it has given up the claim */
+    @Nullable
+    EngineDelivery takeNext(BooleanSupplier timedOut, LongPredicate skip) {
         for (long skipped = 0; ; skipped++) {
             // Many messages may be waiting for an earlier one with their key, so limit the search. The next call
             // continues behind those that this call has skipped.
@@ -173,7 +183,7 @@ final class EngineSession implements ConsumerSession {
                 }
                 continue;
             }
-            EngineDelivery delivery = take(msgId);
+            EngineDelivery delivery = skip.test(msgId) ? null : take(msgId);
             if (delivery != null) {
                 return delivery;
             }
@@ -438,6 +448,7 @@ final class EngineSession implements ConsumerSession {
 
     void markFailed(EngineDelivery delivery) {
         dispatcher.beginReturn(delivery, DeliveryState.FAILED);
+        dispatch.pausedBeans().judge(delivery);
     }
 
     boolean wasClaimedAgain(EngineDelivery delivery) {

@@ -24,6 +24,10 @@ final class FreeMessages {
     /** Merging a range costs as much as the block of 65,536 ids that it falls in, however short the range is. */
     private static final int MIN_MERGED_RANGE = 4_096;
 
+    // The values in the table of parked messages.
+    private static final long WAITS_FOR_KEY = 0;
+    private static final long SKIPPED = 1;
+
     /** By partition, then by priority. All endpoints have a partition 0. */
     private final List<Roaring64Bitmap[]> partitions = new ArrayList<>(List.<Roaring64Bitmap[]>of(empty()));
     /**
@@ -171,18 +175,34 @@ final class FreeMessages {
 
     /** Makes a taken message available to expiry and administrators, but not to sessions until {@link #unpark}. */
     void park(long takenMsgId) {
-        parked.put(takenMsgId, 0);
+        parked.put(takenMsgId, WAITS_FOR_KEY);
     }
 
     /** Does nothing unless the message is parked. */
     void unpark(long msgId) {
-        if (parked.remove(msgId)) {
+        if (isParked(msgId) && parked.remove(msgId)) {
             putBack(msgId);
         }
     }
 
     boolean isParked(long msgId) {
-        return parked.containsKey(msgId);
+        return parked.getOrDefault(msgId, NONE) == WAITS_FOR_KEY;
+    }
+
+    /** Like {@link #park}, but only {@link #unskip} offers the message again. */
+    void skip(long takenMsgId) {
+        parked.put(takenMsgId, SKIPPED);
+    }
+
+    /** Does nothing unless the message is skipped. */
+    void unskip(long msgId) {
+        if (isSkipped(msgId) && parked.remove(msgId)) {
+            putBack(msgId);
+        }
+    }
+
+    boolean isSkipped(long msgId) {
+        return parked.getOrDefault(msgId, NONE) == SKIPPED;
     }
 
     private int laneOf(long takenMsgId) {
@@ -233,7 +253,7 @@ final class FreeMessages {
 
     /** Returns whether a message is free, in any priority and partition. */
     boolean contains(long msgId) {
-        return find(msgId) != LaneBounds.NONE || isParked(msgId);
+        return find(msgId) != LaneBounds.NONE || parked.containsKey(msgId);
     }
 
     /** Returns the lane of a message, whether it is free or taken. */

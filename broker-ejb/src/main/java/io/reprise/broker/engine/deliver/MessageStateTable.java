@@ -140,7 +140,7 @@ final class MessageStateTable {
             raiseAttempts(msgId, newAttempts);
         } else if (dropClaim(msgId) || undeliverable.clearInDoubt(msgId)) {
             if (newAttempts == 0) {
-                remoteHistory.markDoubted(msgId, 0); // its batch was prepared and then rolled back
+                remoteHistory.markDoubted(msgId, 0); // the application has seen it in an uncounted delivery
             }
             raiseAttempts(msgId, newAttempts);
             if (notBeforeMillis > nowMillis) {
@@ -220,6 +220,14 @@ final class MessageStateTable {
     void park(long claimedMsgId) {
         dropClaim(claimedMsgId);
         free.park(claimedMsgId);
+        assert transitions.check(claimedMsgId, deliveryState(claimedMsgId));
+    }
+
+    /** Gives up a claim, and hides the message until {@link FreeMessages#unskip}. Its group or partition key waits for it. */
+    void skip(long claimedMsgId) {
+        dropClaim(claimedMsgId);
+        free.skip(claimedMsgId);
+        blockedKeys.block(claimedMsgId);
         assert transitions.check(claimedMsgId, deliveryState(claimedMsgId));
     }
 
@@ -442,6 +450,7 @@ final class MessageStateTable {
     boolean index(int lane, long msgId, Message message) {
         boolean present = free.contains(effectiveLane(lane), msgId)
                 || free.isParked(msgId)
+                || free.isSkipped(msgId)
                 || deliveryState(msgId) != DeliveryState.FREE;
         return !present || free.index().add(Lanes.priority(lane), msgId, message);
     }

@@ -2,9 +2,11 @@ package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeliveryFailure;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -18,11 +20,16 @@ public final class RecentFailures {
     private static final int MAX_STORED_BYTES = 3 << 20;
 
     private final Map<Long, DeliveryFailure> byMsgId = new LinkedHashMap<>();
+
+    /** Those of them that failed since a replay last replaced the backlog. Their failures may have been uncounted. */
+    private final Set<Long> sinceReplay = new HashSet<>();
+
     private int storedBytes;
 
     synchronized void record(long msgId, DeliveryFailure failure) {
         forget(msgId);
         byMsgId.put(msgId, failure);
+        sinceReplay.add(msgId);
         storedBytes += failure.maxStoredBytes();
         while (byMsgId.size() > MAX_MESSAGES || storedBytes > MAX_STORED_BYTES) {
             forget(byMsgId.keySet().iterator().next());
@@ -39,7 +46,12 @@ public final class RecentFailures {
         List.copyOf(byMsgId.keySet()).stream().filter(erased::test).forEach(this::forget);
     }
 
+    synchronized void backlogReplaced() {
+        sinceReplay.clear();
+    }
+
     private void forget(long msgId) {
+        sinceReplay.remove(msgId);
         DeliveryFailure forgotten = byMsgId.remove(msgId);
         storedBytes -= forgotten == null ? 0 : forgotten.maxStoredBytes();
     }
@@ -50,7 +62,8 @@ public final class RecentFailures {
      * @param attempts its deliveries here; a replayed copy starts at 0 and has the id of the original
      */
     public synchronized @Nullable DeliveryFailure of(MessageSlot slot, int attempts) {
-        DeliveryFailure recent = attempts == 0 ? null : byMsgId.get(slot.msgId());
+        DeliveryFailure recent =
+                attempts == 0 && !sinceReplay.contains(slot.msgId()) ? null : byMsgId.get(slot.msgId());
         return recent != null || slot.alias() == null ? recent : slot.alias().failure();
     }
 

@@ -62,9 +62,11 @@ final class SessionDispatcher {
         return msgId;
     }
 
-    /** Prefetching is off while any flow has a selector, because selectors see only free messages, and while sessions take turns. */
+    /** Prefetching is off while any flow has a selector, because selectors see only free messages, while sessions take turns, and for probes. */
     private int prefetch(EngineSession session) {
-        return monitor.messages().free().hasScans() || monitor.turns().isContested()
+        return monitor.messages().free().hasScans()
+                        || monitor.turns().isContested()
+                        || session.flow().isPaused()
                 ? 0
                 : session.flow().prefetch(monitor.config());
     }
@@ -212,6 +214,10 @@ final class SessionDispatcher {
 
     ForbiddenMessages forbidden() {
         return new ForbiddenMessages(monitor);
+    }
+
+    UntriedFirst untriedFirst(OutageRule rule, EngineSession session) {
+        return new UntriedFirst(monitor, rule, session);
     }
 
     KeyOrderCheck keyGate() {

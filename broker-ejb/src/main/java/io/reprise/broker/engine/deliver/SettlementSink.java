@@ -4,6 +4,8 @@ import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Submits delivery events to the VPN's commit thread. Thread-safe and non-blocking, so it may be called under a lock. */
 public interface SettlementSink {
@@ -30,4 +32,10 @@ public interface SettlementSink {
 
     /** Reports the time from a message's arrival to its first delivery. Not called for replayed copies. */
     void delivered(long millis);
+
+    /** Returns the pause that was last stored for a bean. */
+    Optional<StoredPause> storedPause(long endpointId, String bean);
+
+    /** Stores or removes a bean's pause. The commit thread asks for the value, so the order of calls does not matter. */
+    void storePause(long endpointId, String bean, Supplier<Optional<StoredPause>> current);
 }

@@ -164,6 +164,11 @@ public final class VpnDispatch {
         endpoints.values().forEach(EndpointDispatch::offerDue);
     }
 
+    /** Offers the probes that no timer announces: after a clock jump, or because the previous one has stalled. */
+    public void offerProbes() {
+        endpoints.values().forEach(dispatch -> dispatch.pausedBeans().offerProbes());
+    }
+
     /** Sets the listener that the committer calls for an endpoint over its quota. Call it before serving clients. */
     public void onOverflow(LongConsumer listener) {
         overflowListener = listener;
@@ -372,6 +377,7 @@ public final class VpnDispatch {
         EndpointDispatch dispatch = endpoints.get(endpointId);
         EndpointState endpoint = state.endpoint(endpointId);
         if (dispatch != null && endpoint != null) {
+            dispatch.failures().backlogReplaced();
             dispatch.feed().restart(endpoint, state.keys(), inDoubtAcks(endpointId, state));
             context.replays().wake(endpointId);
         }

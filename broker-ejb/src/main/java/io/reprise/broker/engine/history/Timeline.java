@@ -165,7 +165,9 @@ final class Timeline {
                 if (outcome == Outcome.ACKNOWLEDGED) {
                     acknowledgements.put(copy, attempt);
                 } else {
-                    boolean counted = outcome != Outcome.BATCH_FAILED && outcome != Outcome.CONNECTION_LOST_UNCOUNTED;
+                    boolean counted = outcome != Outcome.BATCH_FAILED
+                            && outcome != Outcome.OUTAGE
+                            && outcome != Outcome.CONNECTION_LOST_UNCOUNTED;
                     Type type = counted ? Type.FAILED : Type.RETURNED;
                     events.add(new Event(timeMillis, type, copy, reason(outcome), attempt.client(), attempt));
                 }
@@ -181,6 +183,7 @@ final class Timeline {
             case ROLLED_BACK -> "the prepared transaction was rolled back";
             case INTERRUPTED -> "the broker stopped during the attempt";
             case CONNECTION_LOST, CONNECTION_LOST_UNCOUNTED -> "the consumer's connection was lost";
+            case OUTAGE -> "it failed during an outage";
             case BATCH_FAILED -> "its batch failed";
         };
     }

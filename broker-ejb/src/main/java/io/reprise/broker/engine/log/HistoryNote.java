@@ -3,6 +3,7 @@ package io.reprise.broker.engine.log;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.Message;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +72,10 @@ public sealed interface HistoryNote {
         CONNECTION_LOST,
         CONNECTION_LOST_UNCOUNTED,
         /** It was one of a batch that failed, and was not counted. */
-        BATCH_FAILED
+        BATCH_FAILED,
+        /** It failed because of an outage or while its bean was paused, and was not counted. */
+        @SinceLevel(3)
+        OUTAGE
     }
 
     /** Returns the part of a client's text that a note keeps. */

@@ -16,6 +16,7 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.MessageState;
+import io.reprise.broker.model.management.WaitReason;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.push.RestDeliveryPointAttributes;
 import io.reprise.broker.model.settings.AttributeValues;
@@ -48,7 +49,6 @@ public final class ConditionCheck {
     private final ConsumerTrouble trouble;
     private final EffectiveSettings.Limit limit;
     private final long waiting;
-    private final boolean paused;
     private final IngressCheck ingress;
 
     private ConditionCheck(VpnCore core, EndpointDispatch endpoint) {
@@ -60,7 +60,6 @@ public final class ConditionCheck {
         this.trouble = endpoint.trouble();
         this.limit = EffectiveSettings.deliveryLimit(endpoint);
         this.waiting = metrics.waiting(stored.messages());
-        this.paused = endpoint.pauseGate().isClosed();
         this.ingress = new IngressCheck(core, endpoint, stored, metrics.counters());
     }
 
@@ -81,22 +80,43 @@ public final class ConditionCheck {
 
     private Optional<EndpointHealth> consumerFault() {
         return webhookDown()
+                .or(this::consumerPaused)
                 .or(this::stuck)
                 .or(() -> blocked().or(this::consumerFailing).map(this::withLatestAttempt));
     }
 
     private Optional<EndpointHealth> notConsumed() {
         return disabled()
-                .or(() -> when(paused, EndpointCondition.DISABLED, PAUSED))
+                .or(() -> when(waitsFor(WaitReason.RESTORE_POINT), EndpointCondition.DISABLED, ""))
                 .or(this::noConsumer)
                 .or(this::fallingBehind);
     }
 
     /** A pause does not hide a fault, such as the stuck delivery that keeps it from draining. */
     private EndpointHealth withPause(EndpointHealth found) {
-        return paused && !found.reason().endsWith(PAUSED)
-                ? health(found.condition(), found.reason() + " " + PAUSED, found.msgId())
+        return waitsFor(WaitReason.RESTORE_POINT)
+                ? health(found.condition(), sentences(found.reason(), PAUSED), found.msgId())
                 : found;
+    }
+
+    private boolean waitsFor(WaitReason reason) {
+        return trouble.waitReasons().contains(reason);
+    }
+
+    /** Joins two sentences, either of which may be empty. */
+    private static String sentences(String first, String second) {
+        return (first + " " + second).strip();
+    }
+
+    private Optional<EndpointHealth> consumerPaused() {
+        return trouble.pause()
+                .map(pause -> health(
+                        EndpointCondition.CONSUMER_PAUSED,
+                        sentences(
+                                "Bean '" + pause.consumer() + "' has been paused since " + time(pause.sinceMillis())
+                                        + ": " + pause.describe() + ".",
+                                idleFor(SLOW_DELIVERY).map(this::describeOpen).orElse("")),
+                        pause.msgId()));
     }
 
     /** A full endpoint is a symptom, so the reason goes on to say what its consumers are doing. */
@@ -104,8 +124,8 @@ public final class ConditionCheck {
         return ingress.describeRefusals()
                 .map(reason -> consumerFault()
                         .or(this::notConsumed)
-                        .map(cause ->
-                                health(EndpointCondition.REFUSING_SENDS, reason + " " + cause.reason(), cause.msgId()))
+                        .map(cause -> health(
+                                EndpointCondition.REFUSING_SENDS, sentences(reason, cause.reason()), cause.msgId()))
                         .orElseGet(() -> health(EndpointCondition.REFUSING_SENDS, reason, 0)));
     }
 
@@ -265,7 +285,7 @@ public final class ConditionCheck {
 
     private Optional<EndpointHealth> disabled() {
         String reason = settings.ingressEnabled() ? "Delivery is disabled." : "Publishing and delivery are disabled.";
-        return when(!settings.egressEnabled(), EndpointCondition.DISABLED, reason)
+        return when(waitsFor(WaitReason.EGRESS_DISABLED), EndpointCondition.DISABLED, reason)
                 .or(() -> when(!settings.ingressEnabled(), EndpointCondition.DISABLED, "Publishing is disabled."));
     }
 
@@ -323,6 +343,13 @@ public final class ConditionCheck {
 
     private EndpointHealth health(EndpointCondition condition, String reason, long msgId) {
         return new EndpointHealth(
-                condition, reason, msgId, limit.deliveries(), limit.source(), (long) quotaUsedPercent());
+                condition,
+                reason,
+                msgId,
+                limit.deliveries(),
+                limit.source(),
+                (long) quotaUsedPercent(),
+                trouble.waitReasons(),
+                trouble.pause());
     }
 }

@@ -37,6 +37,7 @@ public class RedeliveryService extends Feature<RedeliverySpi> implements Redeliv
                 epoch.schedule("age limits of queues", new AgeSweeper(core)),
                 epoch.schedule("overflow", evictor),
                 epoch.schedule("delayed messages", core.dispatch()::offerDue),
+                epoch.schedule("probes", core.dispatch()::offerProbes),
                 epoch.schedule("delivery tokens", core.dispatch().tokens()::forgetUnreachable),
                 () -> core.dispatch().onOverflow(endpointId -> {}),
                 () -> core.dispatch().onChange(endpointId -> {}));

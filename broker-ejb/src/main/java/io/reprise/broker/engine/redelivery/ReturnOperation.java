@@ -12,6 +12,7 @@ import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.engine.log.HistoryNote.Outcome;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 
@@ -41,7 +42,7 @@ final class ReturnOperation extends Operation {
     @Override
     protected void onSettled(CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.Rejected) {
-            delivery.returnNotStored(counts);
+            delivery.returnNotStored(counts && delivery.verdict().counts());
         }
     }
 
@@ -54,7 +55,7 @@ final class ReturnOperation extends Operation {
         boolean current = !delivery.wasClaimedAgain() && !hasLaterAttempt(draft);
         int deadLettered = 0;
         if (current && draft.isAcknowledgeable(ref)) {
-            noteAttempt(draft.history());
+            noteAttempt(draft.history(), draft.formatLevel());
             delivery.strikesAfterLoss()
                     .ifPresent(strikes -> draft.addEffect(
                             new Effect.Doubted(ref.endpointId(), ref.generation(), ref.msgId(), strikes)));
@@ -71,8 +72,7 @@ final class ReturnOperation extends Operation {
             // A replay has suspended the message's backlog. Record the attempt anyway, because it may be restored.
             draft.addEffect(
                     counts
-                            ? new AttemptsCounted(
-                                    ref.endpointId(), ref.generation(), ref.msgId(), delivery.deliveryCount())
+                            ? new AttemptsCounted(ref.endpointId(), ref.generation(), ref.msgId(), attempts())
                             : new Presented(ref.endpointId(), ref.generation(), ref.msgId(), 0));
         }
         draft.include(this, new Stored(0, deadLettered));
@@ -80,15 +80,15 @@ final class ReturnOperation extends Operation {
     }
 
     /** A message that was only prefetched and then released has had no attempt. */
-    private void noteAttempt(DraftHistory history) {
+    private void noteAttempt(DraftHistory history, FormatLevel level) {
         if (delivery.isRejected()) {
             history.attempt(delivery, Outcome.REJECTED);
         } else if (delivery.isBatched()) {
             history.attempt(delivery, Outcome.BATCH_FAILED);
-        } else if (delivery.strikesAfterLoss().isPresent()) {
+        } else if (delivery.deathReason() == DeathReason.CONSUMER_LOST) {
             history.attempt(delivery, counts ? Outcome.CONNECTION_LOST : Outcome.CONNECTION_LOST_UNCOUNTED);
         } else if (counts) {
-            history.attempt(delivery, Outcome.FAILED);
+            history.attempt(delivery, delivery.verdict().outcome(Outcome.FAILED, level));
         }
     }
 
@@ -96,7 +96,7 @@ final class ReturnOperation extends Operation {
     private boolean tryDeadLetter(Draft draft) {
         int deliveries = delivery.deliveryCount();
         DeathReason reason = delivery.deathReason();
-        return (delivery.isRejected() || delivery.policy().isExhausted(deliveries))
+        return (delivery.isRejected() || delivery.policy().isExhausted(attempts()))
                 && !delivery.hasPendingAction()
                 && deadLetters.deadLetter(
                         delivery.ref(), delivery.slot(), reason, deliveries, delivery.failures(), draft);
@@ -112,13 +112,12 @@ final class ReturnOperation extends Operation {
 
     private void countAttempt(Draft draft) {
         AckRef ref = delivery.ref();
-        int failures = delivery.deliveryCount();
-        long delayMillis = delivery.policy().backoffMillis(failures);
-        draft.addEffect(new AttemptsCounted(
-                ref.endpointId(),
-                ref.generation(),
-                ref.msgId(),
-                failures,
-                delayMillis == 0 ? 0 : draft.nowMillis() + delayMillis));
+        long dueMillis = delivery.verdict().dueMillis(delivery.policy().backoffMillis(attempts()), draft.nowMillis());
+        draft.addEffect(new AttemptsCounted(ref.endpointId(), ref.generation(), ref.msgId(), attempts(), dueMillis));
+    }
+
+    /** Returns the message's count after this failure, which an outage leaves unchanged. */
+    private int attempts() {
+        return delivery.deliveryCount() - (delivery.verdict().counts() ? 0 : 1);
     }
 }

@@ -2,9 +2,10 @@ package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.commit.CommitListener;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.deliver.FailureVerdict;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
-import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.publish.BranchId;
@@ -20,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RollbackDelays {
     private final Map<BranchId, Map<AckRef, RedeliveryOverride>> overrides = new ConcurrentHashMap<>();
-    private final EndpointDirectory directory;
+    private final VpnCore core;
 
     public RollbackDelays(VpnCore core) {
-        directory = core.directory();
+        this.core = core;
     }
 
     public void prepared(BranchId branch, List<EngineDelivery> deliveries) {
@@ -36,17 +37,22 @@ public final class RollbackDelays {
         }
     }
 
-    /** Returns the time before which the message must not be delivered again, or 0 if it need not wait. */
-    public long dueMillis(@Nullable BranchId branch, AckRef ack, int attempts, long nowMillis) {
-        EndpointConfig endpoint = directory.byId(ack.endpointId());
+    /** Asks the message's bean, if it still has the delivery, whether the rollback counts. */
+    public FailureVerdict judge(AckRef ack) {
+        EndpointDispatch dispatch = core.dispatch().endpoint(ack.endpointId());
+        return dispatch == null ? FailureVerdict.COUNTED : dispatch.judgeRollback(ack);
+    }
+
+    /** Returns the redelivery delay after a counted rollback. */
+    public long backoffMillis(@Nullable BranchId branch, AckRef ack, int attempts) {
+        EndpointConfig endpoint = core.directory().byId(ack.endpointId());
         if (endpoint == null) {
             return 0;
         }
         RedeliveryOverride override = branch == null
                 ? RedeliveryOverride.NONE
                 : overrides.getOrDefault(branch, Map.of()).getOrDefault(ack, RedeliveryOverride.NONE);
-        long delayMillis = new ConsumerPolicy(endpoint, override, CommitListener.NONE).backoffMillis(attempts);
-        return delayMillis == 0 ? 0 : nowMillis + delayMillis;
+        return new ConsumerPolicy(endpoint, override, CommitListener.NONE).backoffMillis(attempts);
     }
 
     public void decided(BranchId branch) {

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.deliver.PendingDeliveryMark;
 import io.reprise.broker.engine.deliver.SettlementSink;
+import io.reprise.broker.engine.deliver.StoredPause;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.Presented;
@@ -17,6 +18,8 @@ import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Submits delivery events to the VPN's commit thread. Thread-safe, because only that thread reads the state. */
 public record Settlements(VpnCore core) implements SettlementSink {
@@ -64,6 +67,16 @@ public record Settlements(VpnCore core) implements SettlementSink {
     @Override
     public void delivered(long millis) {
         core.listener().delivered(millis);
+    }
+
+    @Override
+    public Optional<StoredPause> storedPause(long endpointId, String bean) {
+        return new PauseRecords(core).find(endpointId, bean);
+    }
+
+    @Override
+    public void storePause(long endpointId, String bean, Supplier<Optional<StoredPause>> current) {
+        new PauseRecords(core).store(endpointId, bean, current);
     }
 
     /** Counts an attempt for each delivery that the log shows as in progress at the VPN's last stop [LOG.md L24]. */

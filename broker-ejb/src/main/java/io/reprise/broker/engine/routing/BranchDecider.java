@@ -7,6 +7,7 @@ import io.reprise.broker.engine.commit.ReplayLogQuota;
 import io.reprise.broker.engine.commit.RoutingDecision;
 import io.reprise.broker.engine.commit.SubjectHeads;
 import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.deliver.FailureVerdict;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect.AttemptsCounted;
@@ -212,19 +213,27 @@ record BranchDecider(
             EndpointState endpointState = state.endpoint(ack.endpointId());
             if (endpointState != null && (draft.isOnEndpoint(ack) || draft.isSetAside(ack))) {
                 boolean batch = work.batch();
-                draft.history().add(noted.attempt(ack, batch ? Outcome.BATCH_FAILED : Outcome.ROLLED_BACK));
-                if (batch) {
+                FailureVerdict verdict = delays.judge(ack);
+                draft.history()
+                        .add(noted.attempt(
+                                ack,
+                                batch
+                                        ? Outcome.BATCH_FAILED
+                                        : verdict.outcome(Outcome.ROLLED_BACK, draft.formatLevel())));
+                if (batch || !verdict.counts()) {
                     draft.addEffect(new Doubted(
                             ack.endpointId(),
                             ack.generation(),
                             ack.msgId(),
                             endpointState.note(ack.msgId()).strikes().orElse(0)));
                 }
-                int attempts = Math.max(
-                        endpointState.attempts(ack.generation(), ack.msgId()) + (batch ? 0 : 1),
-                        endpointState.presented(ack.generation(), ack.msgId()));
-                long dueMillis =
-                        batch || !draft.isOnEndpoint(ack) ? 0 : delays.dueMillis(id, ack, attempts, draft.nowMillis());
+                int counted = endpointState.attempts(ack.generation(), ack.msgId());
+                int attempts = verdict.counts()
+                        ? Math.max(counted + (batch ? 0 : 1), endpointState.presented(ack.generation(), ack.msgId()))
+                        : counted;
+                long dueMillis = batch || !draft.isOnEndpoint(ack)
+                        ? 0
+                        : verdict.dueMillis(delays.backoffMillis(id, ack, attempts), draft.nowMillis());
                 draft.addEffect(
                         new AttemptsCounted(ack.endpointId(), ack.generation(), ack.msgId(), attempts, dueMillis));
             }

@@ -16,6 +16,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * so applying later commits to a newer checkpoint row gives the same result [LOG.md L15].
  */
 public final class SessionTable implements SessionRecords {
+    /** The session in which the engine keeps the pauses of beans. It is not listed, and no client id can contain U+0000 [MQTT-1.5.4-2]. */
+    public static final String BEAN_PAUSES = "pauses\0beans";
+
     private final NavigableMap<String, Map<String, byte[]>> sessions = new ConcurrentSkipListMap<>();
 
     /** The number of sessions that have each key. */
@@ -63,7 +66,7 @@ public final class SessionTable implements SessionRecords {
 
     @Override
     public List<String> ids() {
-        return List.copyOf(sessions.keySet());
+        return sessions.keySet().stream().filter(id -> !id.equals(BEAN_PAUSES)).toList();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.delivery.Delivery;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -11,14 +12,15 @@ final class Simulation {
     static final int MAINTENANCE_ROUNDS = 8;
 
     private final World world;
-    private final boolean audited;
+    private final boolean usesLedger;
     private final List<Invariant> invariants;
 
-    private Simulation(World world, EngineErrors errors, boolean audited) {
+    private Simulation(World world, EngineErrors errors, Trace.Mode mode) {
         this.world = world;
-        this.audited = audited;
-        this.invariants = audited ? List.of(errors, world.audit) : ledgerInvariants(errors);
-        if (audited) {
+        this.usesLedger = !mode.audited() && !mode.hasOutages();
+        this.invariants = new ArrayList<>(usesLedger ? ledgerInvariants(errors) : List.of(errors));
+        if (mode.audited()) {
+            invariants.add(world.audit);
             world.audit.watch(world.deployment.store());
         }
         world.checkWithinStep = () -> {
@@ -55,7 +57,7 @@ final class Simulation {
     static Optional<Failure> run(Trace trace) {
         try (EngineErrors errors = EngineErrors.capture();
                 World world = new World(trace.mode().clustered())) {
-            Simulation simulation = new Simulation(world, errors, trace.mode().audited());
+            Simulation simulation = new Simulation(world, errors, trace.mode());
             List<Step> steps = trace.steps();
             for (int i = 0; i < steps.size(); i++) {
                 Violation violation = simulation.attempt(steps.get(i));
@@ -104,7 +106,7 @@ final class Simulation {
 
     private void observe() {
         world.runUntilIdle();
-        if (!audited) {
+        if (usesLedger) {
             updateLedger();
         }
         invariants.forEach(invariant -> invariant.observe(world));

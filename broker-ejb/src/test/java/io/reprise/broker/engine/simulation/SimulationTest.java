@@ -18,6 +18,7 @@ class SimulationTest {
     private static final int SINGLE_RUNS = Samples.of(100);
     private static final int CLUSTER_RUNS = Samples.of(5);
     private static final int AUDITED_RUNS = Samples.of(40);
+    private static final int OUTAGE_RUNS = Samples.of(40);
 
     /** A run in a cluster takes far longer, because failover is timed by the real clock. */
     private static final int CLUSTER_EVERY = 12;
@@ -38,6 +39,12 @@ class SimulationTest {
     void noChangeLosesAMessage() {
         run(AUDITED_RUNS, Trace.Mode.AUDITED_SINGLE);
         run(1, Trace.Mode.AUDITED_CLUSTER);
+    }
+
+    @Test
+    void probesKeepOrderAndCountsThroughOutages() {
+        run(OUTAGE_RUNS, Trace.Mode.OUTAGE_SINGLE);
+        run(1, Trace.Mode.OUTAGE_CLUSTER);
     }
 
     /** The first transaction is on the owner, and the second is leased over a link. */
@@ -119,6 +126,7 @@ class SimulationTest {
             boolean clustered = seed % CLUSTER_EVERY == 0;
             search.run(Trace.of(seed, clustered ? Trace.Mode.CLUSTER : Trace.Mode.SINGLE));
             search.run(Trace.of(seed, clustered ? Trace.Mode.AUDITED_CLUSTER : Trace.Mode.AUDITED_SINGLE));
+            search.run(Trace.of(seed, clustered ? Trace.Mode.OUTAGE_CLUSTER : Trace.Mode.OUTAGE_SINGLE));
         }
         search.assertClean();
     }

@@ -14,15 +14,21 @@ import java.util.stream.Stream;
 record Trace(long seed, Mode mode, List<Step> all, List<Integer> kept) {
     static final String PROPERTY = "simulation.trace";
 
-    /** Where a trace runs, and whether the {@link Ledger} or the {@link Audit} checks it. */
+    /** Where a trace runs, and whether the {@link Ledger}, the {@link Audit} or the {@link OutageLedger} checks it. */
     enum Mode {
         SINGLE,
         CLUSTER,
         AUDITED_SINGLE,
-        AUDITED_CLUSTER;
+        AUDITED_CLUSTER,
+        OUTAGE_SINGLE,
+        OUTAGE_CLUSTER;
 
         boolean clustered() {
-            return this == CLUSTER || this == AUDITED_CLUSTER;
+            return this == CLUSTER || this == OUTAGE_CLUSTER || this == AUDITED_CLUSTER;
+        }
+
+        boolean hasOutages() {
+            return this == OUTAGE_SINGLE || this == OUTAGE_CLUSTER;
         }
 
         boolean audited() {
@@ -36,6 +42,9 @@ record Trace(long seed, Mode mode, List<Step> all, List<Integer> kept) {
     }
 
     static Trace of(long seed, Mode mode) {
+        if (mode.hasOutages()) {
+            return of(seed, mode, OutageSteps.draw(seed));
+        }
         return of(
                 seed,
                 mode,
@@ -51,7 +60,7 @@ record Trace(long seed, Mode mode, List<Step> all, List<Integer> kept) {
 
     /** Parses {@code single:7} or {@code audited-cluster:7}, optionally followed by the kept steps, as in {@code single:7:0,3,4}. */
     static Trace parse(String id) {
-        if (!id.matches("(audited-)?(single|cluster):-?\\d+(:\\d+(,\\d+)*)?")) {
+        if (!id.matches("(audited-|outage-)?(single|cluster):-?\\d+(:\\d+(,\\d+)*)?")) {
             throw new IllegalArgumentException(
                     PROPERTY + " must look like single:7 or cluster:7:0,3,4, but is '" + id + "'");
         }

@@ -40,6 +40,9 @@ final class World implements AutoCloseable {
     /** Used only by audited traces, whose ledger holds just the configuration. */
     final Audit audit = new Audit(ledger);
 
+    /** Used only by traces of outages, instead of the ledger. */
+    Optional<OutageLedger> outage = Optional.empty();
+
     /** Checks the invariants in the middle of a step, whose remainder then counts as the next step. */
     Runnable checkWithinStep = () -> {};
 

@@ -95,7 +95,7 @@ class StateMachineTest {
 
                         ## An activation of a message-driven bean: `ActivationState`
 
-                        An activation is `PAUSED`, and unbound, after consecutive failures or by an administrator. An
+                        An activation is `PAUSED` after failures, until a probe succeeds, or by an administrator. An
                         administrator's pause takes precedence. It has `GIVEN_UP` when it stops retrying, for example
                         after `setupAttempts` or a rejected replay. The `resume` action ends both states, but a bean with
                         invalid settings must be redeployed. In `STANDBY` it is bound but receives nothing, usually because

@@ -36,9 +36,9 @@ public enum AlarmCode {
                     + " narrow the topic filter. A running replay fails if its messages are trimmed."),
     ACTIVATION_PAUSED(
             "activation",
-            "A bean was paused after consecutive delivery failures.",
-            "Fix the errors shown in the server log, then call `activations/{activation}/resume`. With "
-                    + "`failurePauseInterval`, the bean resumes automatically."),
+            "A bean has paused after consecutive failures or an outage. Its messages wait.",
+            "Restore what the bean needs; the server log has its errors. It resumes when a probe succeeds. If the detail "
+                    + "names no next probe, call `activations/{activation}/resume`."),
     ACTIVATION_UNBOUND(
             "activation",
             "A bean cannot consume. Its endpoint may be missing, disabled or in use, or its replay was rejected.",

@@ -1,5 +1,9 @@
 package io.reprise.broker.model.management;
 
+import io.reprise.broker.model.forwarding.SinceLevel;
+import java.util.Optional;
+import java.util.Set;
+
 /**
  * An endpoint's condition, as the VPN's owner computes it.
  *
@@ -8,6 +12,8 @@ package io.reprise.broker.model.management;
  * @param deliveryLimit the most deliveries that an active consumer allows, or else the endpoint's limit; 0 means no limit
  * @param deliveryLimitSource {@code endpoint}, or the consumer that sets that limit
  * @param quotaUsedPercent the share of the quota that messages use or prepared transactions have reserved, rounded down
+ * @param waitReasons why the endpoint, or one of its consumers, gets no deliveries now
+ * @param pause the longest pause of a bean after failures. During an upgrade from 1.0, only the VPN's owner knows this and the wait reasons
  */
 public record EndpointHealth(
         EndpointCondition condition,
@@ -15,4 +21,26 @@ public record EndpointHealth(
         long msgId,
         int deliveryLimit,
         String deliveryLimitSource,
-        long quotaUsedPercent) {}
+        long quotaUsedPercent,
+        @SinceLevel(value = 3, optional = true) Set<WaitReason> waitReasons,
+        @SinceLevel(value = 3, optional = true) Optional<ConsumerPause> pause) {
+
+    /** Creates the condition of an endpoint on which no consumer has to wait. */
+    public EndpointHealth(
+            EndpointCondition condition,
+            String reason,
+            long msgId,
+            int deliveryLimit,
+            String deliveryLimitSource,
+            long quotaUsedPercent) {
+        this(
+                condition,
+                reason,
+                msgId,
+                deliveryLimit,
+                deliveryLimitSource,
+                quotaUsedPercent,
+                Set.of(),
+                Optional.empty());
+    }
+}

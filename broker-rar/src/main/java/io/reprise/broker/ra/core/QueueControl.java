@@ -7,9 +7,11 @@ import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.MessageMatches;
 import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.management.WaitReason;
 import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.model.spi.artemis.CoreFilter;
 import io.reprise.broker.model.vpn.Caller;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The management operations on one queue or durable subscription. The engine checks the caller's permission for each. They block. */
@@ -27,10 +29,7 @@ record QueueControl(CoreConnection connection, Caller caller, EndpointView endpo
                 EndpointStatistics now = statistics();
                 yield now.inFlightMsgCount() + now.bufferedMsgCount();
             }
-            case "getPaused/0" -> {
-                requireRead();
-                yield !endpoint.settings().egressEnabled();
-            }
+            case "getPaused/0" -> isPaused();
             case "pause/0", "pause/1", "resume/0" -> {
                 setPaused(request.operation().equals("pause"));
                 yield null;
@@ -88,8 +87,13 @@ record QueueControl(CoreConnection connection, Caller caller, EndpointView endpo
                 System.Logger.Level.INFO, action + " '" + endpoint.name() + "' through the management address");
     }
 
-    private void requireRead() {
-        statistics();
+    /** Below format level 3, another node reports no reasons, and only the setting is known. */
+    private boolean isPaused() {
+        Set<WaitReason> reasons =
+                endpoints().endpointHealth(endpoint.kind(), endpoint.name()).waitReasons();
+        return reasons.isEmpty()
+                ? !endpoint.settings().egressEnabled()
+                : reasons.contains(WaitReason.EGRESS_DISABLED) || reasons.contains(WaitReason.RESTORE_POINT);
     }
 
     private EndpointStatistics statistics() {

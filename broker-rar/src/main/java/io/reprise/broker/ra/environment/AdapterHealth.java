@@ -2,12 +2,17 @@ package io.reprise.broker.ra.environment;
 
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.HealthCheck;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** The adapter's health check. It is up when the adapter has started and no activation has a problem. Thread-safe. */
+/**
+ * The adapter's health check. It is up when the adapter has started and no activation has a problem. Only an invalid configuration affects
+ * readiness: a bean that waits would wait on every node. Thread-safe.
+ */
 public final class AdapterHealth {
     public static final String NAME = "adapter";
 
@@ -16,6 +21,7 @@ public final class AdapterHealth {
     /** The VPN of each activation whose problem is that it cannot bind. */
     private final Map<String, String> vpnOfUnbound = new TreeMap<>();
 
+    private final Set<String> invalid = new HashSet<>();
     private final BrokerSpi broker;
     private int activations;
 
@@ -36,18 +42,30 @@ public final class AdapterHealth {
         report();
     }
 
-    /** Records an activation's problem, replacing any earlier one. */
-    public synchronized void reportProblem(String activation, String reason) {
-        pauses.remove(activation);
-        vpnOfUnbound.remove(activation);
-        problems.put(activation, reason);
-        report();
+    public void reportInvalid(String activation, String reason) {
+        reportProblem(activation, null, reason, true);
     }
 
-    /** Records that an activation cannot bind. While its VPN is not served, readiness is unaffected. */
-    public synchronized void reportUnbound(String activation, String vpn, String reason) {
+    /** Records that an activation waits for something outside the server, or for an operator. */
+    public void reportWaiting(String activation, String reason) {
+        reportProblem(activation, null, reason, false);
+    }
+
+    /** Records that an activation cannot bind. The problem is confined to its VPN. */
+    public void reportUnbound(String activation, String vpn, String reason, boolean misconfigured) {
+        reportProblem(activation, vpn, reason, misconfigured);
+    }
+
+    /** Replaces the activation's earlier problem. */
+    private synchronized void reportProblem(
+            String activation, @Nullable String vpn, String reason, boolean misconfigured) {
         pauses.remove(activation);
-        vpnOfUnbound.put(activation, vpn);
+        vpnOfUnbound.compute(activation, (key, earlier) -> vpn);
+        if (misconfigured) {
+            invalid.add(activation);
+        } else {
+            invalid.remove(activation);
+        }
         problems.put(activation, reason);
         report();
     }
@@ -67,8 +85,10 @@ public final class AdapterHealth {
 
     private void report() {
         vpnOfUnbound.keySet().retainAll(problems.keySet());
+        invalid.retainAll(problems.keySet());
         Set<String> vpns = vpnOfUnbound.size() == problems.size() ? Set.copyOf(vpnOfUnbound.values()) : Set.of();
-        broker.reportHealth(new HealthCheck(NAME, problems.isEmpty(), detail(), vpns));
+        broker.reportHealth(
+                new HealthCheck(NAME, problems.isEmpty(), detail(), vpns, problems.isEmpty() || !invalid.isEmpty()));
     }
 
     private String detail() {

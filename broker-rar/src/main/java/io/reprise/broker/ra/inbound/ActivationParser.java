@@ -5,6 +5,7 @@ import static io.reprise.broker.ra.inbound.ActivationProperty.FAILURE_PAUSE_INTE
 import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_MESSAGES_PER_TRANSACTION;
 import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_REDELIVERY;
 import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_SEQUENTIAL_DELIVERY_FAILURES;
+import static io.reprise.broker.ra.inbound.ActivationProperty.OUTAGE_EXCEPTIONS;
 import static io.reprise.broker.ra.inbound.ActivationProperty.PREFETCH;
 import static io.reprise.broker.ra.inbound.ActivationProperty.REDELIVERY_DELAY_ENABLED;
 import static io.reprise.broker.ra.inbound.ActivationProperty.REDELIVERY_DELAY_INITIAL_INTERVAL;
@@ -25,6 +26,7 @@ import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
 import io.reprise.broker.ra.jms.options.ReplayOptions;
 import io.reprise.broker.ra.live.LiveSubscriptionSpec;
+import io.reprise.broker.ra.shared.SharingSettings;
 import jakarta.resource.spi.InvalidPropertyException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -68,6 +70,10 @@ final class ActivationParser {
             REDELIVERY_DELAY_MAX_INTERVAL,
             REDELIVERY_DELAY_MULTIPLIER,
             REPLAY_FROM);
+
+    /** A system property can give all beans these. */
+    static final List<ActivationProperty> SERVER_WIDE =
+            List.of(MAX_SEQUENTIAL_DELIVERY_FAILURES, FAILURE_PAUSE_INTERVAL, OUTAGE_EXCEPTIONS);
 
     private final RawActivationProperties rawProperties;
 
@@ -277,15 +283,25 @@ final class ActivationParser {
     }
 
     private ActivationSettings.Pause pause() {
+        boolean ownInterval = rawProperties.text(FAILURE_PAUSE_INTERVAL).isPresent();
+        SERVER_WIDE.forEach(rawProperties::defaultToSystemProperty);
         int failures = rawProperties.number(MAX_SEQUENTIAL_DELIVERY_FAILURES, 0, Integer.MAX_VALUE, 0);
         Duration interval = rawProperties
                 .duration(FAILURE_PAUSE_INTERVAL, Duration.ofMillis(1))
                 .orElse(Duration.ZERO);
-        if (failures == 0 && !interval.isZero()) {
+        OutageExceptions outages =
+                rawProperties.parse(OUTAGE_EXCEPTIONS, OutageExceptions::parse).orElse(OutageExceptions.NONE);
+        boolean shares = SharingSettings.ofBean(rawProperties.text(SHARED_DATA_SOURCE), Optional.of(false))
+                .isPresent();
+        if (ownInterval
+                && !interval.isZero()
+                && failures == 0
+                && outages.names().isEmpty()
+                && !shares) {
             rawProperties.addConflict(
                     FAILURE_PAUSE_INTERVAL, MAX_SEQUENTIAL_DELIVERY_FAILURES, "pausing after failures is not enabled");
         }
-        return new ActivationSettings.Pause(failures, interval);
+        return new ActivationSettings.Pause(failures, interval, outages);
     }
 
     private ActivationSettings.Setup setup() {

@@ -174,7 +174,14 @@ public enum ActivationProperty {
             "failurePauseInterval",
             "milliseconds, or an ISO 8601 duration such as `PT5M`; 0 means no limit",
             "0",
-            "Time after which a bean that was paused by failures resumes."),
+            "Time between the [probes](../redelivery.md#outages) of a paused bean. With 0, a bean is probed every 10 s"
+                    + " after a recognised outage, and otherwise waits for an administrator."),
+    OUTAGE_EXCEPTIONS(
+            "outageExceptions",
+            "fully qualified class names, separated by commas; `none`",
+            "none",
+            "Exceptions that mean an [outage](../redelivery.md#outages), with their subclasses, anywhere in the chain"
+                    + " of causes. They use up no attempt, and pause the bean at once."),
 
     REPLAY_FROM(
             ReplayOptions.FROM,

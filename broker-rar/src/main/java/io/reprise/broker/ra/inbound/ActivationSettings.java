@@ -6,6 +6,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
+import io.reprise.broker.model.spi.consumer.PausePolicy;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
@@ -45,6 +46,12 @@ public record ActivationSettings(
                 configured.multiplierPercent());
     }
 
+    /** @param activation the bean's class, followed by a number that changes with each activation */
+    PausePolicy pausePolicy(String activation) {
+        return new PausePolicy(
+                activation.replaceFirst("#\\d+$", ""), pause.failures(), pause.interval(), delivery.maxSession() == 1);
+    }
+
     /** Returns the warnings from parsing, plus those for settings that do not apply to this kind of destination. */
     List<String> warnings(ResolvedDestination resolved) {
         List<String> warnings = new ArrayList<>(remarks);
@@ -80,7 +87,8 @@ public record ActivationSettings(
                 + flow.replay().map(options -> ", " + options).orElse("")
                 + flow.live().map(options -> ", " + options).orElse("")
                 + ", maxSequentialDeliveryFailures=" + pause.failures()
-                + ", failurePauseInterval=" + pause.interval()
+                + ", failurePauseInterval=" + pause.interval() + ", outageExceptions="
+                + pause.outageExceptions().names()
                 + ", deserializationAllowList="
                 + (delivery.allowList().everything()
                         ? "*"
@@ -165,11 +173,8 @@ public record ActivationSettings(
             Optional<String> sharedDataSource,
             Optional<Boolean> sharedDataSourceRequired) {}
 
-    /**
-     * Pauses the bean after {@code failures} consecutive failures (0: never) for {@code interval} (zero: until an
-     * administrator resumes it).
-     */
-    public record Pause(int failures, Duration interval) {}
+    /** See {@link PausePolicy}. */
+    public record Pause(int failures, Duration interval, OutageExceptions outageExceptions) {}
 
     /** The retry settings for a missing destination; -1 attempts means no limit. */
     public record Setup(int attempts, Duration interval) {

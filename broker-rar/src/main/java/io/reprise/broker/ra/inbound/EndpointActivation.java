@@ -1,11 +1,11 @@
 package io.reprise.broker.ra.inbound;
 
-import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.ConsumerPause;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.management.ActivationState;
@@ -23,6 +23,7 @@ import io.reprise.broker.ra.shared.SharedDataSource;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +48,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
     private final EndpointBinding endpoint;
     private final AdapterEnvironment environment;
     private final ActivationStatus status;
-    private final ActivationCounters counters;
+    private final ActivationCounters counters = new ActivationCounters();
     private final BeanCalls calls;
     private final StartupGrace grace = new StartupGrace();
     private boolean bindInProgress;
@@ -58,6 +59,10 @@ public final class EndpointActivation implements Activation, ManagedActivation {
     private volatile @Nullable SharedAdapterState sharedState;
     private String registeredName = "";
     private @Nullable FlowDelivery delivery;
+    private volatile Optional<FlowPause> flowPause = Optional.empty();
+
+    /** The engine's pause as last reported. The flow stays bound during it, so the {@link #status} does not change. */
+    private Optional<ConsumerPause> reportedPause = Optional.empty();
 
     /** The last flow that ended. After a failover, some of its deliveries may still be running. */
     private volatile @Nullable FlowDelivery previous;
@@ -79,8 +84,6 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         this.environment = environment;
         this.status = new ActivationStatus(name, environment.clock());
         this.calls = new BeanCalls(name, environment.clock());
-        this.counters =
-                new ActivationCounters(new FailureStreak(settings.pause().failures()));
     }
 
     @Override
@@ -154,18 +157,27 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         }
     }
 
-    private void onDeliveryEnded(Delivery finished, DeliveryOutcome outcome) {
-        if (counters.recordOutcome(finished.msgId(), outcome)) {
-            pauseAfterFailures();
+    private synchronized void refreshPause() {
+        Optional<ConsumerPause> before = reportedPause;
+        reportedPause = status.isBound() ? flowPause.flatMap(FlowPause::current) : Optional.empty();
+        reportedPause.map(ConsumerPause::describe).ifPresent(reason -> {
+            health().reportWaiting(name, "paused: " + reason);
+            raiseAlarm(AlarmCode.ACTIVATION_PAUSED, reason);
+            if (before.isEmpty()) {
+                reportPaused(reason);
+            }
+        });
+        if (before.isPresent() && reportedPause.isEmpty() && status.isBound()) {
+            health().reportHealthy(name);
+            reportResumed();
         }
     }
 
-    private void pauseAfterFailures() {
-        Duration interval = settings.pause().interval();
-        String reason = counters.streak().length() + " deliveries in a row failed; "
-                + (interval.isZero() ? "an administrator must resume it" : "it resumes after " + interval);
+    private void unbindAfterFailures(String cause, Duration interval) {
+        String reason =
+                cause + "; " + (interval.isZero() ? "an administrator must resume it" : "it resumes after " + interval);
         if (pause(EnumSet.of(ActivationState.RUNNING, ActivationState.STANDBY), reason, interval)) {
-            health().reportProblem(name, "paused: " + reason);
+            health().reportWaiting(name, "paused: " + reason);
             reportPaused(reason);
             raiseAlarm(AlarmCode.ACTIVATION_PAUSED, reason);
         }
@@ -189,7 +201,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
 
     /** Reports through the health check and an alarm that the activation cannot consume. */
     private void reportUnbound(String reason) {
-        health().reportUnbound(name, vpn(), reason);
+        health().reportUnbound(name, vpn(), reason, false);
         raiseAlarm(AlarmCode.ACTIVATION_UNBOUND, reason);
     }
 
@@ -229,6 +241,8 @@ public final class EndpointActivation implements Activation, ManagedActivation {
 
     @Override
     public void resume() {
+        flowPause.ifPresent(FlowPause::resume);
+        refreshPause();
         int current;
         synchronized (this) {
             current = pauseCount;
@@ -263,16 +277,20 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         ResolvedDestination destination = endpoint.destination();
         refreshStandby();
         synchronized (this) {
+            refreshPause();
+            int openSessions = delivery == null ? 0 : delivery.running();
             return new ActivationView(
                     displayName,
                     destination.vpnName(),
                     destination.kind(),
                     destination.displayName(),
                     settings.delivery().maxSession(),
-                    delivery == null ? 0 : delivery.running(),
-                    status.state(),
-                    status.reason(),
-                    status.since(),
+                    reportedPause.isPresent() ? calls.list().size() : openSessions,
+                    reportedPause.isPresent() ? ActivationState.PAUSED : status.state(),
+                    reportedPause.map(ConsumerPause::describe).orElse(status.reason()),
+                    reportedPause
+                            .map(pause -> Instant.ofEpochMilli(pause.sinceMillis()))
+                            .orElse(status.since()),
                     counters.delivered(),
                     counters.failed());
         }
@@ -296,7 +314,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
             BrokerSpi broker = environment.engine().broker();
             starting = grace.shouldWait(broker, vpn()) || !bindIfOwned(broker);
             if (starting) {
-                health().reportUnbound(name, vpn(), endpoint.destination() + ": the VPN is starting");
+                health().reportUnbound(name, vpn(), endpoint.destination() + ": the VPN is starting", false);
                 return;
             }
         } catch (RuntimeException e) {
@@ -354,19 +372,23 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         int sessions = settings.delivery().maxSession();
         ConsumerFlow flow = endpoint.bind(broker);
         FlowDelivery created = new FlowDelivery(flow, sessions, this::sessionClosed);
+        Outages outages = new Outages(settings.pause().outageExceptions(), presenters.sharedDataSource());
+        FlowPause pause = new FlowPause(flow, settings.pausePolicy(name), outages, counters, this::unbindAfterFailures);
         synchronized (this) {
             delivery = created;
             attempts = 0;
-            counters.streak().reset();
+            flowPause = Optional.of(pause);
+            reportedPause = Optional.empty();
             status.transitionTo(ActivationState.RUNNING, "");
         }
         try {
             // Before the sessions start: one that ends at once reports a problem, which this must not overwrite.
             onBound();
+            pause.enableProbes(this::refreshPause);
             created.start(
                     previous,
                     environment.engine().vpn(vpn()).vpn(),
-                    receiver -> presenters.create(receiver, vpn(), calls, this::onDeliveryEnded),
+                    receiver -> presenters.create(receiver, vpn(), calls, pause),
                     environment.executor());
         } catch (RuntimeException e) {
             synchronized (this) {
@@ -409,6 +431,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
     @Override
     public void check(ArtemisSnapshot artemis) {
         refreshStandby();
+        flowPause.ifPresent(pause -> pause.enableProbes(this::refreshPause));
         if (endpoint.isGuessWrong()) {
             rebind("Its JNDI name is now bound to another destination");
         }
@@ -447,6 +470,13 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                 || e instanceof BrokerException refusal && refusal.code() == ErrorCode.UNAUTHORIZED;
     }
 
+    /** Anything else, such as a missing or stopped queue, can end without a change to the bean. */
+    private static boolean isMisconfigured(RuntimeException e) {
+        return isPermanentFailure(e)
+                || e instanceof BrokerException refusal
+                        && (refusal.code() == ErrorCode.INVALID_PARAMETER || refusal.code() == ErrorCode.NOT_SUPPORTED);
+    }
+
     private void onBindFailure(RuntimeException e) {
         String reason = endpoint.destination() + ": " + e.getMessage();
         synchronized (this) {
@@ -467,7 +497,8 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                 status.transitionTo(ActivationState.GIVEN_UP, reason);
             }
         }
-        reportUnbound(reason);
+        health().reportUnbound(name, vpn(), reason, isMisconfigured(e));
+        raiseAlarm(AlarmCode.ACTIVATION_UNBOUND, reason);
     }
 
     /** Handles the end of a flow once its last session has closed, or after a failover its first, so a slow delivery delays no others. */

@@ -92,6 +92,7 @@ public final class InboundDelivery {
         Activation activation = activation(name, factory, settings, endpoint, applicationNaming);
         if (add(new Key(factory, spec), new Entry(activation, destination.vpnName()))) {
             logEffective(name, settings, destination);
+            warnOfUnknownExceptions(name, settings, factory.getEndpointClass());
             activation.start();
         }
     }
@@ -216,6 +217,18 @@ public final class InboundDelivery {
         List<String> warnings = settings.warnings(destination);
         if (!warnings.isEmpty()) {
             LOG.log(Level.WARNING, "{0}: {1}", name, String.join("; ", warnings));
+        }
+    }
+
+    private static void warnOfUnknownExceptions(String name, ActivationSettings settings, @Nullable Class<?> bean) {
+        List<String> unknown =
+                bean == null ? List.of() : settings.pause().outageExceptions().unknownTo(bean.getClassLoader());
+        if (!unknown.isEmpty()) {
+            LOG.log(
+                    Level.WARNING,
+                    "{0}: the bean sees no exception class named {1}; check the spelling in outageExceptions",
+                    name,
+                    unknown);
         }
     }
 }

@@ -53,7 +53,7 @@ final class InvalidActivation implements Activation, ManagedActivation {
         sharedState = shared;
         registeredName = shared.activations().register(name, this);
         shared.health().activated();
-        shared.health().reportProblem(name, problem);
+        shared.health().reportInvalid(name, problem);
         shared.alarms().raise(AlarmCode.ACTIVATION_INVALID, Broker.DEFAULT_VPN, name, problem, since);
     }
 

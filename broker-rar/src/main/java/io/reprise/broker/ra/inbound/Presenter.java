@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.error.BrokerException;
@@ -30,6 +31,18 @@ record Presenter(
     /** Receives the outcome of each delivery, on the delivery thread. */
     interface OutcomeListener {
         void onOutcome(Delivery delivery, DeliveryOutcome outcome);
+
+        /**
+         * Called before a failed transaction is settled.
+         *
+         * @param release returns its messages uncounted, unless it was prepared or has a slot
+         */
+        default void onFailure(Delivery first, Throwable cause, Runnable release) {}
+
+        /** Whether the bean has asked for failures that are not counted, after which only {@code JMSRedelivered} shows a repeat. */
+        default boolean expectsUncountedFailures() {
+            return false;
+        }
     }
 
     /** Creates the message endpoint. Must be called before a message is requested. */
@@ -66,6 +79,10 @@ record Presenter(
         if (failure != null && !attempt.wasRefused()) {
             DeliveryFailure recorded = deliveries.size() == 1 ? failure : BeanFailures.forBatch(failure);
             deliveries.forEach(each -> each.recordFailure(recorded));
+        }
+        if (cause != null && !attempt.wasRefused()) {
+            outcomes.onFailure(
+                    first, cause, () -> deliveries.forEach(each -> receiver.settle(each.token(), Outcome.RELEASE)));
         }
         DeliveryOutcome outcome = settlement.end(first, attempt);
         if (outcome == DeliveryOutcome.FAILED) {
@@ -134,7 +151,7 @@ record Presenter(
         private Message convert(Delivery delivery) {
             bodyBytes += delivery.message().bodyLength();
             ClientMessageContext context = new ClientMessageContext(allowList);
-            return limit.allowsBatches() && delivery.doubted()
+            return delivery.doubted() && (limit.allowsBatches() || outcomes.expectsUncountedFailures())
                     ? InboundMessages.redelivered(delivery, context)
                     : InboundMessages.of(delivery, context);
         }

@@ -29,6 +29,7 @@ final class RawActivationProperties {
             ActivationProperty.JNDI_PARAMS);
 
     private final Map<ActivationProperty, String> values = new EnumMap<>(ActivationProperty.class);
+    private final Set<ActivationProperty> fromSystem = EnumSet.noneOf(ActivationProperty.class);
     private final Set<String> problems = new LinkedHashSet<>();
     private final List<String> remarks = new ArrayList<>();
 
@@ -49,6 +50,18 @@ final class RawActivationProperties {
 
     Optional<String> text(ActivationProperty property) {
         return Optional.ofNullable(values.get(property));
+    }
+
+    static String systemPropertyOf(ActivationProperty property) {
+        return "reprise." + property.key();
+    }
+
+    /** Takes the value of a property that the bean does not set from the system properties. */
+    void defaultToSystemProperty(ActivationProperty property) {
+        String value = System.getProperty(systemPropertyOf(property), "").strip();
+        if (!value.isEmpty() && values.putIfAbsent(property, value) == null) {
+            fromSystem.add(property);
+        }
     }
 
     /** Drops a property, if it is set, with a warning. */
@@ -149,7 +162,8 @@ final class RawActivationProperties {
     }
 
     void addProblem(ActivationProperty property, String value, String allowed) {
-        problems.add(property.key() + " = '" + maskIfSecret(property, value) + "': " + allowed);
+        String name = fromSystem.contains(property) ? "system property " + systemPropertyOf(property) : property.key();
+        problems.add(name + " = '" + maskIfSecret(property, value) + "': " + allowed);
     }
 
     private static String maskIfSecret(ActivationProperty property, String value) {

@@ -175,6 +175,10 @@ public class RepriseActivationSpec extends RemoteActivationProperties implements
         putProperty("failurePauseInterval", value);
     }
 
+    public void setOutageExceptions(String value) {
+        putProperty("outageExceptions", value);
+    }
+
     public void setShareSubscriptions(String value) {
         putProperty("shareSubscriptions", value);
     }

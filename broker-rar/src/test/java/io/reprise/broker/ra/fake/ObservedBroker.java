@@ -39,7 +39,11 @@ public final class ObservedBroker implements AfterEachCallback {
     }
 
     public ObservedBroker(UnaryOperator<TestSettings> change) {
-        engine = InMemoryBroker.start(InstantSource.system(), change);
+        this(InMemoryBroker.start(InstantSource.system(), change));
+    }
+
+    public ObservedBroker(InMemoryBroker engine) {
+        this.engine = engine;
         spi = new RecordingBroker().proxy();
     }
 

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.AlarmView;
+import io.reprise.broker.model.management.ConsumerPause;
 import io.reprise.broker.model.spi.management.ActivationState;
 import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.spi.management.Activations;
@@ -25,7 +27,6 @@ import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
 import jakarta.jms.JMSException;
 import jakarta.jms.TextMessage;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -113,14 +114,18 @@ class ActivationPauseTest {
         ActivationView paused = activation();
         assertThat(paused.state()).isEqualTo(ActivationState.PAUSED);
         assertThat(paused.reason()).startsWith("3 deliveries in a row failed").contains("administrator");
-        assertThat(paused.since()).isEqualTo(NOW);
+        assertThat(broker.administration("default")
+                        .endpointHealth(EndpointKind.QUEUE, "q")
+                        .pause()
+                        .map(ConsumerPause::sinceMillis))
+                .contains(paused.since().toEpochMilli());
         assertThat(paused.failedMsgs()).isEqualTo(3);
         assertThat(broker.health("adapter").up()).isFalse();
         assertThat(broker.health("adapter").detail()).contains("3 deliveries in a row failed");
     }
 
     @Test
-    void pausedActivationClosesItsFlowSessionsAndEndpoints() throws Exception {
+    void pausedActivationStaysBoundWithoutMessages() throws Exception {
         putPoison("a", "b");
         vpn.put("q", "c");
         spec.setMaxSequentialDeliveryFailures("2");
@@ -131,10 +136,8 @@ class ActivationPauseTest {
 
         assertThat(activation().state()).isEqualTo(ActivationState.PAUSED);
         assertThat(activation().openSessions()).isZero();
-        assertThat(queue().openFlows()).isZero();
-        assertThat(queue().openSessions()).isZero();
+        assertThat(queue().openFlows()).isOne();
         assertThat(queue().inFlightCount()).isZero();
-        assertThat(bean.openEndpoints()).isZero();
     }
 
     @Test
@@ -175,25 +178,6 @@ class ActivationPauseTest {
 
         assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
         assertThat(activation().failedMsgs()).isGreaterThan(10);
-    }
-
-    @Test
-    void resumesAfterTheFailurePauseInterval() throws Exception {
-        putPoison("a", "b");
-        spec.setMaxSequentialDeliveryFailures("2");
-        spec.setFailurePauseInterval("60000");
-        spec.setMaxSession("2");
-        activate();
-        runUntilPaused();
-        assertThat(executor.delays()).contains(Duration.ofMinutes(1));
-        assertThat(activation().reason()).contains("resumes after PT1M");
-        poison.clear();
-
-        runRetryRounds(1);
-
-        assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
-        assertThat(activation().deliveredMsgs()).isEqualTo(2);
-        assertThat(broker.health("adapter").up()).isTrue();
     }
 
     @Test
@@ -299,6 +283,7 @@ class ActivationPauseTest {
                         tuple(AlarmCode.ACTIVATION_UNBOUND, activation().name()));
         assertThat(alarms.list("default").get(0).detail()).contains("does not exist");
         assertThat(broker.health("adapter").up()).isFalse();
+        assertThat(broker.health("adapter").affectsReadiness()).isFalse();
         assertThat(broker.health("adapter").detail())
                 .contains(activation().name())
                 .contains("does not exist");

@@ -49,8 +49,13 @@ record BrokerHealth(BrokerSource source) {
         }
     }
 
-    /** The server is ready if it serves a VPN, and every failure is confined to VPNs that it does not serve. */
+    /** Like {@link #isHealthy}, without the failures in spite of which the server can take traffic. */
     static boolean isReady(List<HealthCheck> checks) {
+        return isHealthy(checks.stream().filter(HealthCheck::affectsReadiness).toList());
+    }
+
+    /** The server is healthy if it serves a VPN, and every failure is confined to VPNs that it does not serve. */
+    static boolean isHealthy(List<HealthCheck> checks) {
         Set<String> failing = checks.stream()
                 .filter(check -> !check.up())
                 .map(HealthCheck::name)
@@ -71,7 +76,9 @@ record BrokerHealth(BrokerSource source) {
                         ? check.name().equals(COMMITTER + vpn)
                         : !isConfined(check, other -> !other.equals(vpn)))
                 .toList();
-        if (checks.stream().allMatch(check -> check.up() && !check.name().startsWith(COMMITTER))) {
+        if (checks.stream()
+                .filter(HealthCheck::affectsReadiness)
+                .allMatch(check -> check.up() && !check.name().startsWith(COMMITTER))) {
             throw new BrokerException(ErrorCode.NOT_FOUND, "VPN '" + vpn + "' does not exist");
         }
         return checks;

@@ -48,13 +48,14 @@ public final class HealthResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR, Roles.CLIENT})
     public Response vpnReady(@PathParam("vpn") String vpn) {
         List<HealthCheck> checks = health.checksOf(vpn);
-        return response(checks.stream().allMatch(HealthCheck::up), checks);
+        return response(checks.stream().filter(HealthCheck::affectsReadiness).allMatch(HealthCheck::up), checks);
     }
 
     @GET
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR, Roles.CLIENT})
     public Response all() {
-        return ready();
+        List<HealthCheck> checks = health.checks();
+        return response(BrokerHealth.isHealthy(checks), checks);
     }
 
     private static Response response(boolean up, List<HealthCheck> checks) {

@@ -68,7 +68,7 @@ class HealthTest {
 
     @ParameterizedTest
     @CsvSource({"true, 200", "false, 503"})
-    void unboundBeanFailsServerReadinessOnlyIfItsVpnIsServed(boolean vpnDown, int status) {
+    void misconfiguredBeanFailsServerReadinessOnlyIfItsVpnIsServed(boolean vpnDown, int status) {
         server.spy()
                 .intercept(
                         BrokerSpi.class,
@@ -82,6 +82,16 @@ class HealthTest {
         assertThat(server.as("monitor").get("health/ready").status()).isEqualTo(status);
         assertThat(server.as("monitor").get("health/ready/default").status()).isEqualTo(200);
         assertThat(server.as("monitor").get("health/ready/other").status()).isEqualTo(503);
+    }
+
+    @Test
+    void waitingBeanFailsOnlyTheStrictCheck() {
+        server.broker().reportHealth(new HealthCheck("adapter", false, "paused", Set.of(), false));
+
+        assertThat(server.as("monitor").get("health/ready").status()).isEqualTo(200);
+        assertThat(server.as("monitor").get("health/ready/default").status()).isEqualTo(200);
+        assertThat(server.as("monitor").get("health/ready/missing").status()).isEqualTo(404);
+        assertThat(server.as("monitor").get("health").status()).isEqualTo(503);
     }
 
     @Test

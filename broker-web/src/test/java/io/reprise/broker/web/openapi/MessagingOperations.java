@@ -147,7 +147,9 @@ final class MessagingOperations {
                         .id("healthVpnReady")
                         .plain(JSON, Fields.reference("Health"), "UP. A 503 response has the same form.", "")
                         .failsWith(ErrorCode.NOT_FOUND),
-                Description.of("HealthResource.all", "The same as ready.")
+                Description.of(
+                                "HealthResource.all",
+                                "Like ready, but also DOWN while a bean waits or has paused after failures.")
                         .id("health")
                         .plain(JSON, Fields.reference("Health"), "UP. A 503 response has the same form.", ""),
                 Description.of("OpenApiResource.document", "Returns this document to any authenticated user.")

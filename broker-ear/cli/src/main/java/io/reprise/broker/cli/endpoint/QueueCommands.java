@@ -104,7 +104,7 @@ public record QueueCommands(Session session) {
                     .column("UNACKNOWLEDGED", "unackedMsgCount")
                     .column("SELECTOR", "selector")
                     .append(flows, session.terminal());
-            if (List.of("stuck", "refusing-sends").contains(Fields.text(queue, "condition"))) {
+            if (List.of("stuck", "consumer-paused", "refusing-sends").contains(Fields.text(queue, "condition"))) {
                 showRunning(name);
             }
         });

@@ -8,6 +8,7 @@ import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.ConsumerPause;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -16,6 +17,7 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.spi.QueueChange;
 import io.reprise.broker.model.spi.consumer.ConnectionEnd;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.PausePolicy;
 
 /** The encodings that both the consumer's node and the VPN's owner use. */
 final class Codecs {
@@ -32,6 +34,8 @@ final class Codecs {
     static final ValueCodec<Boolean> FLAG = ValueCodec.of(Boolean.class);
     static final ValueCodec<ConnectionEnd> CONNECTION_END = ValueCodec.of(ConnectionEnd.class);
     static final ValueCodec<QueueChange> QUEUE_CHANGE = ValueCodec.of(QueueChange.class);
+    static final ValueCodec<PausePolicy> PAUSE_POLICY = ValueCodec.of(PausePolicy.class);
+    static final ValueCodec<ConsumerPause> PAUSE = ValueCodec.of(ConsumerPause.class);
     static final DeliveryAction[] ACTIONS = DeliveryAction.values();
     static final byte[] EMPTY = {};
 

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.cluster.delivery;
 
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
@@ -34,7 +35,13 @@ enum Command {
     UNLOCK,
     TERM,
     CHANGE_QUEUE,
-    ANNOTATE;
+    ANNOTATE,
+    @SinceLevel(3)
+    ENABLE_PROBES,
+    @SinceLevel(3)
+    MARK_OUTAGE,
+    @SinceLevel(3)
+    RESUME;
 
     private static final Command[] ALL = values();
 

@@ -3,8 +3,13 @@ package io.reprise.broker.engine.cluster.delivery;
 import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.delivery.FlowEnd;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.FlowDecorator;
+import io.reprise.broker.model.spi.consumer.PausePolicy;
+import io.reprise.broker.model.spi.consumer.ProbingFlow;
 import io.reprise.broker.model.work.SerialExecutor;
 import java.util.concurrent.Executor;
 
@@ -18,6 +23,32 @@ record HostedFlow(Link link, long id, ConsumerFlow flow, VpnSpi vpn, Executor re
     /** Runs tasks in order on the link's workers. A failed task ends the link, or the other node would wait for its answer for ever. */
     static Executor serialTasks(Link link) {
         return new SerialExecutor(link.workers(), () -> link.end("a delivery task failed"));
+    }
+
+    ProbingFlow probing() {
+        return (ProbingFlow) FlowDecorator.unwrap(flow);
+    }
+
+    void enableProbes(PausePolicy policy) {
+        probing().enableProbes(policy, this::reportPause);
+        reportPause();
+    }
+
+    void resume() {
+        probing().resume();
+        reportPause();
+    }
+
+    /** Synchronized, so that the last notice has the latest state. The other node has asked for it, so it reads level 3. */
+    @SinceLevel(3)
+    private synchronized void reportPause() {
+        link.send(
+                ServiceId.DELIVERY,
+                Codecs.PAUSE
+                        .at(FormatLevel.THREE)
+                        .writeNullable(
+                                Notice.PAUSE_CHANGED.to(id), probing().pause().orElse(null))
+                        .toByteArray());
     }
 
     void reportIfEnded() {

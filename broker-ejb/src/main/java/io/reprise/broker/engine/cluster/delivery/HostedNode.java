@@ -78,6 +78,10 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
             case END_CONNECTION ->
                 Optional.ofNullable(connections.remove(id))
                         .ifPresent(connection -> connection.end(Codecs.CONNECTION_END.read(frame)));
+            case ENABLE_PROBES -> flows.find(id).ifPresent(flow -> flow.enableProbes(Codecs.PAUSE_POLICY.read(frame)));
+            case MARK_OUTAGE ->
+                flows.find(id).ifPresent(flow -> flow.probing().markOutage(frame.readVarLong(), frame.readString()));
+            case RESUME -> flows.find(id).ifPresent(HostedFlow::resume);
             case CLOSE_SESSION -> sessions.release(id);
             case UNBIND -> flows.release(id);
             case UNLOCK -> locks.unlock(id);
@@ -101,7 +105,7 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
             case LOCK -> reply.answer(Codecs.FLAG.encode(locks.tryLock(id, frame.readString(), frame.readString())));
             case TERM ->
                 reply.answer(new WireWriter(Long.BYTES).writeLong(locks.term()).toByteArray());
-            case OPEN_SESSION, UNBIND, UNLOCK -> {
+            case OPEN_SESSION, UNBIND, UNLOCK, ENABLE_PROBES, RESUME -> {
                 run(command, id, frame);
                 reply.answer(Codecs.EMPTY);
             }

@@ -5,24 +5,32 @@ import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.forwarding.SinceLevel;
+import io.reprise.broker.model.management.ConsumerPause;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.PausePolicy;
+import io.reprise.broker.model.spi.consumer.ProbingFlow;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** A local consumer's flow, bound on the node that owns the VPN. It ends with the connection (link) to that node. Thread-safe. */
-final class LinkedFlow implements ConsumerFlow, LinkedOwner.Target {
+final class LinkedFlow implements ConsumerFlow, ProbingFlow, LinkedOwner.Target {
     final LinkedOwner owner;
     final long id;
     final boolean selective;
     private final Set<LinkedSession> sessions = ConcurrentHashMap.newKeySet();
     private volatile Optional<FlowEnd> end = Optional.empty();
     private volatile boolean closed;
+    private volatile Optional<ConsumerPause> pause = Optional.empty();
+    private volatile @Nullable Runnable onPauseChange;
 
     private LinkedFlow(LinkedOwner owner, boolean selective) {
         this.selective = selective;
@@ -100,6 +108,34 @@ final class LinkedFlow implements ConsumerFlow, LinkedOwner.Target {
         return end;
     }
 
+    @Override
+    @SinceLevel(3)
+    public boolean enableProbes(PausePolicy policy, Runnable onChange) {
+        FormatLevel level = owner.link().formatLevel();
+        if (!level.allows(FormatLevel.THREE)) {
+            return false;
+        }
+        onPauseChange = onChange;
+        var unused = owner.callIfOpen(Codecs.PAUSE_POLICY.at(level).write(Command.ENABLE_PROBES.to(id), policy));
+        return true;
+    }
+
+    @Override
+    public Optional<ConsumerPause> pause() {
+        return pause;
+    }
+
+    @Override
+    @SinceLevel(3)
+    public void markOutage(long msgId, String cause) {
+        owner.send(Command.MARK_OUTAGE.to(id).writeVarLong(msgId).writeString(cause));
+    }
+
+    @Override
+    public void resume() {
+        var unused = owner.callIfOpen(Command.RESUME.to(id));
+    }
+
     /** Waits for the owner, so that the endpoint is free for a consumer on any node afterwards. */
     @Override
     public void close() {
@@ -110,7 +146,10 @@ final class LinkedFlow implements ConsumerFlow, LinkedOwner.Target {
 
     @Override
     public void notified(Notice notice, WireReader frame) {
-        if (stop(Optional.of(Codecs.FLOW_END.read(frame)))) {
+        if (notice == Notice.PAUSE_CHANGED) {
+            pause = Optional.ofNullable(Codecs.PAUSE.readNullable(frame));
+            owner.execute(onPauseChange);
+        } else if (stop(Optional.of(Codecs.FLOW_END.read(frame)))) {
             owner.send(Command.UNBIND.to(id));
         }
     }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.cluster.delivery;
 
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
@@ -13,7 +14,10 @@ enum Notice {
     READ_FAILED,
     FLOW_ENDED,
     LOCK_DEMANDED,
-    LOCK_LOST;
+    LOCK_LOST,
+    /** Carries the pause of a flow, if it has one. */
+    @SinceLevel(3)
+    PAUSE_CHANGED;
 
     private static final Notice[] ALL = values();
 

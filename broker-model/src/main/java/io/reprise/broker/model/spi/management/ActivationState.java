@@ -9,7 +9,7 @@ public enum ActivationState {
     WAITING,
     /** Bound, and its sessions receive messages. */
     RUNNING,
-    /** Paused after failures or by an administrator. It is unbound, so that another consumer can take over. */
+    /** Paused after failures, and then probing, or by an administrator. Another consumer can take over. */
     PAUSED,
     /** No longer binding: {@code setupAttempts} is used up, its replay was rejected or its settings are invalid. */
     GIVEN_UP,
@@ -24,7 +24,7 @@ public enum ActivationState {
             case WAITING -> EnumSet.of(RUNNING, PAUSED, GIVEN_UP, STOPPED);
             case RUNNING -> EnumSet.of(WAITING, PAUSED, STOPPED, STANDBY);
             case STANDBY -> EnumSet.of(WAITING, RUNNING, PAUSED, STOPPED);
-            case PAUSED -> EnumSet.of(WAITING, PAUSED, STOPPED);
+            case PAUSED -> EnumSet.of(WAITING, RUNNING, PAUSED, STOPPED, STANDBY);
             case GIVEN_UP -> EnumSet.of(WAITING, PAUSED, STOPPED);
             case STOPPED -> EnumSet.noneOf(ActivationState.class);
         };

@@ -16,7 +16,7 @@ import java.time.Instant;
  * @param reason explains the state; empty while running
  * @param since when the state was entered
  * @param deliveredMsgs successful deliveries
- * @param failedMsgs failed deliveries that counted as attempts
+ * @param failedMsgs failed deliveries, including probes and excluding batches
  */
 public record ActivationView(
         String name,

@@ -1,16 +1,20 @@
 package io.reprise.broker.web.management.endpoint;
 
+import io.reprise.broker.model.management.ConsumerPause;
 import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.EndpointView;
 
 /**
  * An endpoint's condition, effective limit and quota use, as attributes of the monitor API.
  *
- * @param condition what is wrong: ok, unavailable, refusing-sends, webhook-down, stuck, blocked, consumer-failing, discarding, nearly-full,
- *     dead-letters, disabled, no-consumer, no-selector-match or falling-behind
+ * @param condition what is wrong: ok, unavailable, refusing-sends, webhook-down, consumer-paused, stuck, blocked, consumer-failing,
+ *     discarding, nearly-full, dead-letters, disabled, no-consumer, no-selector-match or falling-behind
  * @param conditionSeverity the condition's severity: ok, info, warning or critical
  * @param conditionReason a short explanation of the condition; empty if it is ok
  * @param conditionMsgId the message that causes the condition; 0 if there is none
+ * @param pausedConsumer the bean that has been paused longest after failures; empty if none is paused
+ * @param pausedSinceTime when that bean paused, in seconds since the epoch; 0 if none is paused
+ * @param nextProbeTime when its next probe is due, in seconds since the epoch; 0 if none is paused, or an administrator must resume it
  * @param effectiveMaxRedelivery the most deliveries that an active consumer allows, or else maxRedelivery; 0 means no limit
  * @param effectiveMaxRedeliverySource endpoint, or the consumer that sets that limit
  * @param quotaBytes the quota; 0 for a last-value queue
@@ -21,6 +25,9 @@ public record ConditionFields(
         String conditionSeverity,
         String conditionReason,
         long conditionMsgId,
+        String pausedConsumer,
+        long pausedSinceTime,
+        long nextProbeTime,
         int effectiveMaxRedelivery,
         String effectiveMaxRedeliverySource,
         long quotaBytes,
@@ -32,6 +39,9 @@ public record ConditionFields(
                 health.condition().severity().slug(),
                 health.reason(),
                 health.msgId(),
+                health.pause().map(ConsumerPause::consumer).orElse(""),
+                health.pause().map(ConsumerPause::sinceMillis).orElse(0L) / 1_000,
+                health.pause().map(ConsumerPause::nextProbeMillis).orElse(0L) / 1_000,
                 health.deliveryLimit(),
                 health.deliveryLimitSource(),
                 view.settings().maxSpoolBytes(),

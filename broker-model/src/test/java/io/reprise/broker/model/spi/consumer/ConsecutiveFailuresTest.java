@@ -1,13 +1,13 @@
-package io.reprise.broker.ra.inbound;
+package io.reprise.broker.model.spi.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class FailureStreakTest {
+class ConsecutiveFailuresTest {
     @Test
     void reachesTheLimitAfterConsecutiveFailures() {
-        FailureStreak streak = new FailureStreak(3);
+        ConsecutiveFailures streak = new ConsecutiveFailures(3);
 
         assertThat(streak.recordFailure(1)).isFalse();
         assertThat(streak.recordFailure(2)).isFalse();
@@ -16,7 +16,7 @@ class FailureStreakTest {
 
     @Test
     void failuresOfASingleMessageNeverReachTheLimit() {
-        FailureStreak streak = new FailureStreak(3);
+        ConsecutiveFailures streak = new ConsecutiveFailures(3);
 
         for (int i = 0; i < 1_000; i++) {
             assertThat(streak.recordFailure(7)).isFalse();
@@ -26,7 +26,7 @@ class FailureStreakTest {
 
     @Test
     void requiresTwoDifferentMessagesEvenWithALimitOfOne() {
-        FailureStreak streak = new FailureStreak(1);
+        ConsecutiveFailures streak = new ConsecutiveFailures(1);
 
         assertThat(streak.recordFailure(1)).isFalse();
         assertThat(streak.recordFailure(2)).isTrue();
@@ -34,7 +34,7 @@ class FailureStreakTest {
 
     @Test
     void successResetsTheCount() {
-        FailureStreak streak = new FailureStreak(2);
+        ConsecutiveFailures streak = new ConsecutiveFailures(2);
         streak.recordFailure(1);
 
         streak.reset();
@@ -46,7 +46,7 @@ class FailureStreakTest {
 
     @Test
     void zeroMeansNoLimit() {
-        FailureStreak streak = new FailureStreak(0);
+        ConsecutiveFailures streak = new ConsecutiveFailures(0);
 
         for (long id = 1; id < 1_000; id++) {
             assertThat(streak.recordFailure(id)).isFalse();

@@ -1,0 +1,174 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.management.ConsumerPause;
+import io.reprise.broker.model.spi.consumer.PausePolicy;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Stream;
+
+/**
+ * Connects the {@link OutageRule}s of an endpoint's flows to its dispatch. Each flow pauses by itself, because an outage may affect only
+ * one node. The flows of one bean are <em>twins</em>. Guarded by the {@link DispatchMonitor}.
+ */
+final class PausedBeans {
+    private static final System.Logger LOG = SafeLogger.of(PausedBeans.class);
+
+    private final DispatchMonitor monitor;
+    private final List<OutageRule> rules = new CopyOnWriteArrayList<>();
+
+    PausedBeans(DispatchMonitor monitor) {
+        this.monitor = monitor;
+    }
+
+    // ---- Methods that any thread calls without holding the monitor ----
+
+    /** A restart or a redeployment may have been the fix, so a stored pause continues with a probe. */
+    void enable(EngineFlow flow, PausePolicy policy, Runnable onChange) {
+        monitor.change(() -> {
+            if (!flow.isClosed() && flow.outageRule() == null) {
+                OutageRule rule = new OutageRule(monitor, flow, policy, onChange);
+                rules.add(rule);
+                flow.outageRule(rule);
+                monitor.context()
+                        .sink()
+                        .storedPause(monitor.config().id(), rule.key())
+                        .ifPresent(stored -> rule.pauseUntil(
+                                stored, monitor.context().clock().millis()));
+            }
+        });
+    }
+
+    Optional<ConsumerPause> pauseOf(EngineFlow flow) {
+        synchronized (monitor) {
+            return Optional.ofNullable(flow.outageRule()).flatMap(OutageRule::view);
+        }
+    }
+
+    void markOutage(EngineFlow flow, long msgId, String cause) {
+        synchronized (monitor) {
+            EngineDelivery delivery = monitor.messages().claims().deliveryOf(msgId);
+            if (delivery != null && delivery.session().flow() == flow) {
+                delivery.markOutage(cause);
+            }
+        }
+    }
+
+    void resume(EngineFlow flow) {
+        OutageRule rule = flow.outageRule();
+        if (rule != null) {
+            monitor.change(() -> {
+                rule.streak.reset();
+                rule.resume();
+            });
+        }
+    }
+
+    /** Decides what a failed delivery costs. A second call does nothing. */
+    void judge(EngineDelivery delivery) {
+        OutageRule rule = delivery.session().flow().outageRule();
+        if (rule != null) {
+            monitor.change(() -> {
+                if (!delivery.isJudged() && monitor.messages().claims().deliveryOf(delivery.msgId()) == delivery) {
+                    delivery.verdict(rule.judge(delivery));
+                }
+            });
+        }
+    }
+
+    FailureVerdict judgeRollback(AckRef ack) {
+        EngineDelivery delivery;
+        synchronized (monitor) {
+            delivery = monitor.isCurrent(ack) ? monitor.messages().claims().deliveryOf(ack.msgId()) : null;
+        }
+        if (delivery == null) {
+            return FailureVerdict.COUNTED;
+        }
+        judge(delivery);
+        return delivery.verdict();
+    }
+
+    /** Wakes the flows whose probe is due. One that a working consumer has replaced gets no probe, so it resumes and stands by. */
+    void offerProbes() {
+        if (!hasPaused()) {
+            return;
+        }
+        monitor.change(() -> rules.stream().filter(OutageRule::isProbeDue).forEach(rule -> {
+            monitor.assignConsumers();
+            monitor.messages().claims().wakeAll();
+            if (!monitor.isActive(rule.flow)
+                    && monitor.flows().all().stream().anyMatch(other -> !other.isPaused() && monitor.isActive(other))) {
+                rule.streak.reset();
+                rule.resume();
+            }
+        }));
+    }
+
+    boolean hasPaused() {
+        return rules.stream().anyMatch(OutageRule::isPaused);
+    }
+
+    // ---- Methods that require the monitor ----
+
+    void unbound(EngineFlow flow) {
+        rules.removeIf(rule -> rule.flow == flow);
+    }
+
+    /** Must be called before the message's claim ends. */
+    void removed(long msgId, boolean acknowledged) {
+        for (OutageRule rule : rules) {
+            rule.failed.forget(msgId);
+            EngineDelivery delivery = acknowledged ? monitor.messages().claims().deliveryOf(msgId) : null;
+            if (delivery != null && delivery.session().flow() == rule.flow) {
+                rule.succeeded(delivery);
+            }
+        }
+    }
+
+    void forgetMessages() {
+        rules.forEach(rule -> rule.failed.clear());
+    }
+
+    /** Twins add up their failures, or each further node would cost the messages more attempts. */
+    long failuresOfTwins(OutageRule rule) {
+        return withKey(rule.key())
+                .filter(twin -> twin != rule)
+                .mapToLong(twin -> twin.streak.length())
+                .sum();
+    }
+
+    Optional<ConsumerPause> longest() {
+        return rules.stream()
+                .flatMap(rule -> rule.view().stream())
+                .min(Comparator.comparingLong(ConsumerPause::sinceMillis));
+    }
+
+    /** Stores and reports a change on another thread, because this may be the commit thread [LOG.md L5]. */
+    void changed(OutageRule rule) {
+        monitor.assignConsumers();
+        monitor.messages().claims().wakeAll();
+        try {
+            monitor.context().wakeUps().execute(() -> {
+                monitor.context().sink().storePause(monitor.config().id(), rule.key(), () -> pauseToStore(rule));
+                rule.onChange.run();
+            });
+        } catch (RejectedExecutionException e) {
+            LOG.log(System.Logger.Level.DEBUG, "The server is stopping; a bean's pause is not stored", e);
+        }
+    }
+
+    /** Does not need the monitor. */
+    private Optional<StoredPause> pauseToStore(OutageRule changed) {
+        return Stream.concat(Stream.of(changed), withKey(changed.key()))
+                .flatMap(rule -> rule.pause().stream())
+                .min(Comparator.comparingLong(StoredPause::sinceMillis));
+    }
+
+    private Stream<OutageRule> withKey(String key) {
+        return rules.stream().filter(rule -> rule.key().equals(key));
+    }
+}

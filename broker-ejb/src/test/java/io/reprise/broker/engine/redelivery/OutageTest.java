@@ -1,0 +1,284 @@
+package io.reprise.broker.engine.redelivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.engine.deliver.StoredPause;
+import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.fixture.ScriptedBean;
+import io.reprise.broker.engine.fixture.ScriptedBean.Result;
+import io.reprise.broker.engine.fixture.SettableClock;
+import io.reprise.broker.engine.state.SessionTable;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.EndpointCondition;
+import io.reprise.broker.model.management.EndpointHealth;
+import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.management.WaitReason;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A bean that pauses after five failures, on a queue that allows five deliveries. A text that ends in {@code !} is poison. */
+class OutageTest {
+    private final SettableClock clock = new SettableClock();
+    private final List<String> done = new ArrayList<>();
+    private InMemoryBroker broker = InMemoryBroker.start(clock, settings -> settings);
+    private Result service = Result.FAILURE;
+    private boolean twoPhase;
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "plain, 1, '', false",
+        "plain, 15, '', false",
+        "plain, 15, '', true",
+        "plain, 3, JMSPriority > 0, false",
+        "exclusive, 3, '', false",
+        "grouped, 3, '', false",
+        "grouped, 3, JMSPriority > 0, true",
+        "partitioned, 3, '', false"
+    })
+    void probesTakeTurnsAndUseNoAttempt(String type, int sessions, String selector, boolean xa) {
+        twoPhase = xa;
+        fill(type, "a b c d e f g h");
+        ScriptedBean bean = new ScriptedBean(broker.broker(), sessions, 5, selector);
+        work(bean);
+
+        List<String> probes = workFor(bean, 48);
+
+        assertThat(probes).hasSize(48);
+        assertThat(probes.subList(40, 48)).doesNotHaveDuplicates();
+        assertThat(attempts()).isEqualTo(5);
+        service = Result.SUCCESS;
+        workFor(bean, 1);
+        assertThat(done).hasSize(8);
+        assertThat(health().condition()).isEqualTo(EndpointCondition.OK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, a! b! c! d! e! f! g", "15, a! b! c! d! e! f! g", "15, a!", "1, a b!"})
+    void poisonIsDeadLetteredAtItsLimitAndLeavesNoPause(int sessions, String texts) {
+        service = Result.SUCCESS;
+        fill("plain", texts);
+        ScriptedBean bean = bean(sessions);
+        workFor(bean, 10);
+        send("z");
+
+        workFor(bean, 40);
+
+        assertThat(deathCounts())
+                .hasSize((int) texts.chars().filter(c -> c == '!').count())
+                .containsOnly(5);
+        assertThat(health().condition()).isEqualTo(EndpointCondition.OK);
+    }
+
+    @Test
+    void poisonThatRanBesideTheLastGoodMessageNeedsNoFurtherOne() {
+        service = Result.SUCCESS;
+        fill("plain", "a! b c! d! e! f! g");
+
+        workFor(bean(15), 30);
+
+        assertThat(deathCounts()).containsExactly(5, 5, 5, 5, 5);
+    }
+
+    @Test
+    void lastAttemptWaitsForAMessageThatRevealsTheOutage() {
+        fill("plain", "a");
+        ScriptedBean bean = bean(15);
+        work(bean);
+        send("b");
+        work(bean);
+
+        workFor(bean, 20);
+
+        assertThat(deathCounts()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"exclusive, 1", "grouped, 3", "partitioned, 3"})
+    void probesCountWhereOrderAllowsNoOtherMessage(String type, int sessions) {
+        service = Result.SUCCESS;
+        fill(type, "a1! a2! a3 a4");
+
+        assertThat(workFor(bean(sessions), 10)).isSorted();
+
+        assertThat(deathCounts()).containsExactly(5, 5);
+        assertThat(done).containsExactly("a3", "a4");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"exclusive, 1, false", "plain, 1, true", "grouped, 3, false", "partitioned, 3, true"})
+    void reportedOutageKeepsOrderAndCounts(String type, int sessions, boolean xa) {
+        twoPhase = xa;
+        service = Result.OUTAGE;
+        fill(type, "a1 a2 a3");
+        ScriptedBean bean = bean(sessions);
+
+        assertThat(workFor(bean, 20)).hasSize(20).containsOnly("a1");
+
+        assertThat(attempts()).isZero();
+        service = Result.SUCCESS;
+        workFor(bean, 1);
+        assertThat(done).containsExactly("a1", "a2", "a3");
+    }
+
+    @Test
+    void stalledProbeHoldsUpTheNextForOneIntervalAndItsLateFailureIsIgnored() {
+        ScriptedBean bean = pausedBean("plain");
+        clock.advance(ScriptedBean.INTERVAL);
+        Delivery stalled = bean.start().get(0);
+        assertThat(bean.start()).isEmpty();
+        service = Result.SUCCESS;
+
+        workFor(bean, 1);
+        bean.finish(stalled, Result.OUTAGE, false);
+
+        assertThat(done).hasSize(2);
+        assertThat(health().pause()).isEmpty();
+    }
+
+    @Test
+    void messageThatAloneReportsAnOutageWaitsInsteadOfTheBean() {
+        fill("plain", "x");
+        ScriptedBean bean = bean(2);
+        for (int i = 0; i < 2; i++) {
+            bean.finish(bean.start().get(0), Result.OUTAGE, false);
+            send("a");
+            clock.advance(ScriptedBean.INTERVAL);
+            bean.finish(bean.start().get(0), Result.SUCCESS, false);
+        }
+        bean.finish(bean.start().get(0), Result.OUTAGE, false);
+        service = Result.SUCCESS;
+
+        send("b c");
+
+        assertThat(work(bean)).containsExactly("b", "c");
+        assertThat(workFor(bean, 1)).containsExactly("x");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "exclusive", "partitioned", "grouped"})
+    void anotherConsumerGetsAllMessagesOfAPausedBean(String type) {
+        pausedBean(type);
+
+        DeliverySession other = broker.vpn()
+                .bind(new BindRequest(EndpointKind.QUEUE, "q", "other"))
+                .openSession();
+
+        assertThat(Stream.generate(() -> TestVpn.text(TestVpn.next(other))).limit(3))
+                .containsExactlyInAnyOrder("a", "b", "c");
+    }
+
+    @Test
+    void conditionDescribesThePauseAndItSurvivesARestartDuringAProbe() {
+        ScriptedBean bean = pausedBean("plain");
+        assertThat(health().reason())
+                .isEqualTo("Bean 'Mailer#1' has been paused since 2024-05-01T12:00:00Z: the mail server is down;"
+                        + " the next probe is due at 2024-05-01T12:01:00Z.");
+        assertThat(health().waitReasons()).containsExactly(WaitReason.CONSUMER_PAUSED);
+        await().until(() -> !broker.administration()
+                .sessionRecords()
+                .of(SessionTable.BEAN_PAUSES)
+                .isEmpty());
+        clock.advance(ScriptedBean.INTERVAL);
+        assertThat(bean.start()).hasSize(1);
+
+        broker = broker.restarted();
+
+        assertThat(work(bean(3))).hasSize(1);
+        assertThat(health().condition()).isEqualTo(EndpointCondition.CONSUMER_PAUSED);
+        assertThat(health().reason()).contains("since 2024-05-01T12:00:00Z");
+        assertThat(attempts()).isZero();
+        assertThat(broker.administration().sessionRecords().ids()).isEmpty();
+    }
+
+    @Test
+    void storedPauseKeepsItsFormat() {
+        StoredPause pause = new StoredPause("down", true, 300);
+        byte[] stored = HexFormat.of().parseHex("04646f776e01ac02");
+
+        assertThat(PauseRecords.encode(pause)).isEqualTo(stored);
+        assertThat(PauseRecords.decode(stored)).isEqualTo(pause);
+    }
+
+    private ScriptedBean pausedBean(String type) {
+        service = Result.OUTAGE;
+        fill(type, "a b c");
+        ScriptedBean bean = bean(3);
+        work(bean);
+        return bean;
+    }
+
+    private ScriptedBean bean(int sessions) {
+        return new ScriptedBean(broker.broker(), sessions, 5, "");
+    }
+
+    private void fill(String type, String texts) {
+        broker.administration().createEndpoint(EndpointKind.QUEUE, "q", ScriptedBean.queue(type), TestVpn.filters("t"));
+        send(texts);
+    }
+
+    private void send(String texts) {
+        Stream.of(texts.split(" "))
+                .forEach(text ->
+                        broker.vpn().commit(ScriptedBean.publishing(text)).orThrow());
+    }
+
+    private List<String> workFor(ScriptedBean bean, int intervals) {
+        List<String> received = new ArrayList<>();
+        for (int i = 0; i < intervals; i++) {
+            clock.advance(ScriptedBean.INTERVAL);
+            received.addAll(work(bean));
+        }
+        return received;
+    }
+
+    /** Runs the bean until it gets nothing, and returns the texts that it got. */
+    private List<String> work(ScriptedBean bean) {
+        List<String> received = new ArrayList<>();
+        Deque<Delivery> running = new ArrayDeque<>(bean.start());
+        while (!running.isEmpty()) {
+            String text = TestVpn.text(running.element());
+            Result result = text.endsWith("!") ? Result.FAILURE : service;
+            bean.finish(running.remove(), result, twoPhase);
+            received.add(text);
+            if (result == Result.SUCCESS) {
+                done.add(text);
+            }
+            running.addAll(bean.start());
+        }
+        return received;
+    }
+
+    private EndpointHealth health() {
+        return broker.administration().endpointHealth(EndpointKind.QUEUE, "q");
+    }
+
+    private int attempts() {
+        return broker.administration().messages(EndpointKind.QUEUE, "q").after(0, 100).stream()
+                .mapToInt(MessageView::deliveryCount)
+                .sum();
+    }
+
+    private Collection<Integer> deathCounts() {
+        return ScriptedBean.deadLetters(broker.vpn()).values();
+    }
+}

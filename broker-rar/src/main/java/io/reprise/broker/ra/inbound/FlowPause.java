@@ -1,0 +1,89 @@
+package io.reprise.broker.ra.inbound;
+
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.management.ConsumerPause;
+import io.reprise.broker.model.spi.consumer.ConsecutiveFailures;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.FlowDecorator;
+import io.reprise.broker.model.spi.consumer.PausePolicy;
+import io.reprise.broker.model.spi.consumer.ProbingFlow;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the engine pause and probe one flow of a bean. The engine cannot do that for a live subscriber, nor over a link below format level
+ * 3. Such a bean unbinds for the interval instead. Thread-safe.
+ */
+final class FlowPause implements Presenter.OutcomeListener {
+    private final @Nullable ProbingFlow flow;
+    private final PausePolicy policy;
+    private final Outages outages;
+    private final ActivationCounters counters;
+    private final BiConsumer<String, Duration> unbind;
+    private final ConsecutiveFailures streak;
+    private volatile Optional<ProbingFlow> probing = Optional.empty();
+
+    /** @param unbind pauses the activation for a cause and an interval */
+    FlowPause(
+            ConsumerFlow flow,
+            PausePolicy policy,
+            Outages outages,
+            ActivationCounters counters,
+            BiConsumer<String, Duration> unbind) {
+        this.flow = FlowDecorator.unwrap(flow) instanceof ProbingFlow able ? able : null;
+        this.policy = policy;
+        this.outages = outages;
+        this.counters = counters;
+        this.unbind = unbind;
+        this.streak = new ConsecutiveFailures(policy.failures());
+    }
+
+    /** May wait for another node. Call it again from time to time, because the format level can rise. */
+    void enableProbes(Runnable onChange) {
+        boolean canPause = policy.failures() > 0 || outages.canOccur();
+        if (flow != null && probing.isEmpty() && canPause && flow.enableProbes(policy, onChange)) {
+            probing = Optional.of(flow);
+            onChange.run();
+        }
+    }
+
+    /** Returns the engine's pause. Does not block. */
+    Optional<ConsumerPause> current() {
+        return probing.flatMap(ProbingFlow::pause);
+    }
+
+    void resume() {
+        probing.ifPresent(ProbingFlow::resume);
+    }
+
+    @Override
+    public boolean expectsUncountedFailures() {
+        return policy.failures() > 0 || !outages.exceptions().names().isEmpty();
+    }
+
+    @Override
+    public void onFailure(Delivery first, Throwable cause, Runnable release) {
+        outages.find(first, cause)
+                .ifPresent(outage -> probing.ifPresentOrElse(
+                        engine -> engine.markOutage(first.msgId(), outage), () -> unbindForOutage(outage, release)));
+    }
+
+    private void unbindForOutage(String outage, Runnable release) {
+        unbind.accept(outage, policy.intervalAfter(true));
+        if (flow != null) {
+            release.run();
+        }
+    }
+
+    @Override
+    public void onOutcome(Delivery delivery, DeliveryOutcome outcome) {
+        counters.recordOutcome(outcome);
+        if (outcome == DeliveryOutcome.DONE) {
+            streak.reset();
+        } else if (outcome == DeliveryOutcome.FAILED && probing.isEmpty() && streak.recordFailure(delivery.msgId())) {
+            unbind.accept(ConsecutiveFailures.describe(streak.length()), policy.intervalAfter(false));
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.reprise.broker.ra.inbound;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The exceptions that mean an outage. They are compared by name, because the bean's class loader may not see a driver's classes. Immutable.
+ *
+ * @param names fully qualified; a nested class may follow a {@code .} or a {@code $}
+ */
+public record OutageExceptions(List<String> names) {
+    static final OutageExceptions NONE = new OutageExceptions(List.of());
+
+    private static final String IDENTIFIER = "\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*";
+    private static final Pattern CLASS_NAME = Pattern.compile(IDENTIFIER + "(\\." + IDENTIFIER + "){1,50}");
+
+    /** @throws IllegalArgumentException if a part is not a fully qualified class name */
+    static OutageExceptions parse(String text) {
+        if (text.equalsIgnoreCase("none")) {
+            return NONE;
+        }
+        List<String> names = Stream.of(text.split("[,;\\s]+"))
+                .filter(name -> !name.isEmpty())
+                .map(name -> name.replaceFirst("\\.class$", ""))
+                .distinct()
+                .toList();
+        if (names.isEmpty() || !names.stream().allMatch(CLASS_NAME.asMatchPredicate())) {
+            throw new IllegalArgumentException("not a class name");
+        }
+        return new OutageExceptions(names);
+    }
+
+    /** Returns the first name that is the class or a superclass of one of the exceptions. */
+    Optional<String> match(List<Throwable> chain) {
+        return names.stream()
+                .filter(name -> chain.stream().anyMatch(thrown -> isInstance(thrown, name)))
+                .findFirst();
+    }
+
+    private static boolean isInstance(Throwable thrown, String name) {
+        for (Class<?> type = thrown.getClass(); type != null; type = type.getSuperclass()) {
+            if (type.getName().replace('$', '.').equals(name.replace('$', '.'))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the names under which the class loader finds no exception. They may be misspelled. */
+    List<String> unknownTo(ClassLoader loader) {
+        return names.stream().filter(name -> !isException(name, loader)).toList();
+    }
+
+    private static boolean isException(String name, ClassLoader loader) {
+        try {
+            return Throwable.class.isAssignableFrom(Class.forName(name, false, loader));
+        } catch (ClassNotFoundException | LinkageError notFound) {
+            int dot = name.lastIndexOf('.');
+            return dot > 0 && isException(name.substring(0, dot) + "$" + name.substring(dot + 1), loader);
+        }
+    }
+}

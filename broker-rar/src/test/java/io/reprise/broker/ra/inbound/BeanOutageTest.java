@@ -1,0 +1,159 @@
+package io.reprise.broker.ra.inbound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.fixture.OverLink;
+import io.reprise.broker.engine.fixture.SettableClock;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.spi.management.ActivationState;
+import io.reprise.broker.model.spi.management.ActivationView;
+import io.reprise.broker.model.spi.management.Activations;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.HealthCheck;
+import io.reprise.broker.ra.environment.AdapterEnvironment;
+import io.reprise.broker.ra.environment.EngineAccess;
+import io.reprise.broker.ra.fake.ForeignResource;
+import io.reprise.broker.ra.fake.ManualAdapterExecutor;
+import io.reprise.broker.ra.fake.ObservedBroker;
+import io.reprise.broker.ra.fake.ObservedEndpoint;
+import io.reprise.broker.ra.fake.ObservedVpn;
+import io.reprise.broker.ra.fake.TestContainer;
+import io.reprise.broker.ra.fake.TestTransactions;
+import jakarta.jms.Message;
+import jakarta.transaction.TransactionManager;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import javax.naming.NameNotFoundException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The bean is on a node that does not own the VPN, and its queue allows five deliveries. */
+@OverLink
+class BeanOutageTest {
+    private final SettableClock clock = new SettableClock();
+    private final InMemoryBroker engine = InMemoryBroker.startAt(FormatLevel.TWO, clock, settings -> settings);
+
+    @RegisterExtension
+    private final ObservedBroker broker = new ObservedBroker(engine);
+
+    private final TransactionManager manager = TestTransactions.manager();
+    private final ManualAdapterExecutor executor = new ManualAdapterExecutor(broker);
+    private final ObservedVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
+    private final ObservedEndpoint queue = vpn.createQueue("q");
+    private final TestContainer bean = new TestContainer(manager, this::onMessage);
+    private final RepriseActivationSpec spec = new RepriseActivationSpec();
+    private final EngineAccess access = new EngineAccess(executor, () -> broker::spi);
+    private final InboundDelivery inbound =
+            new InboundDelivery(new AdapterEnvironment(access, executor, TestTransactions.server(), clock), name -> {
+                throw new NameNotFoundException(name);
+            });
+    private final List<Boolean> redelivered = new ArrayList<>();
+    private Executable service = () -> {
+        throw new ConnectException("refused");
+    };
+
+    BeanOutageTest() {
+        queue.set("maxRedelivery", 5);
+        spec.setDestination("q");
+        spec.setMaxSession("3");
+    }
+
+    @AfterEach
+    void clearSystemProperties() {
+        ActivationParser.SERVER_WIDE.forEach(
+                property -> System.clearProperty(RawActivationProperties.systemPropertyOf(property)));
+    }
+
+    @Test
+    void systemPropertiesKeepAllMessagesThroughALongOutage() throws Exception {
+        System.setProperty("reprise.maxSequentialDeliveryFailures", "5");
+        System.setProperty("reprise.failurePauseInterval", "PT1M");
+        engine.finalizeUpgrade();
+
+        deployAndFail(8);
+
+        assertThat(activation().reason()).startsWith("5 deliveries in a row failed; the next probe");
+        assertThat(broker.health("adapter"))
+                .returns(false, HealthCheck::up)
+                .returns(false, HealthCheck::affectsReadiness);
+        assertRecovers(8);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"transacted", "auto", "dups-ok", "batch", "prepare", "batch prepare"})
+    void namedExceptionsNeverCount(String mode) throws Exception {
+        spec.setOutageExceptions("java.io.IOException, javax.transaction.xa.XAException");
+        spec.setMaxMessagesPerTransaction(mode.startsWith("batch") ? "5" : "1");
+        if (mode.equals("auto") || mode.equals("dups-ok")) {
+            bean.withoutTransaction();
+            spec.setAcknowledgeMode(mode + "-acknowledge");
+        } else if (mode.endsWith("prepare")) {
+            service = () -> manager.getTransaction().enlistResource(new ForeignResource().refusingToPrepare());
+        }
+        engine.finalizeUpgrade();
+
+        deployAndFail(2);
+
+        assertThat(queue.waiting()).containsExactly("m0:0", "m1:0");
+        assertThat(redelivered).startsWith(false).endsWith(true);
+        assertRecovers(2);
+    }
+
+    @Test
+    void beforeTheUpgradeIsFinalizedTheBeanUnbindsWithoutCounting() throws Exception {
+        spec.setOutageExceptions("java.net.ConnectException");
+
+        deployAndFail(1);
+
+        assertThat(queue.waiting()).containsExactly("m0:0");
+        assertThat(activation().reason()).endsWith("it resumes after PT10S");
+        assertRecovers(1);
+    }
+
+    private void deployAndFail(int messages) throws Exception {
+        IntStream.range(0, messages).forEach(i -> vpn.put("q", "m" + i));
+        access.open();
+        inbound.activate(bean, spec);
+        for (int minute = 0; minute < 15; minute++) {
+            passMinute();
+        }
+        assertThat(redelivered).hasSizeGreaterThan(10);
+        assertThat(activation().state()).isEqualTo(ActivationState.PAUSED);
+    }
+
+    private void assertRecovers(int messages) {
+        service = () -> {};
+        passMinute();
+        passMinute();
+        assertThat(vpn.acknowledged()).hasSize(messages);
+        assertThat(broker.health("adapter").up()).isTrue();
+        assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
+    }
+
+    private void passMinute() {
+        clock.advance(Duration.ofMinutes(1));
+        executor.elapseDelays();
+        executor.runAll();
+    }
+
+    private ActivationView activation() {
+        return broker.shared(Activations.class, Activations::new).list().get(0);
+    }
+
+    private void onMessage(Message message) {
+        try {
+            redelivered.add(message.getJMSRedelivered());
+            service.execute();
+        } catch (Throwable e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
