@@ -176,6 +176,13 @@ final class DispatchMonitor {
         return backlogs.generationOf(ref.msgId()) == ref.generation();
     }
 
+    /** Keeps a delivery that a replay has voided from counting when its message is restored. */
+    void withdrawVoided(EngineDelivery delivery) {
+        if (voided.remove(delivery) && isCurrent(delivery)) {
+            messages.withdrawAttempt(delivery.msgId(), delivery.deliveryCount());
+        }
+    }
+
     boolean isActive(EngineFlow flow) {
         return whyInactive(flow) == null;
     }

@@ -34,6 +34,9 @@ final class OutageRule {
     private @Nullable EngineDelivery probe;
     private long probeStalledMillis;
 
+    /** Whether the latest failure that was not ignored was a reported outage, which says nothing against its message. */
+    private boolean lastWasOutage;
+
     /** Deliveries with a lower token began before the end of the latest pause. */
     private long resumedToken;
 
@@ -63,6 +66,8 @@ final class OutageRule {
         if (delivery.token() < resumedToken || (current != null && !delivery.isProbe())) {
             return FailureVerdict.UNCOUNTED;
         }
+        boolean followsOutage = lastWasOutage;
+        lastWasOutage = outage;
         if (outage) {
             return judgeOutage(delivery.outage(), timesOvertaken);
         }
@@ -70,7 +75,7 @@ final class OutageRule {
             return judgeWhileRunning(delivery, timesOvertaken);
         }
         pauseForInterval(current);
-        return probeCounts(delivery, triedBefore) ? FailureVerdict.COUNTED : FailureVerdict.UNCOUNTED;
+        return probeCounts(delivery, triedBefore && !followsOutage) ? FailureVerdict.COUNTED : FailureVerdict.UNCOUNTED;
     }
 
     /** If other messages keep succeeding, only this one needs what is down. It then waits for the interval instead of the bean. */
@@ -223,9 +228,12 @@ final class OutageRule {
         if (!isFailing() || !failed.contains(msgId) || isOrdered()) {
             return false;
         }
-        return !policy.serial()
-                || pause().map(current -> !current.outage())
-                        .orElseGet(() -> hasOneAttemptLeft(monitor.messages().attempts(msgId)));
+        if (!policy.serial()) {
+            return true;
+        }
+        return isPaused()
+                ? !lastWasOutage && policy.failures() > 0
+                : hasOneAttemptLeft(monitor.messages().attempts(msgId));
     }
 
     private boolean hasOneAttemptLeft(int attempts) {

@@ -51,10 +51,12 @@ final class PausedBeans {
 
     void markOutage(EngineFlow flow, long msgId, String cause) {
         synchronized (monitor) {
-            EngineDelivery delivery = monitor.messages().claims().deliveryOf(msgId);
-            if (delivery != null && delivery.session().flow() == flow) {
-                delivery.markOutage(cause);
-            }
+            Stream.concat(
+                            Stream.ofNullable(monitor.messages().claims().deliveryOf(msgId)),
+                            monitor.voided().unsettled().stream())
+                    .filter(delivery ->
+                            delivery.msgId() == msgId && delivery.session().flow() == flow)
+                    .forEach(delivery -> delivery.markOutage(cause));
         }
     }
 
@@ -75,6 +77,11 @@ final class PausedBeans {
             monitor.change(() -> {
                 if (!delivery.isJudged() && monitor.messages().claims().deliveryOf(delivery.msgId()) == delivery) {
                     delivery.verdict(rule.judge(delivery));
+                } else if (!delivery.isJudged()
+                        && delivery.isVoided()
+                        && (rule.isPaused() || !delivery.outage().isEmpty())) {
+                    delivery.verdict(FailureVerdict.UNCOUNTED);
+                    monitor.withdrawVoided(delivery);
                 }
             });
         }

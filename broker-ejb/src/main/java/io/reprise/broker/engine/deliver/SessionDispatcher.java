@@ -335,9 +335,7 @@ final class SessionDispatcher {
     void release(EngineDelivery delivery) {
         if (delivery.isVoided()) {
             synchronized (monitor) {
-                if (monitor.voided().remove(delivery) && monitor.isCurrent(delivery)) {
-                    monitor.messages().withdrawAttempt(delivery.msgId(), delivery.deliveryCount());
-                }
+                monitor.withdrawVoided(delivery);
             }
         }
         if (delivery.isMarked()) {

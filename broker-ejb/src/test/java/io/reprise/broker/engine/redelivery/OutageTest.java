@@ -17,13 +17,18 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.WaitReason;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.vpn.Broker;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -97,6 +102,47 @@ class OutageTest {
         workFor(bean(15), 30);
 
         assertThat(deathCounts()).containsExactly(5, 5, 5, 5, 5);
+    }
+
+    @Test
+    void singleSessionGetsPastPoisonAfterAReportedOutage() {
+        service = Result.OUTAGE;
+        fill("plain", "a! b");
+        ScriptedBean bean = bean(1);
+        assertThat(work(bean)).endsWith("a!", "b");
+        service = Result.SUCCESS;
+
+        workFor(bean, 2);
+
+        assertThat(done).containsExactly("b");
+        assertThat(deathCounts()).containsExactly(5);
+    }
+
+    @Test
+    void replayDuringAProbeKeepsThePause() {
+        broker.administration()
+                .createReplayLog(
+                        "log",
+                        ReplayLogSettings.DEFAULTS.with(
+                                Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 1)));
+        ScriptedBean bean = pausedBean("plain");
+        clock.advance(ScriptedBean.INTERVAL);
+        Delivery voided = bean.start().get(0);
+
+        broker.administration()
+                .replays()
+                .start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        bean.finish(voided, Result.OUTAGE, false);
+        await().until(() -> broker.administration()
+                        .messages(EndpointKind.QUEUE, "q")
+                        .after(0, 9)
+                        .size()
+                == 3);
+        broker.flush(Broker.DEFAULT_VPN);
+
+        assertThat(workFor(bean, 3)).containsExactly("a", "b", "c");
+        broker.administration().replays().cancel(EndpointKind.QUEUE, "q");
+        assertThat(attempts()).isZero();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.reprise.broker.model.testing.MqttPeer.CLEAN;
 import static io.reprise.broker.model.testing.MqttPeer.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.state.SessionTable;
 import io.reprise.broker.model.testing.MqttPeer;
 import io.reprise.broker.model.topic.TopicName;
 import java.io.IOException;
@@ -97,6 +98,8 @@ class MqttSyntaxTest extends MqttFixture {
         assertThat(http.read()).hasToString("CLOSED");
         assertThat(open(5).connect("x".repeat(257), "ann", "secret", CLEAN, "", ""))
                 .hasToString("CONNACK 0085");
+        assertThat(open(5).connect(SessionTable.BEAN_PAUSES, "ann", "secret", CLEAN, "", ""))
+                .hasToString("CONNACK 0081");
     }
 
     @Test
