@@ -97,9 +97,12 @@ class OutageTest {
     @Test
     void poisonThatRanBesideTheLastGoodMessageNeedsNoFurtherOne() {
         service = Result.SUCCESS;
-        fill("plain", "a! b c! d! e! f! g");
+        fill("plain", "a! b c! d! e! f!");
+        ScriptedBean bean = bean(15);
+        assertThat(bean.start()).hasSize(6);
+        send("g");
 
-        workFor(bean(15), 30);
+        workFor(bean, 30);
 
         assertThat(deathCounts()).containsExactly(5, 5, 5, 5, 5);
     }
@@ -192,12 +195,12 @@ class OutageTest {
         clock.advance(ScriptedBean.INTERVAL);
         Delivery stalled = bean.start().get(0);
         assertThat(bean.start()).isEmpty();
-        service = Result.SUCCESS;
 
-        workFor(bean, 1);
+        clock.advance(ScriptedBean.INTERVAL);
+        bean.finish(bean.start().get(0), Result.SUCCESS, false);
         bean.finish(stalled, Result.OUTAGE, false);
 
-        assertThat(done).hasSize(2);
+        assertThat(bean.start()).hasSize(2);
         assertThat(health().pause()).isEmpty();
     }
 
@@ -300,7 +303,8 @@ class OutageTest {
     /** Runs the bean until it gets nothing, and returns the texts that it got. */
     private List<String> work(ScriptedBean bean) {
         List<String> received = new ArrayList<>();
-        Deque<Delivery> running = new ArrayDeque<>(bean.start());
+        bean.start();
+        Deque<Delivery> running = new ArrayDeque<>(bean.running());
         while (!running.isEmpty()) {
             String text = TestVpn.text(running.element());
             Result result = text.endsWith("!") ? Result.FAILURE : service;
