@@ -140,7 +140,7 @@ test("a bean that hangs is stuck, and its stack shows where", async ({ ui }) => 
   await ui.signIn("support", "queues/exports");
   await expect(ui.main.locator(".heading .badge")).toHaveText("Stuck");
   await ui.sees(/ExportBean#\d+' on node '.+' has had message \d+ for \d+ s/);
-  await expect(ui.card("Slow deliveries")).toContainText(/default-threads - \d+/);
+  await expect(ui.card("Slow deliveries")).toContainText(/reprise-delivery-\d+/);
   await ui.inspect("stuck", { phone: true });
   await ui.button("Stack", ui.card("Slow deliveries")).click();
   await expect(ui.dialog).toContainText(/Semaphore\.acquire.*ExportBean\.onMessage/s);

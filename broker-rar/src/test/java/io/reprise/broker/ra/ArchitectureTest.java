@@ -116,6 +116,8 @@ class ArchitectureTest {
             .that()
             .doNotHaveSimpleName("WireThreads")
             .and()
+            .doNotHaveSimpleName("CachedThreads")
+            .and()
             .doNotHaveSimpleName("InlineExecutor")
             .should()
             .callConstructorWhere(constructorOf(Thread.class))

@@ -191,7 +191,13 @@ public enum AlarmCode {
     REPLAY_LOG_TOO_SMALL(
             "replay log",
             "The replay log's quota has trimmed messages that were younger than its `maxMsgAge`.",
-            "Raise `maxSpoolUsage`, narrow the topic filter or lower `maxMsgAge`. `reprise retention` shows how far back the log will reach at the present rate.");
+            "Raise `maxSpoolUsage`, narrow the topic filter or lower `maxMsgAge`. `reprise retention` shows how far back the log will reach at the present rate."),
+    /** Reported in the default VPN, because the threads belong to the server. */
+    @SinceLevel(3)
+    DELIVERY_THREADS_EXHAUSTED(
+            "server",
+            "The beans use all delivery threads. Each bean still gets one, and its other sessions wait.",
+            "See where the beans in the detail wait, with `reprise bean running --stacks`. Fix that, lower their `maxSession`, or raise the system property `reprise.maxDeliveryThreads` and restart the server.");
 
     private final String scope;
     private final String text;

@@ -63,7 +63,7 @@ public final class ThreadFailures {
     }
 
     /** Returns whether the line could be written. */
-    static boolean log(String work, String outcome, @Nullable Throwable cause) {
+    public static boolean log(String work, String outcome, @Nullable Throwable cause) {
         return log(System.Logger.Level.ERROR, work, outcome, cause);
     }
 

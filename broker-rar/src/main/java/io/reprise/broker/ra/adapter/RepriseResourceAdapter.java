@@ -3,14 +3,20 @@ package io.reprise.broker.ra.adapter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.spi.EngineLocator;
+import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.artemis.ArtemisAdapter;
 import io.reprise.broker.ra.artemis.ArtemisServer;
 import io.reprise.broker.ra.artemis.DeclarationWatch;
+import io.reprise.broker.ra.artemis.ServerController;
 import io.reprise.broker.ra.core.drain.DrainWatch;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterEnvironmentProvider;
+import io.reprise.broker.ra.environment.CachedThreads;
+import io.reprise.broker.ra.environment.DeliveryThreads;
 import io.reprise.broker.ra.environment.EngineAccess;
+import io.reprise.broker.ra.environment.PendingSubscriptions;
 import io.reprise.broker.ra.environment.ServerNaming;
 import io.reprise.broker.ra.environment.ServerTransactions;
 import io.reprise.broker.ra.environment.WorkManagerExecutor;
@@ -34,6 +40,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.naming.NamingException;
@@ -53,6 +60,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
 
     private record Running(
             WorkManagerExecutor executor,
+            CachedThreads threads,
             AdapterEnvironment environment,
             InboundDelivery inbound,
             ActivationWatch watch,
@@ -63,6 +71,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         parseDrainTimeout();
         WireSettings wire = readSettings(() -> WireSettings.read(System.getProperties()));
         Optional<SharingSettings> sharing = readSettings(SharingSettings::ofSenders);
+        int ceiling = readSettings(() -> DeliveryThreads.readCeiling(System.getProperties()));
         try {
             WorkManagerExecutor executor = new WorkManagerExecutor(context);
             EngineAccess engine = new EngineAccess(executor, () -> {
@@ -73,8 +82,11 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
                 return locator;
             });
             ServerTransactions transactions = ServerTransactions.of(context.getTransactionSynchronizationRegistry());
+            CachedThreads threads = new CachedThreads(executor);
+            DeliveryThreads deliveries =
+                    new DeliveryThreads(ceiling, threads, executor, reached -> reportCeiling(engine, reached));
             AdapterEnvironment environment =
-                    new AdapterEnvironment(engine, executor, transactions, InstantSource.system());
+                    new AdapterEnvironment(engine, executor, deliveries, transactions, InstantSource.system());
             InboundDelivery inbound = new InboundDelivery(
                     environment, ServerNaming::lookup, ArtemisAdapter.isRedirected() ? ArtemisAdapter::activate : null);
             SharedDataSource forSenders = sharing.map(settings -> SharedDataSource.ofSenders(
@@ -82,6 +94,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
                     .orElse(null);
             running = new Running(
                     executor,
+                    threads,
                     environment,
                     inbound,
                     new ActivationWatch(inbound, environment, new ArtemisServer()::snapshot),
@@ -102,6 +115,15 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         LOG.log(Level.INFO, "the adapter has started");
     }
 
+    private static void reportCeiling(EngineAccess engine, Optional<String> reached) {
+        engine.whenAvailable(shared -> shared.alarms()
+                .set(
+                        AlarmCode.DELIVERY_THREADS_EXHAUSTED,
+                        Broker.DEFAULT_VPN,
+                        reached.map(detail -> Map.of("beans", detail)).orElse(Map.of()),
+                        InstantSource.system().instant()));
+    }
+
     @Override
     public void stop() {
         Running stopping;
@@ -116,6 +138,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         Optional.ofNullable(stopping.sharedDataSource()).ifPresent(SharedDataSource::stop);
         stopping.environment().engine().close(Duration.parse(drainTimeout));
         stopping.executor().stop();
+        stopping.threads().stop();
         LOG.log(Level.INFO, "the adapter has stopped");
     }
 
@@ -128,6 +151,10 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         Running current = requireRunning();
         current.inbound().activateOrReport(factory, repriseSpec);
         current.watch().restart();
+        if (ServerController.isCertainlyRunning()) {
+            // A booting server needs this thread to start the broker [WILDFLY.md 57].
+            current.environment().engine().pendingSubscriptions().ifPresent(PendingSubscriptions::awaitInDeployment);
+        }
     }
 
     @Override

@@ -8,12 +8,23 @@ import java.util.concurrent.Executor;
 public record AdapterEnvironment(
         EngineAccess engine,
         AdapterExecutor executor,
+        ApplicationThreads applicationThreads,
         ServerTransactions transactions,
         Executor shortTasks,
         InstantSource clock) {
     /** Runs short tasks one after another, so that thousands of commit callbacks a second do not each need a JCA {@code Work}. */
     public AdapterEnvironment(
+            EngineAccess engine,
+            AdapterExecutor executor,
+            ApplicationThreads applicationThreads,
+            ServerTransactions transactions,
+            InstantSource clock) {
+        this(engine, executor, applicationThreads, transactions, new SerialExecutor(executor::execute), clock);
+    }
+
+    /** Runs everything on one executor, outside a server. */
+    public AdapterEnvironment(
             EngineAccess engine, AdapterExecutor executor, ServerTransactions transactions, InstantSource clock) {
-        this(engine, executor, transactions, new SerialExecutor(executor::execute), clock);
+        this(engine, executor, ApplicationThreads.sharing(executor), transactions, clock);
     }
 }

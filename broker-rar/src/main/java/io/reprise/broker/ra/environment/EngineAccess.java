@@ -12,6 +12,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -60,12 +61,10 @@ public final class EngineAccess {
         return requireConnected().sharedState();
     }
 
-    /** Waits for the {@link PendingSubscriptions}, if the engine has been found. */
-    public void awaitSubscriptions() {
-        ConnectedEngine current = connected;
-        if (current != null) {
-            current.sharedState().pendingSubscriptions().await();
-        }
+    /** Returns nothing until the engine has been found. */
+    public Optional<PendingSubscriptions> pendingSubscriptions() {
+        return Optional.ofNullable(connected)
+                .map(current -> current.sharedState().pendingSubscriptions());
     }
 
     private ConnectedEngine requireConnected() {

@@ -19,8 +19,8 @@ import java.util.TimerTask;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs tasks on the server's {@link WorkManager}. In WildFly 39, that blocks the submitter while all its threads are
- * busy and its queue is full. One server timer thread therefore submits the tasks, and a second one handles delays.
+ * Runs binds and housekeeping on the server's {@link WorkManager}, and never application code. In WildFly 39, that blocks the submitter while
+ * all its threads are busy and its queue is full. One server timer thread therefore submits the tasks, and a second one handles delays.
  */
 public final class WorkManagerExecutor implements AdapterExecutor {
     private static final Logger LOG = SafeLogger.of(WorkManagerExecutor.class);

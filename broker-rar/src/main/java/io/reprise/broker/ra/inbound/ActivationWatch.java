@@ -2,6 +2,7 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.work.ExponentialBackoff;
+import io.reprise.broker.model.work.SerialWork;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterExecutor;
@@ -25,6 +26,10 @@ public final class ActivationWatch {
     private final AdapterEnvironment environment;
     private final FactoryAlarms factoryAlarms = new FactoryAlarms();
     private final Supplier<ArtemisSnapshot> artemis;
+
+    /** A scan can take seconds, and every deployment asks for another. */
+    private final SerialWork scans;
+
     private long checks;
     private AdapterExecutor.@Nullable ScheduledTask next;
 
@@ -32,6 +37,7 @@ public final class ActivationWatch {
         this.inbound = inbound;
         this.environment = environment;
         this.artemis = artemis;
+        this.scans = new SerialWork(environment.executor()::execute, this::runOnce);
     }
 
     /** Called after each activation. */
@@ -44,7 +50,7 @@ public final class ActivationWatch {
         if (next != null) {
             next.cancel();
         }
-        next = environment.executor().schedule(INTERVALS.delayAfter(++checks), this::runOnce);
+        next = environment.executor().schedule(INTERVALS.delayAfter(++checks), scans::runHere);
     }
 
     private void runOnce() {

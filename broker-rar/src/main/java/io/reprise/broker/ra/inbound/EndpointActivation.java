@@ -1,6 +1,5 @@
 package io.reprise.broker.ra.inbound;
 
-import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
@@ -47,6 +46,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
     private final ActivationSettings settings;
     private final EndpointBinding endpoint;
     private final AdapterEnvironment environment;
+    private final AdapterExecutor sessionThreads;
     private final ActivationStatus status;
     private final ActivationCounters counters = new ActivationCounters();
     private final BeanCalls calls;
@@ -82,6 +82,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         this.settings = settings;
         this.endpoint = endpoint;
         this.environment = environment;
+        this.sessionThreads = environment.applicationThreads().forBean(name);
         this.status = new ActivationStatus(name, environment.clock());
         this.calls = new BeanCalls(name, environment.clock());
     }
@@ -97,8 +98,8 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                 sharedState = shared;
                 ContainerLogFilter.SERVER.add(calls);
                 registeredName = shared.activations().register(name, this);
-                if (endpoint.destination().kind() == EndpointKind.TOPIC_ENDPOINT) {
-                    shared.pendingSubscriptions().add(this);
+                if (!endpoint.destination().subscriptions().isEmpty()) {
+                    shared.pendingSubscriptions().add(this, name);
                 }
             }
             shared.health().activated();
@@ -151,6 +152,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
     public void pause() {
         String reason = "by an administrator";
         if (pause(EnumSet.complementOf(EnumSet.of(ActivationState.STOPPED)), reason, Duration.ZERO)) {
+            requireSharedState().pendingSubscriptions().remove(this);
             health().reportPaused(name, reason);
             reportPaused(reason);
             clearAlarms();
@@ -389,7 +391,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                     previous,
                     environment.engine().vpn(vpn()).vpn(),
                     receiver -> presenters.create(receiver, vpn(), calls, pause),
-                    environment.executor());
+                    sessionThreads);
         } catch (RuntimeException e) {
             synchronized (this) {
                 delivery = null;

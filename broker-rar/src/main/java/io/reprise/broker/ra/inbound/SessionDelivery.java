@@ -17,7 +17,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.function.Function;
 
-/** One session of an activation. It requests one message at a time, and holds a server thread only while there are messages. */
+/** One session of an activation. It requests one message at a time, and holds a thread only while there are messages. */
 final class SessionDelivery implements ConsumerHandler {
     private static final Logger LOG = SafeLogger.of(SessionDelivery.class);
 
@@ -78,6 +78,7 @@ final class SessionDelivery implements ConsumerHandler {
             receiver.settle(delivery.token(), Outcome.RELEASE);
             return;
         }
+        executor.beforeApplicationCode();
         Duration pause = ERROR_DELAY;
         try {
             pause = backoff.delayAfter(presenter.present(delivery));

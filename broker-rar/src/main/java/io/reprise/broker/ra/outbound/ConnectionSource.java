@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.Login;
+import io.reprise.broker.ra.environment.PendingSubscriptions;
 import io.reprise.broker.ra.jms.JmsErrors;
 import io.reprise.broker.ra.jms.LeakDetector;
 import io.reprise.broker.ra.jms.RepriseConnectionFactory;
@@ -107,7 +108,7 @@ final class ConnectionSource {
 
     private void awaitStart(Login suppliedLogin) throws JMSException {
         awaitVpn(suppliedLogin);
-        environment().engine().awaitSubscriptions();
+        environment().engine().pendingSubscriptions().ifPresent(PendingSubscriptions::await);
     }
 
     private void awaitVpn(Login suppliedLogin) throws JMSException {

@@ -117,7 +117,7 @@ final class DataSourceCheck {
             }
             testing = true;
         }
-        environment.executor().execute(this::runTest);
+        environment.applicationThreads().forDataSource(jndiName).execute(this::runTest);
     }
 
     private void runTest() {

@@ -1,6 +1,7 @@
 package io.reprise.broker.it.beans;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.process.JavaProcess;
@@ -18,8 +19,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TroubledBeansIT {
     private static final Duration WAIT = Duration.ofMinutes(1);
     private static final String MONITOR = "SEMP/v2/monitor/msgVpns/default/";
+    private static final String CEILING = "delivery-threads-exhausted";
     private static final String DATASOURCES = "java:jboss/datasources/";
     private static final ApplicationUser ADMIN = ApplicationUser.withGeneratedPassword("admin", "reprise-admin");
 
@@ -64,6 +69,9 @@ class TroubledBeansIT {
         broker.awaitReady(WAIT);
         broker.createQueue("full", Map.of("maxMsgSpoolUsage", 1));
         broker.sendToQueue("full", "x".repeat(900_000));
+        List.of("plain", "copies").forEach(queue -> broker.createQueue(queue, Map.of()));
+        server.management()
+                .deploy(ShrinkWrap.create(WebArchive.class, "listener.war").addClass(ListenerServlet.class));
     }
 
     @AfterAll
@@ -116,6 +124,71 @@ class TroubledBeansIT {
                 .singleElement()
                 .asString()
                 .contains("ended before the commit");
+    }
+
+    @Test
+    void blockedBeansStarveNobodyEvenAtTheCeiling() {
+        BeanArchive slow = new BeanArchive("slow.war");
+        for (int i = 0; i < 12; i++) {
+            broker.createQueue("slow" + i, Map.of());
+            slow.bean(BlockingBean.class, "destination=slow" + i, "maxSession=15");
+        }
+        server.management().deploy(slow.build());
+
+        IntStream.range(0, 60).forEach(i -> broker.sendToQueue("slow" + i % 4, "block"));
+        await().atMost(WAIT)
+                .untilAsserted(() -> assertThat(threadsIn("BlockingBean")).isEqualTo(60));
+        assertThat(broker.alarms(CEILING)).isEmpty();
+
+        IntStream.range(0, 105).forEach(i -> broker.sendToQueue("slow" + (4 + i % 7), "block"));
+        await().atMost(WAIT).untilAsserted(() -> {
+            assertThat(threadsIn("BlockingBean")).isEqualTo(150);
+            assertThat(broker.alarms(CEILING))
+                    .singleElement()
+                    .asString()
+                    .contains("reprise.maxDeliveryThreads", "BlockingBean");
+        });
+        assertThatOthersAreServed();
+
+        broker.sendToQueue("slow11", "release");
+        IntStream.range(0, 12).forEach(i -> broker.awaitDrained("slow" + i, WAIT));
+        await().atMost(WAIT).until(() -> broker.alarms(CEILING).isEmpty());
+    }
+
+    private static void assertThatOthersAreServed() {
+        broker.purge("copies");
+        server.management()
+                .deploy(new BeanArchive("late.war")
+                        .bean(CopyingBean.class, "destination=news", "destinationType=jakarta.jms.Topic")
+                        .build());
+        for (int i = 0; i < 5; i++) {
+            broker.publish("news", "right after the deployment");
+            broker.sendToQueue("plain", "for the listener");
+        }
+        await().atMost(WAIT)
+                .untilAsserted(() -> assertThat(broker.depth("copies")).isEqualTo(5));
+        broker.awaitDrained("plain", WAIT);
+    }
+
+    @Test
+    void twoHundredBeansAreSubscribedWhenDeployedAndIdleWithoutThreads() {
+        broker.purge("copies");
+        BeanArchive idle = new BeanArchive("idle.war");
+        IntStream.range(0, 200)
+                .forEach(i -> idle.bean(CopyingBean.class, "destination=rare", "destinationType=jakarta.jms.Topic"));
+
+        server.management().deploy(idle.build());
+        broker.publish("rare", "right after the deployment");
+
+        await().atMost(WAIT)
+                .untilAsserted(() -> assertThat(broker.depth("copies")).isEqualTo(200));
+        await().atMost(WAIT).until(() -> threadsIn("DeliveryThreads") == 0);
+        server.management().undeploy("idle.war");
+    }
+
+    private static int threadsIn(String type) {
+        return Integer.parseInt(
+                api.atServerRoot().get("listener/threads?in=" + type).text());
     }
 
     private static void deployLedger(String queue, String dataSource, String property) {
