@@ -3,9 +3,11 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.model.management.ConsumerPause;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.WaitReason;
+import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The evidence that an endpoint's consumers are failing, at one moment.
@@ -21,6 +23,8 @@ import java.util.Set;
  * @param selectsNothing whether messages are ready, and the selector of every active consumer has passed over all of them
  * @param waitReasons see {@link DispatchMonitor#waitReasons}
  * @param pause the longest pause of a bean
+ * @param lastFailedMsgId the message that failed last since an acknowledgement; 0 if there is none
+ * @param namedFilters the subscriptions that the consumers asked for
  */
 public record ConsumerTrouble(
         Optional<Suspect> suspect,
@@ -33,7 +37,9 @@ public record ConsumerTrouble(
         Optional<IdleDelivery> longestIdle,
         boolean selectsNothing,
         Set<WaitReason> waitReasons,
-        Optional<ConsumerPause> pause) {
+        Optional<ConsumerPause> pause,
+        long lastFailedMsgId,
+        Set<TopicFilter> namedFilters) {
     /** Fewer failures in a row are ordinary retries. */
     public static final int MIN_FAILURES = 3;
 
@@ -73,7 +79,9 @@ public record ConsumerTrouble(
                 monitor.messages().claims().longestIdle().map(IdleDelivery::of),
                 selectsNothing(monitor),
                 monitor.waitReasons(),
-                monitor.pausedBeans().longest());
+                monitor.pausedBeans().longest(),
+                streak.lastMsgId(),
+                flows.stream().flatMap(flow -> flow.topics().stream()).collect(Collectors.toSet()));
     }
 
     private static boolean selectsNothing(DispatchMonitor monitor) {

@@ -19,6 +19,7 @@ import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.PausePolicy;
 import io.reprise.broker.model.spi.consumer.ProbingFlow;
 import io.reprise.broker.model.spi.consumer.WebhookFlow;
+import io.reprise.broker.model.topic.TopicFilter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -245,6 +246,11 @@ public abstract class EngineFlow implements ConsumerFlow, ProbingFlow, WebhookFl
 
     String selector() {
         return request.selector();
+    }
+
+    /** The filters that the consumer subscribes to through this flow. */
+    List<TopicFilter> topics() {
+        return request.topics();
     }
 
     /** Records that the consumer is attached to another node of the cluster. */

@@ -42,6 +42,12 @@ public final class RecentFailures {
         return failure == null ? 0 : failure.httpStatus();
     }
 
+    /** Returns the {@link DeliveryFailure#kind} of the message's last failure; empty if there is none. */
+    public synchronized String kind(long msgId) {
+        DeliveryFailure failure = byMsgId.get(msgId);
+        return failure == null ? "" : failure.kind();
+    }
+
     synchronized void erase(LongPredicate erased) {
         List.copyOf(byMsgId.keySet()).stream().filter(erased::test).forEach(this::forget);
     }

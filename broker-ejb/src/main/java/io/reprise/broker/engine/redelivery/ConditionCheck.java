@@ -50,6 +50,7 @@ public final class ConditionCheck {
     private final EffectiveSettings.Limit limit;
     private final long waiting;
     private final IngressCheck ingress;
+    private final Optional<String> leftovers;
 
     private ConditionCheck(VpnCore core, EndpointDispatch endpoint) {
         this.core = core;
@@ -61,6 +62,7 @@ public final class ConditionCheck {
         this.limit = EffectiveSettings.deliveryLimit(endpoint);
         this.waiting = metrics.waiting(stored.messages());
         this.ingress = new IngressCheck(core, endpoint, stored, metrics.counters());
+        this.leftovers = LeftoverSubscriptions.describe(core.store().vpn(), endpoint.config(), trouble.namedFilters());
     }
 
     public static EndpointHealth of(VpnEpoch epoch, EndpointDispatch endpoint) {
@@ -74,6 +76,7 @@ public final class ConditionCheck {
                 .or(check::nearlyFull)
                 .or(check::deadLetters)
                 .or(check::notConsumed)
+                .or(check::leftoverSubscription)
                 .map(check::withPause)
                 .orElseGet(() -> check.health(EndpointCondition.OK, "", 0));
     }
@@ -114,7 +117,7 @@ public final class ConditionCheck {
                         EndpointCondition.CONSUMER_PAUSED,
                         sentences(
                                 "Bean '" + pause.consumer() + "' has been paused since " + time(pause.sinceMillis())
-                                        + ": " + pause.describe() + ".",
+                                        + ": " + pause.describe() + "." + lastFailure(pause.msgId(), pause.cause()),
                                 idleFor(SLOW_DELIVERY).map(this::describeOpen).orElse("")),
                         pause.msgId()));
     }
@@ -144,6 +147,12 @@ public final class ConditionCheck {
                         "The webhook's last " + trouble.failuresInARow() + " requests have failed." + lastAnswer()));
     }
 
+    /** @param msgId 0 for whichever message failed last */
+    private String lastFailure(long msgId, String saidSoFar) {
+        String kind = endpoint.failures().kind(msgId == 0 ? trouble.lastFailedMsgId() : msgId);
+        return kind.isEmpty() || saidSoFar.contains(kind) ? "" : " Last failure: " + kind + ".";
+    }
+
     private String lastAnswer() {
         return trouble.lastHttpStatus() == 0
                 ? ""
@@ -155,7 +164,10 @@ public final class ConditionCheck {
         String present = idleFor(SLOW_DELIVERY)
                 .map(open -> describeOpen(open) + " Earlier: ")
                 .orElse("");
-        return health(failing.condition(), present + failing.reason() + lastAnswer(), failing.msgId());
+        return health(
+                failing.condition(),
+                present + failing.reason() + lastAnswer() + lastFailure(failing.msgId(), failing.reason()),
+                failing.msgId());
     }
 
     /** Remote clients may acknowledge in batches, so they are stuck only if other messages wait. */
@@ -329,6 +341,10 @@ public final class ConditionCheck {
                         .map(open -> health(EndpointCondition.FALLING_BEHIND, describeOpen(open), 0)));
     }
 
+    private Optional<EndpointHealth> leftoverSubscription() {
+        return leftovers.map(reason -> health(EndpointCondition.LEFTOVER_SUBSCRIPTION, reason, 0));
+    }
+
     static String time(long millis) {
         return Instant.ofEpochSecond(millis / 1_000).toString();
     }
@@ -350,6 +366,7 @@ public final class ConditionCheck {
                 limit.source(),
                 (long) quotaUsedPercent(),
                 trouble.waitReasons(),
-                trouble.pause());
+                trouble.pause(),
+                leftovers);
     }
 }

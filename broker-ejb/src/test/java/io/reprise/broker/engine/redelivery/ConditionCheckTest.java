@@ -77,6 +77,19 @@ class ConditionCheckTest {
     }
 
     @Test
+    void theReasonNamesTheKindOfFailureWithoutItsText() {
+        publish(2);
+        DeliverySession session = broker.consume("q");
+        fail(session, 2);
+        Delivery third = TestVpn.next(session);
+
+        third.recordFailure(new DeliveryFailure("java.sql.SQLException", "Duplicate entry 'alice'"));
+        session.release(third);
+
+        assertThat(describe("q")).endsWith("1 waiting behind it. Last failure: java.sql.SQLException.");
+    }
+
+    @Test
     void aPoisonMessageBlocksUntilItIsRemovedAlsoAfterARestart() {
         publish(138);
         assertThat(describe("q")).isEqualTo("no-consumer 138 messages wait, and no consumer is bound.");

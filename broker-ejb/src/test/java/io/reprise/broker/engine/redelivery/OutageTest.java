@@ -241,7 +241,7 @@ class OutageTest {
         ScriptedBean bean = pausedBean("plain");
         assertThat(health().reason())
                 .isEqualTo("Bean 'Mailer#1' has been paused since 2024-05-01T12:00:00Z: the mail server is down;"
-                        + " the next probe is due at 2024-05-01T12:01:00Z.");
+                        + " the next probe is due at 2024-05-01T12:01:00Z. Last failure: shop.MailException.");
         assertThat(health().waitReasons()).containsExactly(WaitReason.CONSUMER_PAUSED);
         await().until(() -> !broker.administration()
                 .sessionRecords()

@@ -81,6 +81,13 @@ public record DeliveryFailure(
         return text.replaceAll("\\s+", " ").strip();
     }
 
+    /** Returns the root cause's class, or why a transaction was rolled back. It quotes no payload, and is empty for a webhook. */
+    public String kind() {
+        return exceptionClass.equals("jakarta.transaction.RollbackException") && !message.isEmpty()
+                ? message
+                : rootCause().exceptionClass();
+    }
+
     /** Returns the chain in the form of {@link Throwable#printStackTrace}; empty for a webhook. */
     public String stackTrace() {
         return exceptionClass.isEmpty()

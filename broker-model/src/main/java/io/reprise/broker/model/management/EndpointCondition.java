@@ -38,6 +38,9 @@ public enum EndpointCondition {
     NO_SELECTOR_MATCH(Severity.WARNING),
     /** For a minute, the backlog has grown or nothing has been acknowledged. */
     FALLING_BEHIND(Severity.WARNING),
+    /** The queue's beans name their subscriptions, and the queue has another. */
+    @SinceLevel(value = 3, fallback = "OK")
+    LEFTOVER_SUBSCRIPTION(Severity.INFO),
     OK(Severity.OK);
 
     private final Severity severity;

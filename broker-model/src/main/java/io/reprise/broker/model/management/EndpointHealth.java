@@ -7,13 +7,14 @@ import java.util.Set;
 /**
  * An endpoint's condition, as the VPN's owner computes it.
  *
- * @param reason a short explanation, which never quotes a payload or an exception; empty if the condition is {@code OK}
+ * @param reason a short explanation, which never quotes a payload or an exception's message; empty if the condition is {@code OK}
  * @param msgId the message that causes the condition; 0 if there is none
  * @param deliveryLimit the most deliveries that an active consumer allows, or else the endpoint's limit; 0 means no limit
  * @param deliveryLimitSource {@code endpoint}, or the consumer that sets that limit
  * @param quotaUsedPercent the share of the quota that messages use or prepared transactions have reserved, rounded down
  * @param waitReasons why the endpoint, or one of its consumers, gets no deliveries now
- * @param pause the longest pause of a bean after failures. During an upgrade from 1.0, only the VPN's owner knows this and the wait reasons
+ * @param pause the longest pause of a bean after failures. During an upgrade from 1.0, only the VPN's owner knows the last three components
+ * @param leftoverSubscriptions the reason of {@code LEFTOVER_SUBSCRIPTION} if that holds, even while another condition comes first
  */
 public record EndpointHealth(
         EndpointCondition condition,
@@ -23,7 +24,8 @@ public record EndpointHealth(
         String deliveryLimitSource,
         long quotaUsedPercent,
         @SinceLevel(value = 3, optional = true) Set<WaitReason> waitReasons,
-        @SinceLevel(value = 3, optional = true) Optional<ConsumerPause> pause) {
+        @SinceLevel(value = 3, optional = true) Optional<ConsumerPause> pause,
+        @SinceLevel(value = 3, optional = true) Optional<String> leftoverSubscriptions) {
 
     /** Creates the condition of an endpoint on which no consumer has to wait. */
     public EndpointHealth(
@@ -41,6 +43,7 @@ public record EndpointHealth(
                 deliveryLimitSource,
                 quotaUsedPercent,
                 Set.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 }

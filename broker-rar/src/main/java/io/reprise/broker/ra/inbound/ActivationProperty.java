@@ -91,7 +91,7 @@ public enum ActivationProperty {
             "subscriptions",
             "topic filters, separated by commas",
             "",
-            "Topic subscriptions to add to the queue if they are missing."),
+            "Topic subscriptions to add to the queue if they are missing. Others stay, and are reported as `leftover-subscription`."),
     AUTO_CREATE(
             "autoCreate",
             "`true`, `false`",

@@ -41,9 +41,7 @@ final class BeanCalls {
         String type = failure == null
                 ? "it was not acknowledged"
                 : failure.rootCause().exceptionClass();
-        String cause = failure != null && failure.exceptionClass().equals(RollbackCause.EXCEPTION_CLASS)
-                ? failure.message()
-                : type;
+        String cause = failure == null ? type : failure.kind();
         failures.failed(kind(delivery, type), delivery.msgId(), delivery.deliveryCount(), cause);
     }
 

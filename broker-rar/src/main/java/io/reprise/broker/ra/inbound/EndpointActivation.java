@@ -277,7 +277,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
     @Override
     public ActivationView view(String displayName) {
         ResolvedDestination destination = endpoint.destination();
-        refreshStandby();
+        refreshStatus();
         synchronized (this) {
             refreshPause();
             int openSessions = delivery == null ? 0 : delivery.running();
@@ -411,20 +411,24 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                 name,
                 endpoint.destination(),
                 settings.delivery().maxSession());
-        refreshStandby();
+        refreshStatus();
     }
 
     /** Asks the broker without taking the monitor, because the VPN's owner may be another node. */
-    private void refreshStandby() {
+    private void refreshStatus() {
         FlowDelivery current;
         synchronized (this) {
             current = delivery;
         }
         if (current != null) {
             String cause = current.isStandby() ? endpoint.standbyCause() : "";
+            String leftovers = cause.isEmpty() ? endpoint.leftoverSubscriptions() : "";
             synchronized (this) {
                 if (delivery == current) {
                     status.setStandby(cause);
+                    if (status.is(ActivationState.RUNNING)) {
+                        status.updateReason(leftovers);
+                    }
                 }
             }
         }
@@ -432,7 +436,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
 
     @Override
     public void check(ArtemisSnapshot artemis) {
-        refreshStandby();
+        refreshStatus();
         flowPause.ifPresent(pause -> pause.enableProbes(this::refreshPause));
         if (endpoint.isGuessWrong()) {
             rebind("Its JNDI name is now bound to another destination");

@@ -33,6 +33,7 @@ final class EndpointBinding {
     private volatile @Nullable TemporaryEndpoint temporaryEndpoint;
     private volatile @Nullable ResolvedDestination lastBound;
     private volatile @Nullable StandbyCause standbyCause;
+    private volatile @Nullable LeftoverReport leftovers;
 
     /** Administrators see {@code clientName} on the endpoint. A subscriber without a queue resumes at {@code livePosition}. */
     EndpointBinding(
@@ -83,6 +84,10 @@ final class EndpointBinding {
                         settings.endpoint().deadMessageQueue().map(name -> deadMessageQueue(queues, name)));
                 standbyCause =
                         new StandbyCause(broker.routing().endpoints(caller), destination.kind(), setup.endpointName());
+                leftovers = destination.kind() == EndpointKind.QUEUE
+                                && !destination.subscriptions().isEmpty()
+                        ? new LeftoverReport(clientName, broker.routing().endpoints(caller), setup.endpointName())
+                        : null;
                 yield bound;
             }
             case TEMPORARY, SHARED_TEMPORARY -> bindTemporary(broker, caller);
@@ -156,6 +161,12 @@ final class EndpointBinding {
     String standbyCause() {
         StandbyCause current = standbyCause;
         return current == null ? StandbyCause.UNKNOWN : current.describe();
+    }
+
+    /** Describes the queue's subscriptions that no bean names; empty if there are none. Any thread. */
+    String leftoverSubscriptions() {
+        LeftoverReport current = leftovers;
+        return current == null ? "" : current.refresh();
     }
 
     /** Returns the property by which the bean asks for another broker, if any. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.process.JavaProcess;
 import io.reprise.broker.it.server.ApplicationDatasource;
 import io.reprise.broker.it.server.ApplicationDatasource.Kind;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -61,6 +63,7 @@ class TroubledBeansIT {
                         Stream.concat(Stream.of(JavaProcess.serverOptions()), Stream.of("-XX:ActiveProcessorCount=16"))
                                 .toArray(String[]::new))
                 .withDatabase(schema.jdbcUrl() + "?" + ServerSettings.JDBC_OPTIONS, schema.user(), schema.password())
+                .withProperty("jboss.https.port", "0")
                 .withUser(ADMIN));
         server.start();
         server.management().deploy(BrokerEar.file());
@@ -184,6 +187,50 @@ class TroubledBeansIT {
                 .untilAsserted(() -> assertThat(broker.depth("copies")).isEqualTo(200));
         await().atMost(WAIT).until(() -> threadsIn("DeliveryThreads") == 0);
         server.management().undeploy("idle.war");
+    }
+
+    @Test
+    void theReportedCommandRemovesLeftoverSubscriptions(@TempDir Path folder) throws InterruptedException {
+        broker.createVpn("retail");
+        RepriseClient retail = broker.ofVpn("retail");
+        String monitor = "SEMP/v2/monitor/msgVpns/retail/";
+        deploySales("sales/>,-o'brien/$HOME");
+        server.management().undeploy("sales.war");
+        deploySales("sales/eu/>");
+
+        String reason = api.get(monitor + "queues/sales").data().getString("conditionReason");
+        assertThat(reason).contains("'sales/>'");
+        assertThat(api.get(monitor + "activations").column("reason")).containsExactly(reason);
+
+        new PageShell(folder)
+                .withPrograms(BrokerEar.file().resolveSibling("server"))
+                .with(Map.of(
+                        "REPRISE_URL",
+                        server.httpUri().toString(),
+                        "REPRISE_USER",
+                        ADMIN.name(),
+                        "REPRISE_PASSWORD",
+                        ADMIN.password()))
+                .run(reason.split("run: ", 2)[1]);
+
+        assertThat(api.get(monitor + "queues/sales").data().getString("condition"))
+                .isEqualTo("ok");
+        assertThat(api.get(monitor + "activations").column("reason")).containsExactly("");
+        server.management().undeploy("sales.war");
+        List.of("sales/us/2", "sales/eu/1").forEach(topic -> retail.publish(topic, "sold"));
+        assertThat(retail.depth("sales")).isOne();
+    }
+
+    private static void deploySales(String subscriptions) {
+        server.management()
+                .deploy(new BeanArchive("sales.war")
+                        .bean(
+                                CopyingBean.class,
+                                "vpn=retail",
+                                "destination=sales",
+                                "autoCreate=true",
+                                "subscriptions=" + subscriptions)
+                        .build());
     }
 
     private static int threadsIn(String type) {

@@ -1,5 +1,7 @@
 package io.reprise.broker.cli.terminal;
 
+import static io.reprise.broker.model.logging.ShellWords.quoted;
+
 import org.jspecify.annotations.Nullable;
 
 /** A command line that a message tells the user to run, quoted for a POSIX shell. */
@@ -18,9 +20,5 @@ public record SuggestedCommand(String line) {
     /** Returns the whole line, which ends with this operand. */
     public String on(String operand) {
         return line + (operand.startsWith("-") ? " -- " : " ") + quoted(operand);
-    }
-
-    private static String quoted(String text) {
-        return text.matches("[\\w./:-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

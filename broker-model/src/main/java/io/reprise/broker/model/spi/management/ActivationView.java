@@ -13,7 +13,7 @@ import java.time.Instant;
  * @param maxSessions the number of sessions while running
  * @param openSessions the sessions that have not ended; while paused, those with a delivery still in progress
  * @param state the current state
- * @param reason explains the state; empty while running
+ * @param reason explains the state; while running, it is empty or reports a leftover subscription
  * @param since when the state was entered
  * @param deliveredMsgs successful deliveries
  * @param failedMsgs failed deliveries, including probes and excluding batches
