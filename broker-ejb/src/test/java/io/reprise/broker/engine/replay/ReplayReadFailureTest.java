@@ -1,13 +1,12 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.ErrorAssertions.assertFails;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.Acl;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
@@ -18,7 +17,6 @@ import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
 import java.util.List;
 import java.util.Map;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,11 +63,5 @@ class ReplayReadFailureTest {
         assertFails(ErrorCode.OUTCOME_UNKNOWN, () -> replay.start(ADMIN, QUEUE, "q", WHOLE_LOG));
 
         assertThat(replay.status(ADMIN, QUEUE, "q").startCount()).isOne();
-    }
-
-    private static void assertFails(ErrorCode code, ThrowingCallable request) {
-        assertThatThrownBy(request)
-                .isInstanceOfSatisfying(
-                        BrokerException.class, e -> assertThat(e.code()).isEqualTo(code));
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.fixture.Faults;
 import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.redelivery.RedeliveryService;
@@ -41,8 +42,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -184,29 +185,21 @@ class SingletonsTest {
     }
 
     @Test
-    void concurrentFilterChangesShareACommit() throws InterruptedException {
+    void concurrentFilterChangesShareACommit() {
         List<String> queues =
                 IntStream.range(0, 8).mapToObj(number -> "q" + number).toList();
         queues.forEach(this::createQueue);
         routing.setSubscriptions(ALICE, "q0", Set.of());
         long before = broker.lastCommitNo();
         ScriptedStore.Gate gate = broker.holdCommitter();
-        List<Thread> callers = new ArrayList<>();
+        List<Future<?>> calls = new ArrayList<>();
         for (String queue : queues) {
-            Thread caller = new Thread(() -> routing.setSubscriptions(ALICE, queue, Set.of(A)));
-            callers.add(caller);
-            caller.start();
-            await().pollInterval(Duration.ofMillis(1))
-                    .until(() -> caller.getState() != Thread.State.RUNNABLE
-                            && Stream.of(caller.getStackTrace())
-                                    .anyMatch(
-                                            frame -> frame.getClassName().equals(SubscriptionChanges.class.getName())));
+            calls.add(Faults.startUntilBlockedIn(
+                    SubscriptionChanges.class, () -> routing.setSubscriptions(ALICE, queue, Set.of(A))));
         }
 
         gate.open();
-        for (Thread caller : callers) {
-            caller.join();
-        }
+        calls.forEach(call -> assertThat(call).succeedsWithin(TestVpn.SOON));
 
         assertThat(queues).allSatisfy(queue -> assertThat(filters(queue)).containsExactly(A));
         assertThat(broker.lastCommitNo() - before).isLessThan(queues.size());
