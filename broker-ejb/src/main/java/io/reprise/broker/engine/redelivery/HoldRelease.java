@@ -18,6 +18,7 @@ import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * endpoint's quota does not apply.
  */
 public final class HoldRelease extends Operation {
+    private static final System.Logger LOG = SafeLogger.of(HoldRelease.class);
     private static final int BATCH_SIZE = 1_000;
 
     private final VpnCore core;
@@ -91,16 +93,23 @@ public final class HoldRelease extends Operation {
 
     private Optional<Held> held(
             long msgId, LongFunction<@Nullable MessageSlot> slots, LongFunction<@Nullable StoredContent> contents) {
-        if (!needsContent(endpoint)) {
-            return Optional.ofNullable(slots.apply(msgId)).map(slot -> new Held(slot, null));
+        if (needsContent(endpoint)) {
+            try {
+                return Optional.ofNullable(contents.apply(msgId)).map(this::withKeys);
+            } catch (BrokerException | MalformedWireException damaged) {
+                // A damaged body must not keep the later messages back [LOG.md L11].
+                LOG.log(System.Logger.Level.WARNING, "Held message " + msgId + " is damaged", damaged);
+            }
         }
-        return Optional.ofNullable(contents.apply(msgId)).map(stored -> {
-            Message message = MessageCodec.decode(stored.content());
-            MessageKeys keys = stored.slot()
-                    .keys()
-                    .withLastValue(message, endpoint.id(), endpoint.settings().lastValueKey());
-            return new Held(stored.slot().withKeys(keys), PartitionKey.hash(message));
-        });
+        return Optional.ofNullable(slots.apply(msgId)).map(slot -> new Held(slot, null));
+    }
+
+    private Held withKeys(StoredContent stored) {
+        Message message = MessageCodec.decode(stored.content());
+        MessageKeys keys = stored.slot()
+                .keys()
+                .withLastValue(message, endpoint.id(), endpoint.settings().lastValueKey());
+        return new Held(stored.slot().withKeys(keys), PartitionKey.hash(message));
     }
 
     @Override
@@ -118,14 +127,7 @@ public final class HoldRelease extends Operation {
             settle(new CommitOutcome.Rejected(ErrorCode.NOT_FOUND, endpoint.label() + " has been deleted"));
             return true;
         }
-        List<Held> batch;
-        try {
-            batch = batch(oldest(draft.state()));
-        } catch (BrokerException | MalformedWireException e) {
-            settle(new CommitOutcome.Rejected(
-                    ErrorCode.NOT_STORED, "Cannot read the held messages: " + e.getMessage()));
-            return true;
-        }
+        List<Held> batch = batch(oldest(draft.state()));
         core.directory().holdingQueues().beginRelease(holding.config(), endpoint);
         batch.forEach(held -> move(held, draft));
         draft.seal(); // The next publish must see the committed result.
