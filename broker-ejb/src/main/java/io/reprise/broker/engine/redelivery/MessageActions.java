@@ -65,8 +65,20 @@ final class MessageActions {
 
     RetryResult retry(@Nullable Selector selector) {
         RetryCounts counts = new RetryCounts();
-        forEachBatch(selector, batch -> retry(batch, counts));
+        forEachBatch(
+                selector,
+                msgId -> selector != null || !countIfHeadIsDamaged(msgId, counts),
+                batch -> retry(batch, counts));
         return counts.result();
+    }
+
+    /** A message without metadata cannot be a {@link Candidate}, but it stays, so the result must count it. */
+    private boolean countIfHeadIsDamaged(long msgId, RetryCounts counts) {
+        boolean isDamaged = core.reader().slot(msgId) == null && isPresent(msgId);
+        if (isDamaged) {
+            counts.addBlocked(new RetryBlocker(RetryObstacle.DAMAGED, "its metadata cannot be read"));
+        }
+        return isDamaged;
     }
 
     RetryResult retryGroup(String groupId) {
@@ -385,12 +397,15 @@ final class MessageActions {
     }
 
     void requirePresent(long msgId) {
-        boolean present = core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
-                .map((EndpointState endpointState) -> endpointState.contains(msgId))
-                .orElse(false));
-        if (!present) {
+        if (!isPresent(msgId)) {
             throw missing(msgId);
         }
+    }
+
+    private boolean isPresent(long msgId) {
+        return core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
+                .map((EndpointState endpointState) -> endpointState.contains(msgId))
+                .orElse(false));
     }
 
     private BrokerException missing(long msgId) {
