@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** An administrator's access to restore points and pauses. Each call uses the VPN's current ownership epoch. Thread-safe. */
 record EngineRestorePoints(CallScope scope) implements RestorePoints {
@@ -48,8 +49,7 @@ record EngineRestorePoints(CallScope scope) implements RestorePoints {
 
     private void createDuringPause(RestorePointRequest request) {
         EndpointNames paused = deliveryPauses().endpoints(request.pauseId());
-        if (!request.endpoints().equals(EndpointNames.ALL)
-                && !request.endpoints().equals(paused)) {
+        if (!request.endpoints().equals(EndpointNames.ALL) && !hasSameNames(request.endpoints(), paused)) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER,
                     "endpoints of a restore point during a pause",
@@ -59,6 +59,11 @@ record EngineRestorePoints(CallScope scope) implements RestorePoints {
         PointPosition position =
                 EngineReplayLog.translatingReadFailures(() -> deliveryPauses().position(request.pauseId()));
         catalog().create(request.of(paused), state -> position);
+    }
+
+    private static boolean hasSameNames(EndpointNames one, EndpointNames other) {
+        return Set.copyOf(one.queues()).equals(Set.copyOf(other.queues()))
+                && Set.copyOf(one.topicEndpoints()).equals(Set.copyOf(other.topicEndpoints()));
     }
 
     @Override
