@@ -60,19 +60,28 @@ public final class BacklogLosses {
 
     private void findReasons(EndpointSettings old, EndpointSettings next) {
         // Messages that a dead message queue has refused leave as soon as they have another way out.
-        boolean releasesHeld = dispatch.metrics().held() > 0
-                && !(old.deadMsgQueue().equals(next.deadMsgQueue())
-                        && old.expiryMsgQueue().equals(next.expiryMsgQueue())
-                        && old.respectDmqEligibleEnabled() == next.respectDmqEligibleEnabled());
+        boolean changesWayOut = !(old.deadMsgQueue().equals(next.deadMsgQueue())
+                && old.expiryMsgQueue().equals(next.expiryMsgQueue())
+                && old.respectDmqEligibleEnabled() == next.respectDmqEligibleEnabled());
+        boolean releasesHeld = changesWayOut && dispatch.metrics().held() > 0;
         if (excessBytes > 0) {
             counts.put(DeathReason.OVERFLOW, 0L);
         }
         if (next.respectTtlEnabled() && (releasesHeld || !old.respectTtlEnabled())) {
             counts.put(DeathReason.TTL, 0L);
         }
-        if (releasesHeld || deliveryLimit(next) < deliveryLimit(old)) {
+        if (releasesHeld || deliveryLimit(next) < deliveryLimit(old) || (changesWayOut && hasExhausted())) {
             counts.put(DeathReason.REDELIVERY, 0L);
         }
+    }
+
+    /** A refused message at the limit is held only once a consumer finds it again. Only the oldest page is checked. */
+    private boolean hasExhausted() {
+        return pageAfter(0).stream().anyMatch(msgId -> dispatch.attempts(msgId) >= deliveryLimit(after.settings()));
+    }
+
+    private List<Long> pageAfter(long msgId) {
+        return core.callOnCommitter(state -> MessagePages.after(state, after.id(), msgId, PAGE_SIZE));
     }
 
     private static int deliveryLimit(EndpointSettings settings) {
@@ -83,8 +92,7 @@ public final class BacklogLosses {
     private long examineOldest() {
         long lastMsgId = 0;
         for (int examined = 0; examined < MAX_EXAMINED; examined += PAGE_SIZE) {
-            long from = lastMsgId;
-            List<Long> page = core.callOnCommitter(state -> MessagePages.after(state, after.id(), from, PAGE_SIZE));
+            List<Long> page = pageAfter(lastMsgId);
             page.forEach(this::examine);
             if (page.size() < PAGE_SIZE) {
                 return 0;
