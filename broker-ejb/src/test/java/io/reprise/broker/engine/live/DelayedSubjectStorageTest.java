@@ -3,8 +3,10 @@ package io.reprise.broker.engine.live;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.engine.fixture.Faults;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveRequest;
@@ -108,5 +110,30 @@ class DelayedSubjectStorageTest {
         assertThat(broker.vpn.live().snapshot(SUBJECT)).isEmpty();
         broker.clock.advance(Duration.ofHours(1));
         assertThat(broker.vpn.live().snapshot(SUBJECT)).isPresent();
+    }
+
+    @Test
+    void messageThatCannotBeReadWhenItIsDueIsPublishedLater() {
+        publishDelayed();
+
+        Faults.withoutReads(broker, () -> {
+            broker.clock.advance(Duration.ofHours(1));
+            broker.awaitIdle();
+        });
+        assertThat(broker.vpn.live().snapshot(SUBJECT)).isEmpty();
+        broker.backgroundTasks.runAll();
+
+        await().until(() -> broker.vpn.live().snapshot(SUBJECT).isPresent());
+    }
+
+    @Test
+    void damagedMessageDoesNotHoldUpTheNextOne() {
+        publishDelayed();
+        Faults.damageBody(broker, broker.core().callOnCommitter(VpnState::lastMsgId));
+        publishDelayed();
+
+        broker.clock.advance(Duration.ofHours(1));
+
+        await().until(() -> broker.vpn.live().snapshot(SUBJECT).isPresent());
     }
 }

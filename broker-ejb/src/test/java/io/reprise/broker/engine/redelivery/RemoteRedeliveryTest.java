@@ -9,7 +9,10 @@ import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.consumer.RemoteConnection;
 import io.reprise.broker.model.consumer.RemoteReceiver;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.EndpointCondition;
+import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.vpn.Broker;
@@ -328,5 +331,20 @@ class RemoteRedeliveryTest extends ReceiverFixture {
         assertThat(link.received()).hasSize(3);
         advance(1);
         assertThat(link.received()).hasSize(4).containsOnly("a:1");
+    }
+
+    @Test
+    void theConditionNamesAMessageWithWhichTenConnectionsWereLost() {
+        set("countLostDeliveries", false);
+        publish("q", "a");
+        crash(10);
+        long msgId = connect().handler.deliveries.get(0).msgId();
+
+        assertThat(broker.administration().endpointHealth(EndpointKind.QUEUE, "q"))
+                .returns(EndpointCondition.CONSUMER_FAILING, EndpointHealth::condition)
+                .returns(msgId, EndpointHealth::msgId)
+                .returns(
+                        "Consumers keep losing their connection while they have message " + msgId + ".",
+                        EndpointHealth::reason);
     }
 }

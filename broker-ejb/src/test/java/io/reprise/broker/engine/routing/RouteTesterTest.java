@@ -103,4 +103,14 @@ class RouteTesterTest {
         divert("always", "fast", "", true);
         assertThat(routes("in")).containsExactly("vip receives [fast]fast", "source excluded [in]");
     }
+
+    @Test
+    void aQueueThatMakesRoomIsNeverFull() {
+        broker.createQueue("latest", TestVpn.queue().with(Map.of("maxMsgSpoolUsage", 0)), "t");
+        broker.createQueue(
+                "ring", TestVpn.queue().with(Map.of("maxMsgSpoolBytes", 2_000, "overflowPolicy", "discardOld")), "t");
+        broker.publish("t", "m".repeat(1_500)).orThrow();
+
+        assertThat(routes("t")).containsExactly("latest receives [t]", "ring receives [t]");
+    }
 }
