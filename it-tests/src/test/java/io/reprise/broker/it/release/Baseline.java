@@ -17,6 +17,8 @@ import java.util.zip.GZIPOutputStream;
  */
 enum Baseline {
     DATABASE("database.sql.gz"),
+    /** Written with {@code reprise.upgrade.hold}, at the oldest format level. From release 1.0.0 on. */
+    HELD_DATABASE("held-database.sql.gz"),
     HTTP_API("http-api.txt.gz"),
     JAVA_API("java-api.txt.gz"),
     SETTINGS("settings.txt.gz"),
@@ -31,7 +33,10 @@ enum Baseline {
     /** The commit that released schema V18. */
     static final String V18 = "fee60562";
 
-    static final List<String> RELEASES = List.of(V9, V12, V18);
+    /** Release 1.0.0, with schema V22. */
+    static final String V22 = "cf9b8501";
+
+    static final List<String> RELEASES = List.of(V9, V12, V18, V22);
 
     private static final Path FOLDER = Path.of("src", "test", "release");
 

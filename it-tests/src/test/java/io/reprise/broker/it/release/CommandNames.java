@@ -73,7 +73,9 @@ final class CommandNames {
     private void argument(String argument, Object spec) throws ReflectiveOperationException {
         lines.add(argument);
         if (get(spec, "required").equals(false)) {
-            lines.add(argument + " defaults to " + get(spec, "defaultValueString"));
+            // The name of a support bundle contains the current time.
+            String value = String.valueOf(get(spec, "defaultValueString")).replaceAll("\\d{8}T\\d{6}Z", "TIME");
+            lines.add(argument + " defaults to " + value);
         }
         if (get(spec, "isMultiValue").equals(true)) {
             lines.add(argument + " repeats");

@@ -1,6 +1,7 @@
 package io.reprise.broker.it.release;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.reprise.broker.engine.store.UpgradePolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,8 @@ final class Recorder {
     private static Collection<String> describe(Baseline baseline, Path checkout)
             throws IOException, SQLException, ReflectiveOperationException {
         return switch (baseline) {
-            case DATABASE -> SampleData.dump();
+            case DATABASE -> SampleData.dump(UpgradePolicy.AUTOMATIC);
+            case HELD_DATABASE -> SampleData.dump(UpgradePolicy.HOLD);
             case HTTP_API ->
                 HttpApi.describe(new ObjectMapper()
                         .readTree(checkout.resolve("docs/openapi.json").toFile()));

@@ -5,7 +5,7 @@ import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.it.EmbeddedBroker;
+import io.reprise.broker.engine.store.UpgradePolicy;
 import io.reprise.broker.it.database.DatabaseDump;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.suite.SharedDatabase;
@@ -14,6 +14,7 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
@@ -27,6 +28,7 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Replay;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,22 +47,29 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ParameterizedClass
 @ValueSource(strings = {Broker.DEFAULT_VPN, SampleData.SECOND_VPN})
 abstract class ReleasedDataTest {
-    private static @Nullable EmbeddedBroker broker;
+    private static @Nullable SampleBroker broker;
 
     final MessageVpn vpn;
+    final Replay replay;
     final VpnAdministration administration;
 
     ReleasedDataTest(String vpnName) {
         Broker opened = Objects.requireNonNull(broker).broker();
         vpn = opened.vpn(vpnName);
+        replay = opened.replay();
         administration = opened.administration(vpnName);
     }
 
     static void open(String release, Path folder) throws IOException {
+        open(Baseline.DATABASE.lines(release), folder, UpgradePolicy.AUTOMATIC, FormatLevel.LATEST);
+    }
+
+    static void open(List<String> dump, Path folder, UpgradePolicy policy, FormatLevel expected) throws IOException {
         EmbeddedMariaDb server = SharedDatabase.server();
         String schema = SharedDatabase.newSchema();
-        DatabaseDump.load(server, schema, Files.write(folder.resolve("dump.sql"), Baseline.DATABASE.lines(release)));
-        broker = EmbeddedBroker.start(server.jdbcUrl(schema), server.user(), server.password());
+        DatabaseDump.load(server, schema, Files.write(folder.resolve("dump.sql"), dump));
+        broker = new SampleBroker(server, schema, policy);
+        assertThat(broker.level()).isEqualTo(expected);
     }
 
     @AfterAll

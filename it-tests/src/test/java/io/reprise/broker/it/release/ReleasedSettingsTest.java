@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.reprise.broker.engine.configuration.Configuration;
+import io.reprise.broker.engine.configuration.UpgradeKeys;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.ReplayLogSettings;
@@ -44,17 +45,18 @@ class ReleasedSettingsTest {
     private static final Map<String, String> EXAMPLES = Map.of("messageSelector", "a = 1", "useDLQ", "true");
 
     /** What an activation property requires beside it. */
-    private static final Map<String, Map<String, String>> COMPANIONS = Map.of(
-            "user", Map.of("password", "secret"),
-            "password", Map.of("user", "ann"),
-            "replayFrom", Map.of("replayId", "first"),
-            "replayId", Map.of("replayFrom", "beginning"),
-            "subscriptionDurability", Map.of("subscriptionName", "audit", "clientId", "shop"),
-            "shareSubscriptions", Map.of("subscriptionName", "audit"),
-            "failurePauseInterval", Map.of("maxSequentialDeliveryFailures", "5"),
-            "snapshot", Map.of("topicDelivery", "direct"),
-            "history", Map.of("topicDelivery", "direct"),
-            "conflate", Map.of("topicDelivery", "direct"));
+    private static final Map<String, Map<String, String>> COMPANIONS = Map.ofEntries(
+            Map.entry("user", Map.of("password", "secret")),
+            Map.entry("password", Map.of("user", "ann")),
+            Map.entry("replayFrom", Map.of("replayId", "first")),
+            Map.entry("replayId", Map.of("replayFrom", "beginning")),
+            Map.entry("subscriptionDurability", Map.of("subscriptionName", "audit", "clientId", "shop")),
+            Map.entry("shareSubscriptions", Map.of("subscriptionName", "audit")),
+            Map.entry("failurePauseInterval", Map.of("maxSequentialDeliveryFailures", "5")),
+            Map.entry("sharedDataSourceRequired", Map.of("sharedDataSource", "java:/shop")),
+            Map.entry("snapshot", Map.of("topicDelivery", "direct")),
+            Map.entry("history", Map.of("topicDelivery", "direct")),
+            Map.entry("conflate", Map.of("topicDelivery", "direct")));
 
     private final List<Setting> settings;
 
@@ -70,8 +72,12 @@ class ReleasedSettingsTest {
         forEach(Setting.SYSTEM::equals, setting -> {
             switch (setting.name().split("\\.")[1]) {
                 case "engine" -> check(setting, Configuration::read);
+                case "upgrade" -> check(setting, UpgradeKeys::holdsLevel);
                 case "wire" -> check(setting, values -> wire.readProperties("reprise.wire.", values));
                 case "web" -> check(setting, values -> web.readProperties("reprise.web.", values));
+                case "sharedDataSourceRequired" ->
+                    assertThat(SharingSettings.ofBean(Optional.of("shop"), Optional.empty()))
+                            .contains(new SharingSettings("shop", Boolean.parseBoolean(setting.defaultValue())));
                 default -> {
                     assertThat(setting.name()).isEqualTo(SharingSettings.PROPERTY);
                     assertThat(SharingSettings.ofSenders())

@@ -2,11 +2,10 @@ package io.reprise.broker.it.release;
 
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 
-import io.reprise.broker.it.EmbeddedBroker;
+import io.reprise.broker.engine.store.UpgradePolicy;
 import io.reprise.broker.it.database.DatabaseDump;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.database.MariaDbSettings;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.consumer.DeliveryHandler;
 import io.reprise.broker.model.consumer.RemoteConnection;
 import io.reprise.broker.model.delivery.BindRequest;
@@ -16,6 +15,7 @@ import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.VpnAdministration;
@@ -23,6 +23,9 @@ import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.PublisherStamp;
+import io.reprise.broker.model.object.DivertAttributes;
+import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -34,6 +37,7 @@ import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.vpn.VpnName;
 import java.io.IOException;
@@ -45,6 +49,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
@@ -73,13 +78,15 @@ final class SampleData {
 
     static final EndpointSettings DEFAULTS = EndpointSettings.clientCreated(QUEUE);
 
+    private final SampleBroker broker;
     final MessageVpn vpn;
     final VpnSpi spi;
     final VpnAdministration administration;
 
-    private SampleData(EmbeddedBroker broker, String vpnName) {
+    private SampleData(SampleBroker broker, String vpnName) {
+        this.broker = broker;
         vpn = broker.broker().vpn(vpnName);
-        spi = ((BrokerAdapter) broker.broker()).broker().vpn(vpnName);
+        spi = broker.broker().broker().vpn(vpnName);
         administration = broker.broker().administration(vpnName);
     }
 
@@ -87,13 +94,13 @@ final class SampleData {
      * Fills two VPNs alike and returns the lines of the dump. The default VPN's state is in checkpoint rows, and the
      * second VPN's state is only in {@code log_entry} rows (one per commit), so both stored forms are covered.
      */
-    static List<String> dump() throws IOException, SQLException {
+    static List<String> dump(UpgradePolicy policy) throws IOException, SQLException {
         Path folder = Files.createTempDirectory("reprise-release");
         try (EmbeddedMariaDb server = EmbeddedMariaDb.start(MariaDbSettings.temporary(folder));
                 Connection connection = server.connect();
                 Statement sql = connection.createStatement()) {
             List<SlotLease> leases;
-            try (EmbeddedBroker broker = EmbeddedBroker.start(server.jdbcUrl(), server.user(), server.password())) {
+            try (SampleBroker broker = new SampleBroker(server, EmbeddedMariaDb.DATABASE, policy)) {
                 SampleData first = new SampleData(broker, Broker.DEFAULT_VPN);
                 first.write();
                 first.awaitCheckpoint();
@@ -153,6 +160,9 @@ final class SampleData {
         heuristicOutcome();
         doubtedDelivery();
         new SchemaV18Data(this).write();
+        if (broker.level().allows(FormatLevel.TWO)) {
+            new SchemaV22Data(this, broker.broker().replay(), Caller.management(vpn.name())).write();
+        }
     }
 
     private void sessionRecord() {
@@ -250,6 +260,15 @@ final class SampleData {
 
     void createQueue(String name, EndpointSettings settings) {
         administration.createEndpoint(QUEUE, name, settings, List.of(TopicFilter.of(name + "/>")));
+    }
+
+    void createDivert(String name, String source, String target) {
+        Map<String, Object> settings = Map.of("enabled", true, "sourceTopic", source, "targetTopic", target);
+        administration
+                .objects()
+                .create(
+                        ObjectName.of(ObjectKind.DIVERT, name),
+                        DivertAttributes.ALL.defaults().with(settings));
     }
 
     void publish(MessageBuilder message) {

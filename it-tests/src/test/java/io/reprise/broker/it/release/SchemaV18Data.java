@@ -12,9 +12,6 @@ import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
-import io.reprise.broker.model.object.DivertAttributes;
-import io.reprise.broker.model.object.ObjectKind;
-import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayEnd;
@@ -114,12 +111,7 @@ record SchemaV18Data(SampleData data) {
 
     private void divert() {
         data.createQueue("diverted", DEFAULTS);
-        Map<String, Object> settings = Map.of("enabled", true, "sourceTopic", "source", "targetTopic", "diverted/1");
-        data.administration
-                .objects()
-                .create(
-                        ObjectName.of(ObjectKind.DIVERT, "divert"),
-                        DivertAttributes.ALL.defaults().with(settings));
+        data.createDivert("divert", "source", "diverted/1");
     }
 
     /** Stays in the middle of the log, because the selector matches more messages than a replay copies ahead. */

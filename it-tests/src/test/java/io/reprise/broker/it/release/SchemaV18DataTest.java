@@ -118,7 +118,7 @@ class SchemaV18DataTest extends SchemaV12DataTest {
         vpn.commit(WorkUnit.publishing(message.build())).orThrow();
     }
 
-    private List<String> texts(String queue, int expected) {
+    List<String> texts(String queue, int expected) {
         return drain(queue, expected).stream()
                 .map(Delivery::message)
                 .map(ReleasedDataTest::text)
