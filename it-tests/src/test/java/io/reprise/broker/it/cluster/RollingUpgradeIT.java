@@ -52,6 +52,17 @@ class RollingUpgradeIT {
         first = cluster.first;
         second = cluster.second;
         consumers = new RemoteConsumers(first);
+        cli(first).run("queue create ledger").ok();
+        process(first, "saved");
+        cli(first)
+                .run("restore-point create released --queue ledger --exec true")
+                .ok();
+        process(first, "old-owner");
+    }
+
+    private static void process(ClusterNode node, String text) {
+        cli(node).run("publish --queue ledger " + text).ok();
+        assertThat(cli(node).run("consume ledger --count 1").ok()).isEqualTo(text + "\n");
     }
 
     private Path previousEar() throws InterruptedException {
@@ -100,16 +111,17 @@ class RollingUpgradeIT {
                 () -> step("handing over to", second, cluster::handOverTo),
                 new ProtocolChecks(second, first, SuiteUsers.SUITE)::run,
                 () -> consumers.advance(first),
+                () -> process(first, "new-owner"),
                 this::changeConfiguration,
                 () -> assertThat(schemaDefinition()).isEqualTo(released));
     }
 
     private void assertOldNodeIsReported() throws InterruptedException {
         assertThat(cli(second).run("nodes").ok())
-                .containsPattern("node1 .* 0.1.0-SNAPSHOT +1 +1")
-                .containsPattern("node2 .* 1 +2");
-        assertThat(runFromPage(second, "reprise status")).contains("Format level 1", "upgrade-unfinished");
-        assertThat(cli(second).run(FINALIZE).err()).contains("node 'node1' runs version 0.1.0-SNAPSHOT");
+                .containsPattern("node1 .* 1.0.0 +2 +2")
+                .containsPattern("node2 .* 2 +3");
+        assertThat(runFromPage(second, "reprise status")).contains("Format level 2", "upgrade-unfinished");
+        assertThat(cli(second).run(FINALIZE).err()).contains("node 'node1' runs version 1.0.0");
         assertThat(cli(first).run(FINALIZE).err()).contains("node 'node1' runs an older release");
     }
 
@@ -128,6 +140,7 @@ class RollingUpgradeIT {
                 () -> cluster.stopAsDocumented(second),
                 cluster::assertProcessedOnce,
                 () -> consumers.audit(first, cluster.ledger),
+                this::assertReleasedPointRecovers,
                 this::assertPreviousReleaseIsRefused);
         Campaign.recordResult(
                 "rolling upgrade",
@@ -139,18 +152,26 @@ class RollingUpgradeIT {
     private void finalizeWithAKill(ClusterNode node) throws SQLException, InterruptedException {
         killDuringTheMigration(node);
         try {
-            assertThat(runFromPage(cluster.other(node), FINALIZE)).contains("at format level 2");
+            assertThat(runFromPage(cluster.other(node), FINALIZE)).contains("at format level 3");
         } finally {
             node.restart();
         }
-        assertThat(cli(node).run("status").ok()).contains("Format level 2").doesNotContain("upgrade-unfinished");
+        assertThat(cli(node).run("status").ok()).contains("Format level 3").doesNotContain("upgrade-unfinished");
+    }
+
+    private void assertReleasedPointRecovers() {
+        assertThat(cli(first)
+                        .run("recover released --exec true --no-wait --yes")
+                        .ok())
+                .containsPattern("ledger +2 +0 +0");
+        assertThat(cli(first).run("consume ledger --count 2").ok()).isEqualTo("old-owner\nnew-owner\n");
     }
 
     private void assertPreviousReleaseIsRefused() {
         first.server().management().deploy(previous);
         await().atMost(LIMIT)
                 .untilAsserted(
-                        () -> assertThat(first.client().health()).contains("this broker supports at most version 18"));
+                        () -> assertThat(first.client().health()).contains("this broker supports at most version 22"));
     }
 
     private void step(String what, ClusterNode node, ThrowingConsumer<ClusterNode> maintenance) throws Throwable {
@@ -205,11 +226,11 @@ class RollingUpgradeIT {
                     CompletableFuture.supplyAsync(() -> cli(node).run(FINALIZE).err());
             await("the migration")
                     .atMost(LIMIT)
-                    .until(() ->
-                            !schema.column("SHOW TABLES LIKE 'format_level'").isEmpty());
+                    .until(() -> !schema.column("SHOW TABLE STATUS WHERE name = 'format_level' AND comment <> ''")
+                            .isEmpty());
             node.server().kill();
             assertThat(error.join()).isNotEmpty();
-            assertThat(schema.column("SELECT level FROM format_level")).isEmpty();
+            assertThat(schema.column("SELECT level FROM format_level")).containsExactly("2");
         }
         schema.execute("DROP TRIGGER pause");
         await("the new view")

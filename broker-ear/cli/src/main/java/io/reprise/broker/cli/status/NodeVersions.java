@@ -6,8 +6,9 @@ import io.reprise.broker.cli.terminal.Table;
 import io.reprise.broker.cli.terminal.Terminal;
 import jakarta.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
 
-/** The versions and format levels in a list of nodes. A broker of the previous release reports neither. */
+/** The versions and format levels in a list of nodes. A broker before release 1.0 reports neither. */
 record NodeVersions(List<JsonObject> nodes) {
 
     static NodeVersions read(Session session) {
@@ -33,9 +34,13 @@ record NodeVersions(List<JsonObject> nodes) {
         return level() < highest("maxFormatLevel");
     }
 
-    /** Returns whether the answering node knows format levels. */
-    boolean areReported() {
-        return highest("maxFormatLevel") > 0;
+    /** Returns the name of the answering node if it knows no format levels, or fewer than another node. */
+    Optional<String> outdatedLocalNode() {
+        int latest = Math.max(1, highest("maxFormatLevel"));
+        return nodes.stream()
+                .filter(node -> node.getBoolean("local", false) && node.getInt("maxFormatLevel", 0) < latest)
+                .map(node -> Fields.text(node, "nodeName"))
+                .findFirst();
     }
 
     private int highest(String field) {

@@ -15,15 +15,10 @@ public record UpgradeCommands(Session session) {
                     "Raise the database's format level, once every node runs the new release. There is no way back.")
     void finalizeUpgrade() {
         NodeVersions versions = NodeVersions.read(session);
-        if (!versions.areReported()) {
-            String node = versions.nodes().stream()
-                    .filter(row -> row.getBoolean("local", false))
-                    .map(row -> Fields.text(row, "nodeName"))
-                    .findFirst()
-                    .orElse("");
+        versions.outdatedLocalNode().ifPresent(node -> {
             throw ExitCode.FAILED.failure(
                     "Cannot finalize the upgrade: node '" + node + "' runs an older release. Upgrade it first.");
-        }
+        });
         if (versions.isUnfinished()) {
             session.preview(versions::describe);
             session.confirm("The previous release will no longer run on this database.");
