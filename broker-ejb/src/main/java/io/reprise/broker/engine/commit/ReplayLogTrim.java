@@ -26,11 +26,14 @@ public final class ReplayLogTrim {
 
     /** Returns any effects needed to trim the log, with its reserved space, to the threshold of a quota. */
     public static List<Effect> toQuota(VpnState state, long quotaBytes) {
+        return effects(state.log(), beyondQuota(state, quotaBytes));
+    }
+
+    /** Returns the messages that {@link #toQuota} trims. */
+    public static Cut beyondQuota(VpnState state, long quotaBytes) {
         long usedBytes = state.log().sizeBytes() + state.reservedLogBytes();
         long excessBytes = usedBytes - thresholdBytes(quotaBytes);
-        return excessBytes <= 0
-                ? List.of()
-                : effects(state.log(), state.entries().logged().oldest(excessBytes));
+        return excessBytes <= 0 ? Cut.NOTHING : state.entries().logged().oldest(excessBytes);
     }
 
     /** Returns the effects that empty the log, for its deletion. */

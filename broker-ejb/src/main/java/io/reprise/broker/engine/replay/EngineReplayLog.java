@@ -189,6 +189,13 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
                 .messages();
     }
 
+    @Override
+    public List<String> restorePointsNeeding(long throughMsgId) {
+        long lastMsgId = Math.min(throughMsgId, access().core().summary().lastMsgId());
+        return translatingReadFailures(
+                () -> scope.epoch().state(RestorePointCatalog.class).brokenByTrim(lastMsgId));
+    }
+
     private static Function<LoggedIndex, Cut> cutBefore(LogAccess access, ReplicationGroupMsgId id) {
         if (id.origin() != access.originBits()) {
             throw BrokerException.refused(

@@ -86,9 +86,22 @@ final class PointCoverage implements BackgroundTask {
             read(behind, lastCommitNo);
         }
         risk = all.isEmpty() ? "" : riskTo(all.get(all.size() - 1));
-        return all.stream()
-                .map(point -> point.view(!isLost(point) && !needsOf(point).lacksMessages))
+        return all.stream().map(point -> point.view(isCovered(point))).toList();
+    }
+
+    /** Names the covered points whose endpoints have since acknowledged a message up to this id, or are among those given. */
+    synchronized List<String> needing(long throughMsgId, List<EndpointConfig> waiting) {
+        update();
+        return points.get().stream()
+                .filter(this::isCovered)
+                .filter(point -> needsOf(point).oldestMsgId <= throughMsgId
+                        || waiting.stream().anyMatch(point::isFor))
+                .map(StoredPoint::name)
                 .toList();
+    }
+
+    private boolean isCovered(StoredPoint point) {
+        return !isLost(point) && !needsOf(point).lacksMessages;
     }
 
     private Needs needsOf(StoredPoint point) {

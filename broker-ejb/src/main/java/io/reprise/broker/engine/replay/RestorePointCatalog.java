@@ -2,25 +2,28 @@ package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.engine.commit.ConfigurationPlan;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
+import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorText;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.replay.RestorePoints;
 import io.reprise.broker.model.store.RestorePointRow;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A VPN's restore points during one ownership epoch. The committer changes them as configuration [LOG.md L6, L39]. Thread-safe. */
 public final class RestorePointCatalog {
-    static final int MAX_POINTS = 256;
-
     private final VpnCore core;
     private final Map<String, StoredPoint> points = new ConcurrentHashMap<>();
     private final PointCoverage coverage;
@@ -41,6 +44,34 @@ public final class RestorePointCatalog {
     /** Says how trimming threatens the newest point; empty if it does not. Never blocks. */
     public String describeRisk() {
         return coverage.risk();
+    }
+
+    /**
+     * Names the covered points that need a logged message up to this id, oldest first. A message that still waits on a point's endpoint counts,
+     * because it will be consumed after the point. Blocks on the committer and the database.
+     */
+    public List<String> brokenByTrim(long throughMsgId) {
+        long oldestMsgId = core.entries().logged().oldestMsgId();
+        if (points.isEmpty() || oldestMsgId == 0 || throughMsgId < oldestMsgId) {
+            return List.of();
+        }
+        // Before the record is read, so that a message which is consumed meanwhile is in one of the two.
+        List<EndpointConfig> waiting = core.callOnCommitter(state -> state.endpoints().stream()
+                .filter(endpoint -> holdsAny(endpoint, oldestMsgId, throughMsgId))
+                .flatMap(endpoint -> Stream.ofNullable(core.directory().byId(endpoint.id())))
+                .toList());
+        return coverage.needing(throughMsgId, waiting);
+    }
+
+    private static boolean holdsAny(EndpointState endpoint, long fromMsgId, long throughMsgId) {
+        List<Long> firstIds = new ArrayList<>(List.of(endpoint.firstHeldBackMsgId()));
+        for (int lane : endpoint.laneNumbers()) {
+            endpoint.forEachInLane(lane, fromMsgId, msgId -> {
+                firstIds.add(msgId);
+                return false;
+            });
+        }
+        return firstIds.stream().anyMatch(msgId -> msgId >= fromMsgId && msgId <= throughMsgId);
     }
 
     /** Returns the points, oldest first. */
@@ -94,11 +125,11 @@ public final class RestorePointCatalog {
             throw new BrokerException(
                     ErrorCode.ALREADY_EXISTS, point.label() + " already exists; replace=true moves it");
         }
-        if (!exists && points.size() >= MAX_POINTS) {
+        if (!exists && points.size() >= RestorePoints.MAX_POINTS) {
             throw BrokerException.refused(
                     ErrorCode.NOT_ALLOWED,
                     point.label(),
-                    "the VPN has " + MAX_POINTS + " restore points",
+                    "the VPN has " + RestorePoints.MAX_POINTS + " restore points",
                     "a new one after deleting another");
         }
         RestorePointRow row = point.toRow(core.store().vpn());

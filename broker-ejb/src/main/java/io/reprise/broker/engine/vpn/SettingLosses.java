@@ -6,12 +6,13 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.history.HistoryWriter;
-import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.maintenance.SnapshotSweeper;
 import io.reprise.broker.engine.redelivery.BacklogLosses;
 import io.reprise.broker.engine.redelivery.OldMessages;
+import io.reprise.broker.engine.replay.RestorePointCatalog;
 import io.reprise.broker.engine.state.EndpointSummary;
+import io.reprise.broker.engine.state.LoggedIndex.Cut;
 import io.reprise.broker.engine.state.StoredKeys;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.definition.DataLoss;
@@ -23,6 +24,7 @@ import io.reprise.broker.model.definition.ReplayLogDefinition;
 import io.reprise.broker.model.definition.VpnDefinition;
 import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.spi.BrokenPoints;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -160,23 +162,23 @@ final class SettingLosses {
     }
 
     private void countLog(ReplayLogDefinition log) {
-        long count = core.callOnCommitter(state -> ReplayLogTrim.toQuota(
-                        state, log.settings().maxSpoolBytes())
-                .stream()
-                .mapToLong(effect -> effect instanceof Effect.Trimmed trimmed
-                        ? trimmed.trimmedCount() - state.log().trimmedCount()
-                        : 0)
-                .sum());
-        add("the quota of " + ReplayLogConfig.label(log.name()) + " deletes", count, Kind.LOGGED_MESSAGES);
+        Cut excess = core.callOnCommitter(
+                state -> ReplayLogTrim.beyondQuota(state, log.settings().maxSpoolBytes()));
+        addTrim("the quota of " + ReplayLogConfig.label(log.name()), excess.messages(), excess);
         ReplayLogConfig current = core.directory().replayLog();
         if (current != null
                 && isShorter(log.settings().maxMsgAge(), current.settings().maxMsgAge())) {
-            long tooOld = core.entries()
-                    .logged()
-                    .olderThan(ReplayLogTrim.ageCutoffMillis(log.settings(), nowMillis))
-                    .messages();
-            add("maxMsgAge of " + current.label() + " deletes", Math.max(0, tooOld - count), Kind.LOGGED_MESSAGES);
+            Cut tooOld = core.entries().logged().olderThan(ReplayLogTrim.ageCutoffMillis(log.settings(), nowMillis));
+            addTrim("maxMsgAge of " + current.label(), Math.max(0, tooOld.messages() - excess.messages()), tooOld);
         }
+    }
+
+    private void addTrim(String limit, long count, Cut cut) {
+        DataLoss loss = DataLoss.of(core.store().vpn(), limit + " deletes", count, Kind.LOGGED_MESSAGES);
+        List<String> points = epoch.state(RestorePointCatalog.class).brokenByTrim(cut.throughMsgId());
+        losses.add(BrokenPoints.describe(points)
+                .map(broken -> new DataLoss(loss.vpn(), loss.kind(), count, loss.description() + " " + broken + "."))
+                .orElse(loss));
     }
 
     private void countEndpoint(EndpointDefinition wanted) {

@@ -14,11 +14,15 @@ import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.ReplayLogSettings;
+import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ConsumedPeriod;
 import io.reprise.broker.model.replay.EndpointNames;
+import io.reprise.broker.model.replay.LoggedMessage;
+import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.RestorePoint;
 import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.replay.RestorePoints;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -48,6 +52,31 @@ class RestorePointTest extends RestorePointFixture {
         assertThat(replay("nightly")).containsExactly("0", "2");
         assertThat(backlog("q")).containsExactly("waiting:0");
         assertThat(points().list()).isEqualTo(listed).singleElement().returns(true, RestorePoint::covered);
+    }
+
+    @Test
+    void aTrimBreaksThePointsThatNeedItsConsumedOrWaitingMessages() {
+        ReplayLog log = broker.administration().replayLog();
+        create("monday");
+        process("a");
+        create("tuesday");
+        process("b");
+        publish("q", "waiting");
+        create("wednesday");
+        List<LoggedMessage> logged = log.after(0, 3);
+
+        assertThat(log.restorePointsNeeding(logged.get(0).msgId() - 1)).isEmpty();
+        assertThat(logged)
+                .map(message -> String.join(" ", log.restorePointsNeeding(message.msgId())))
+                .containsExactly("monday", "monday tuesday", "monday tuesday wednesday");
+
+        log.trimBefore(new ReplicationGroupMsgId(
+                broker.administration().vpn().origin(), logged.get(1).msgId()));
+        consume(1);
+        create("thursday");
+
+        assertThat(points().list()).map(RestorePoint::covered).containsExactly(false, true, true, true);
+        assertThat(log.restorePointsNeeding(Long.MAX_VALUE)).containsExactly("tuesday", "wednesday");
     }
 
     @Test
@@ -190,7 +219,7 @@ class RestorePointTest extends RestorePointFixture {
 
     @Test
     void namesAreUniqueAndTheirNumberIsBounded() {
-        IntStream.range(0, RestorePointCatalog.MAX_POINTS).forEach(n -> create("p" + n));
+        IntStream.range(0, RestorePoints.MAX_POINTS).forEach(n -> create("p" + n));
 
         assertThatThrownBy(() -> create("p0")).hasMessageContaining("already exists");
         assertThatThrownBy(() -> create("more")).hasMessageContaining("has 256 restore points");

@@ -7,7 +7,7 @@ import java.util.Locale;
  * Stored data that a change of the configuration destroys, counted when the change is planned.
  *
  * @param count in the unit of the kind
- * @param description one sentence that names the object, the amount and the cause. The wording may change
+ * @param description names the object, the amount, the cause and any restore points that break. The wording may change
  */
 @SinceLevel(2)
 public record DataLoss(String vpn, Kind kind, long count, String description) {

@@ -92,4 +92,11 @@ public interface ReplayLog {
     default long countBefore(ReplicationGroupMsgId id) {
         throw new UnsupportedOperationException("countBefore");
     }
+
+    /** Names the {@link RestorePoint}s that are covered, and would not stay so without the messages up to this id. The oldest comes first. */
+    @Forwarded(QUERY)
+    @SinceLevel(3)
+    default List<String> restorePointsNeeding(long throughMsgId) {
+        throw new UnsupportedOperationException("restorePointsNeeding");
+    }
 }

@@ -13,6 +13,9 @@ import java.util.List;
  * name, or a pause that has ended, gives {@code NOT_FOUND}. Thread-safe.
  */
 public interface RestorePoints {
+    /** The most points that a VPN can have. */
+    int MAX_POINTS = 256;
+
     /**
      * Stores a point durably.
      *

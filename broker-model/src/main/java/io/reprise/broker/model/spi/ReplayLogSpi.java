@@ -5,6 +5,7 @@ import io.reprise.broker.model.replay.LoggedMatches;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.search.MessageSearch;
 import java.time.Instant;
+import java.util.List;
 
 /** {@link ReplayLog} without default methods. The product implements this interface instead. */
 public interface ReplayLogSpi extends ReplayLog {
@@ -19,4 +20,7 @@ public interface ReplayLogSpi extends ReplayLog {
 
     @Override
     long countBefore(ReplicationGroupMsgId id);
+
+    @Override
+    List<String> restorePointsNeeding(long throughMsgId);
 }

@@ -91,7 +91,7 @@ class ApplicationRecoveryIT {
 
     @Test
     void theManualsBackupCommandKeepsTheEarlierFileIfTheDumpFails(@TempDir Path backups) throws Exception {
-        Path earlier = Files.writeString(backups.resolve("monday.sql"), "the earlier backup");
+        Path earlier = Files.writeString(backups.resolve("monday.sql.gz"), "the earlier backup");
         String failing = ManualPage.named("recovery.md")
                 .commands("restore-point create")
                 .replace("--queue orders", "--replace --queue " + XA)
@@ -103,6 +103,27 @@ class ApplicationRecoveryIT {
             assertThat(shell.output()).contains("Unknown database 'misspelled'");
         }
 
+        assertThat(earlier).hasContent("the earlier backup");
+    }
+
+    @Test
+    void aFinishedDumpIsKeptBesideTheEarlierOneIfItsPointIsRefused(@TempDir Path backups) throws Exception {
+        Path earlier = Files.writeString(backups.resolve(XA + ".sql"), "the earlier backup");
+        Path program = Files.writeString(
+                backups.resolve("dump"), "#!/bin/sh\nreprise queue delete doomed --yes >&2 && mariadb-dump \"$@\"\n");
+        assertThat(program.toFile().setExecutable(true)).isTrue();
+        bookings.cli.run("queue create doomed").ok();
+        String backup =
+                "reprise restore-point backup refused --replace --queue doomed --dump-program ./dump --output . --schema %s --broker-schema %s";
+
+        String output = new PageShell(backups)
+                .with(bookings.environment)
+                .run(backup.formatted(XA, bookings.brokerSchema()) + " || echo failed");
+
+        assertThat(output).contains("The dump is kept in", "failed");
+        assertThat(backups.resolve(output.replaceFirst("(?s).*, (\\S+\\.sql).*", "$1")))
+                .content()
+                .contains("INSERT INTO");
         assertThat(earlier).hasContent("the earlier backup");
     }
 
@@ -138,10 +159,10 @@ class ApplicationRecoveryIT {
                 .contains("bro*ken");
         assertThat(cli.run(dump + " --broker-schema absent").failed(1))
                 .contains("Nothing was stored", "'absent' (--broker-schema)");
-        assertThat(cli.run(dump + " --broker-schema " + ReferenceBooking.NAME).failed(1))
-                .contains("--broker-schema");
 
         assertThat(folder.resolve("broken")).isEmptyDirectory();
+        assertThat(cli.run(dump + " --broker-schema " + ReferenceBooking.NAME).failed(1))
+                .contains("--broker-schema", "The dump is kept");
         assertThat(cli.run("restore-point list").ok()).doesNotContain("broken");
         bookings.send(5);
         bookings.assertTablesEqual();
@@ -157,7 +178,8 @@ class ApplicationRecoveryIT {
 
         assertThat(cli.run("recover " + point + " --restored").failed(1)).contains("is not stopped");
         assertThat(cli.run("recover " + point + " --exec false").failed(2)).contains("--yes");
-        assertThat(cli.run("recover " + point + " --yes --exec false").failed(1))
+        assertThat(cli.run("recover " + point + " --yes --exec", "zcat typo.gz | cat")
+                        .failed(1))
                 .contains("stays stopped");
         assertThat(cli.run("queue show --json " + XA).ok()).contains("\"egressEnabled\":false");
 

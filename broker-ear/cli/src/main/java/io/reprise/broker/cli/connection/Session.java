@@ -194,6 +194,11 @@ public final class Session implements AutoCloseable {
         return json;
     }
 
+    /** Returns whether {@link #confirm} puts its question to the user. */
+    public boolean asks() {
+        return !yes && terminal.isInteractive();
+    }
+
     /** Returns only if {@code --yes} is set or the user agrees to the consequence. */
     public void confirm(String consequence) {
         if (!yes

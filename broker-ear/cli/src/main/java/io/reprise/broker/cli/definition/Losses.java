@@ -29,10 +29,10 @@ public final class Losses {
         return losses.isEmpty() ? "Messages to delete: " + pruned + "." : String.join(" ", losses);
     }
 
-    /** Shows the warnings about an object's new attributes. If they remove messages, a terminal is asked and a script is warned. */
+    /** Shows the warnings about an object's new attributes. If they remove messages, the user is asked, or else warned. */
     public static void review(Session session, String collection, Map<String, Object> object, boolean creates) {
         List<String> losses = plan(session, Map.of(collection, List.of(object)), creates);
-        if (!losses.isEmpty() && session.terminal().isInteractive()) {
+        if (!losses.isEmpty() && session.asks()) {
             session.confirm(String.join(" ", losses));
         } else {
             losses.forEach(loss -> session.terminal().note("Warning: " + loss));

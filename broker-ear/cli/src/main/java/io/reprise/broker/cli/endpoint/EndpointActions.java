@@ -6,7 +6,9 @@ import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.Table;
+import io.reprise.broker.model.spi.BrokenPoints;
 import jakarta.json.JsonObject;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +18,29 @@ record EndpointActions(Session session, Endpoint endpoint) {
     void delete() {
         JsonObject state = session.semp().monitor(endpoint.path());
         long hidden = Fields.number(state, "replayHeldBackMsgCount") + Fields.number(state, "replaySetAsideMsgCount");
+        BrokenPoints.describe(restorePointsFor(new Endpoint(endpoint.kind(), Endpoint.nameIn(state))))
+                .ifPresent(broken -> session.terminal()
+                        .note("Warning: " + broken + " for " + endpoint.describe() + ", even if you create it again."));
         session.confirm("This deletes " + endpoint.describe() + " and its " + Fields.messages(state, "spooledMsgCount")
                 + (hidden == 0 ? "." : ", and " + hidden + " more behind its replay."));
         session.semp().delete(endpoint.path());
         session.print(endpoint.label(Fields.object(Map.of("deleted", true))), "Deleted " + endpoint.describe() + ".");
+    }
+
+    /** Names the points that were taken for the endpoint, or for the whole VPN. */
+    private List<String> restorePointsFor(Endpoint stored) {
+        try {
+            return session.semp().list("/restorePoints").stream()
+                    .filter(point -> Endpoint.listedIn(point).isEmpty()
+                            || Endpoint.listedIn(point).contains(stored))
+                    .map(point -> Fields.text(point, "restorePointName"))
+                    .toList();
+        } catch (CommandFailure refused) {
+            if (refused.exitCode() == ExitCode.UNAVAILABLE) {
+                throw refused;
+            }
+            return List.of(); // An older broker or format level has no points.
+        }
     }
 
     void browse(MessageList messages) {

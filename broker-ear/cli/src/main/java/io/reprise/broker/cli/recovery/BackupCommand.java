@@ -2,9 +2,9 @@ package io.reprise.broker.cli.recovery;
 
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.endpoint.Endpoint;
+import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
-import io.reprise.broker.model.replay.BackupPosition;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -80,21 +80,39 @@ public final class BackupCommand implements Callable<Integer> {
         point.check(session);
         try (BackupFiles files = new BackupFiles(folder)) {
             schemas.stream().map(files::fileOf).forEach(this::requireFree);
-            Map<String, Object> request = Endpoint.request(point.endpoints.list());
-            request.put("backupPosition", dump(schemas, files.open(schemas)).format());
-            files.sync();
-            JsonObject created = point.create(session.semp(), request);
-            files.keep();
-            List<String> names = schemas.stream()
-                    .map(schema -> files.fileOf(schema).toString())
-                    .toList();
+            DumpPosition position = dump(schemas, files.open(schemas));
+            files.finish();
+            JsonObject created = createPoint(position, files);
+            List<String> names = files.names();
             session.print(
                     Fields.with(created, "files", names),
                     "Created restore point " + point.name + " for " + String.join(", ", names) + ".");
+            point.deleteSurplus(session);
             return 0;
         } catch (IOException failure) {
             throw ExitCode.FAILED.failure("Cannot write the backup to " + folder + ": " + failure);
         }
+    }
+
+    /** The files replace an earlier backup only once the point is stored, because that backup still has its own point. */
+    private JsonObject createPoint(DumpPosition position, BackupFiles files) {
+        try {
+            Map<String, Object> request = Endpoint.request(point.endpoints.list());
+            request.put("backupPosition", position.result().format());
+            JsonObject created = point.create(session, request);
+            files.keep();
+            return created;
+        } catch (CommandFailure failure) {
+            throw failure.followedBy(whereKept(files));
+        } catch (IOException failure) {
+            throw ExitCode.FAILED
+                    .failure("Restore point " + point.name + " was created, but a file cannot be renamed: " + failure)
+                    .followedBy(whereKept(files));
+        }
+    }
+
+    private static String whereKept(BackupFiles files) {
+        return "The dump is kept in " + String.join(", ", files.names()) + ".";
     }
 
     private List<String> schemas() {
@@ -120,7 +138,7 @@ public final class BackupCommand implements Callable<Integer> {
         }
     }
 
-    private BackupPosition dump(List<String> schemas, Map<String, OutputStream> outputs)
+    private DumpPosition dump(List<String> schemas, Map<String, OutputStream> outputs)
             throws IOException, InterruptedException {
         DumpPosition position = new DumpPosition(brokerSchema, session.vpn(), Instant.now());
         Process process = startDump(schemas);
@@ -135,7 +153,7 @@ public final class BackupCommand implements Callable<Integer> {
                 throw ExitCode.FAILED.failure("The output of " + program + " lacks the schemas " + missing
                         + ". Remove options such as --compact, --result-file and --tab.");
             }
-            return position.result();
+            return position;
         } finally {
             process.destroy();
         }

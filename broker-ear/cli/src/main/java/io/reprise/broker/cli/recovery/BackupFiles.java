@@ -17,6 +17,7 @@ final class BackupFiles implements AutoCloseable {
 
     private final Path folder;
     private final Map<String, Path> partial = new LinkedHashMap<>();
+    private final Map<String, Path> finished = new LinkedHashMap<>();
     private final Map<String, OutputStream> streams = new LinkedHashMap<>();
 
     BackupFiles(Path folder) {
@@ -39,20 +40,29 @@ final class BackupFiles implements AutoCloseable {
         return streams;
     }
 
-    /** Ends the writing, and waits until the content is on disk. */
-    void sync() throws IOException {
+    /** Ends the writing, and waits until the content is on disk. From now on the files are never deleted. */
+    void finish() throws IOException {
         closeStreams();
         for (Path file : partial.values()) {
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
                 channel.force(true);
             }
         }
+        for (Map.Entry<String, Path> file : partial.entrySet()) {
+            String name = file.getValue().getFileName().toString().replaceFirst("partial$", "sql");
+            finished.put(file.getKey(), Files.move(file.getValue(), folder.resolve(name)));
+        }
+    }
+
+    /** Lists where the finished files are now. */
+    List<String> names() {
+        return finished.values().stream().map(Path::toString).toList();
     }
 
     /** Gives the files their names, replacing those of an earlier backup. */
     void keep() throws IOException {
-        for (Map.Entry<String, Path> file : partial.entrySet()) {
-            Files.move(file.getValue(), fileOf(file.getKey()), StandardCopyOption.ATOMIC_MOVE);
+        for (Map.Entry<String, Path> file : finished.entrySet()) {
+            file.setValue(Files.move(file.getValue(), fileOf(file.getKey()), StandardCopyOption.ATOMIC_MOVE));
         }
     }
 
@@ -62,7 +72,7 @@ final class BackupFiles implements AutoCloseable {
         }
     }
 
-    /** Deletes the files unless they were kept. */
+    /** Deletes the files unless they were finished. */
     @Override
     public void close() throws IOException {
         try {

@@ -75,6 +75,9 @@ public final class RecoverCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         checkOptions();
+        if (restore != null) {
+            restore.warnOfUncheckedPipe(session.terminal()::note);
+        }
         Recovery recovery = new Recovery(
                 session, endpoints(), Map.of("restorePoint", point, "acceptGap", acceptGap, "ratePerSecond", rate));
         RecoveryPlan plan = recovery.plan();

@@ -49,18 +49,20 @@ public record RestorePointCommands(Session session) {
         }
         point.check(session);
         JsonObject created = snapshot == null
-                ? point.create(session.semp(), Endpoint.request(point.endpoints.list()))
+                ? point.create(session, Endpoint.request(point.endpoints.list()))
                 : createDuring(snapshot, point, timeout == null ? Pause.DEFAULT_LIMIT : timeout);
         session.print(created, "Created restore point " + point.name + ".");
+        point.deleteSurplus(session);
     }
 
     /** The point is stored last, so that it exists only if the command succeeded and the pause held. */
     private JsonObject createDuring(ShellCommand snapshot, NewRestorePoint point, Duration limit)
             throws InterruptedException {
+        snapshot.warnOfUncheckedPipe(session.terminal()::note);
         try (Pause pause = new Pause(session, point.endpoints.list(), limit)) {
             pause.awaitDrained();
             snapshot.run(session, point.name, pause.remaining());
-            return point.create(session.semp(), Map.of("deliveryPauseId", pause.id()));
+            return point.create(session, Map.of("deliveryPauseId", pause.id()));
         } catch (CommandFailure failure) {
             throw failure.exitCode() == ExitCode.UNKNOWN
                     ? failure

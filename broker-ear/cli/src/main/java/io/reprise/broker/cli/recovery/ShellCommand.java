@@ -6,15 +6,28 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
 /** A command line that the user gave for the system's shell. Its output goes to standard error, so that results stay apart. */
-public record ShellCommand(String line) {
+public record ShellCommand(String line, Shell shell) {
 
     public ShellCommand {
         if (line.isBlank()) {
             throw new TypeConversionException("the command is empty");
+        }
+    }
+
+    public ShellCommand(String line) {
+        this(line, Shell.choose(line, Shell::isInstalled));
+    }
+
+    /** Call this before anything is paused or confirmed. */
+    void warnOfUncheckedPipe(Consumer<String> notes) {
+        if (!shell.noticesFailuresIn(line)) {
+            notes.accept(
+                    "Warning: this system's shell reports only the last program of a pipe, so a failure before a '|' will count as success. Write to a file instead, and join the steps with '&&'.");
         }
     }
 
@@ -42,10 +55,7 @@ public record ShellCommand(String line) {
     }
 
     private Process start(Session session, String restorePoint) {
-        ProcessBuilder builder = session.process(
-                System.getProperty("os.name").startsWith("Windows")
-                        ? List.of("cmd", "/c", "(" + line + ") 1>&2")
-                        : List.of("sh", "-c", "exec 1>&2; " + line));
+        ProcessBuilder builder = session.process(shell.command(line));
         builder.environment().put("REPRISE_RESTORE_POINT", restorePoint);
         try {
             return builder.start();

@@ -134,11 +134,14 @@ public record LogCommands(Session session) {
         session.print(result, "Trimmed " + Fields.messages(result, "trimmedMsgCount") + ".");
     }
 
+    /** Also shows the warnings, which name the restore points that the trim breaks. */
     private String countToTrim(JsonObject log, Map<String, Object> request) {
         Map<String, Object> dryRun = new HashMap<>(request);
         dryRun.put("dryRun", true);
         try {
-            return Fields.text(session.semp().action(path(log) + "/trimLoggedMsgs", dryRun), "trimmedMsgCount");
+            String action = session.semp().path("action", path(log) + "/trimLoggedMsgs");
+            JsonObject envelope = session.warn(session.http().send("PUT", action, dryRun));
+            return Fields.text(Fields.child(envelope, "data"), "trimmedMsgCount");
         } catch (CommandFailure refused) {
             if (refused.exitCode() != ExitCode.FAILED) {
                 throw refused;

@@ -5,6 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayLog;
+import io.reprise.broker.model.spi.BrokenPoints;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
@@ -22,6 +23,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -72,8 +74,26 @@ public final class ReplayLogActions extends EngineResource {
         fields.problems().throwIfAny();
         ReplayLogAdministration vpn = replay.logs(call.managementCaller());
         call.requireLog(vpn);
+        long throughMsgId = olderThan
+                .map(vpn.replayLog()::beforeTime)
+                .orElseGet(() -> before.orElseThrow().msgId() - 1);
+        List<String> warnings = brokenPoints(vpn.replayLog(), throughMsgId);
         long count = dryRun ? count(vpn.replayLog(), olderThan, before) : trim(vpn.replayLog(), olderThan, before);
-        return SempResponses.done(call.semp(), Map.of("trimmedMsgCount", count));
+        return SempResponses.done(call.semp(), Map.of("trimmedMsgCount", count), count == 0 ? List.of() : warnings);
+    }
+
+    /** Another node cannot be asked until an upgrade is finalized, which must not prevent the trim. */
+    private static List<String> brokenPoints(ReplayLog log, long throughMsgId) {
+        try {
+            return BrokenPoints.describe(log.restorePointsNeeding(throughMsgId))
+                    .map(broken -> List.of(broken + "."))
+                    .orElse(List.of());
+        } catch (BrokerException e) {
+            if (e.code() != ErrorCode.NOT_ALLOWED) {
+                throw e;
+            }
+            return List.of("The restore points that this breaks cannot be determined: " + e.getMessage());
+        }
     }
 
     private static long count(ReplayLog log, Optional<Instant> olderThan, Optional<ReplicationGroupMsgId> before) {
