@@ -8,6 +8,8 @@ import io.reprise.broker.engine.store.AppendAction.ChangeFailure;
 import io.reprise.broker.engine.store.AppendResult.Kind;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.store.LogEntry;
+import io.reprise.broker.model.store.ServerCheck;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Success: {@code COMMITTED}.
  *   <li>Duplicate key: read the row. Our own entry means {@code COMMITTED} and another owner's means {@code FENCED}. If
- *       there is no row, insert again.
+ *       there is no row, insert again. Our own entry counts only once the database has confirmed a later write.
  *   <li>Definite rejection: insert again. After three rejections, insert an empty filler entry instead; once that is
  *       stored, the result is {@code REFUSED}.
  *   <li>Any other error: reconnect, and insert again if the previous entry is still ours. Otherwise the result is
@@ -152,7 +154,7 @@ final class AppendRetry {
                 return null;
             }
             if (found.equals(EntryIdentity.of(entry))) {
-                return AppendResult.committed();
+                return confirmVisibleEntry();
             }
             return found.equals(EntryIdentity.of(filler))
                     ? AppendResult.of(Kind.REFUSED, reason)
@@ -161,6 +163,18 @@ final class AppendRetry {
         } catch (SQLException failure) {
             return onUnknownOutcome(failure);
         }
+    }
+
+    /**
+     * A row can be visible before it is on disk, or on a semi-synchronous replica. Both get commits in order, so the confirmation of a later
+     * write covers it. A former owner cannot write, and its successor's takeover may be waiting for the same replica.
+     */
+    private AppendResult confirmVisibleEntry() throws SQLException {
+        Connection open = connection.connection();
+        return writes.updateOwnerRow(open, "touch = touch + 1") || !ServerCheck.isSemiSynchronous(open)
+                ? AppendResult.committed()
+                : AppendResult.of(
+                        Kind.FENCED, "Ownership was lost before a replica confirmed entry " + entry.commitNo());
     }
 
     private @Nullable AppendResult onRejection(Exception failure) {

@@ -4,19 +4,33 @@ import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.time.Duration;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Borrows connections from a pool and applies the broker's session settings, which also proves that they are alive. A
- * pending interrupt does not abort the borrowing, and is restored afterwards [LOG.md L29]. Thread-safe.
+ * pending interrupt does not abort the borrowing, and is restored afterwards [LOG.md L29].
+ *
+ * <p>After a switchover, pooled connections still lead to the former primary, whose data is out of date. A connection to a read-only server is
+ * therefore discarded, even for a read [LOG.md L9]. Thread-safe.
  */
 final class ConfiguredDataSource implements DataSource {
     /** A pool that was idle during a database restart may return many dead connections in a row. */
     private static final int MAX_ATTEMPTS = 30;
 
+    /** A pool opens a few connections in advance, so one that was never used may still be older than a switchover. */
+    private static final int MAX_NEW_READ_ONLY = 3;
+
+    /** While even new connections are read-only, borrowers fail for this long without opening more. */
+    private static final Duration READ_ONLY_PAUSE = Duration.ofMillis(500);
+
     private final DataSource pool;
     private final SessionSettings settings;
+    private volatile @Nullable Refusal readOnly;
+
+    private record Refusal(SQLException cause, long sinceNanos) {}
 
     ConfiguredDataSource(DataSource pool, SessionSettings settings) {
         this.pool = pool;
@@ -47,20 +61,51 @@ final class ConfiguredDataSource implements DataSource {
 
     /** Returns a connection without the steps that depend on the kind of server. */
     Connection borrow() throws SQLException {
-        for (int attempt = 1; ; attempt++) {
+        Refusal recent = readOnly;
+        if (recent != null && System.nanoTime() - recent.sinceNanos() < READ_ONLY_PAUSE.toNanos()) {
+            throw new SQLException(
+                    recent.cause().getMessage(),
+                    recent.cause().getSQLState(),
+                    recent.cause().getErrorCode());
+        }
+        int deadInARow = 0;
+        int newReadOnly = 0;
+        while (true) {
             Connection connection = pool.getConnection();
             try {
                 settings.apply(connection);
                 return connection;
             } catch (SQLException failure) {
-                Connections.discard(connection);
-                if (SqlFailure.of(failure) != SqlFailure.UNCLEAR) {
-                    throw failure;
-                }
-                if (attempt == MAX_ATTEMPTS) {
-                    throw deadConnectionsError(failure);
+                if (SqlFailure.isReadOnly(failure)) {
+                    deadInARow = 0;
+                    if (discardReadOnly(connection) && ++newReadOnly == MAX_NEW_READ_ONLY) {
+                        readOnly = new Refusal(failure, System.nanoTime());
+                        throw failure;
+                    }
+                } else {
+                    discardDead(connection, failure, ++deadInARow);
                 }
             }
+        }
+    }
+
+    /** Returns whether the connection had never been used. */
+    private boolean discardReadOnly(Connection connection) throws SQLException {
+        try {
+            return !settings.forget(connection);
+        } finally {
+            Connections.discard(connection);
+        }
+    }
+
+    /** Throws unless another connection is worth trying. */
+    private static void discardDead(Connection connection, SQLException failure, int attempt) throws SQLException {
+        Connections.discard(connection);
+        if (SqlFailure.of(failure) != SqlFailure.UNCLEAR) {
+            throw failure;
+        }
+        if (attempt == MAX_ATTEMPTS) {
+            throw deadConnectionsError(failure);
         }
     }
 

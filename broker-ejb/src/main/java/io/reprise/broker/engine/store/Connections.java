@@ -3,6 +3,7 @@ package io.reprise.broker.engine.store;
 import io.reprise.broker.model.logging.SafeLogger;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 
 final class Connections {
     private static final System.Logger LOG = SafeLogger.of(Connections.class);
@@ -25,6 +26,17 @@ final class Connections {
     static Connection physical(Connection pooled) throws SQLException {
         Connection driver = pooled.getMetaData().getConnection();
         return driver == null ? pooled : driver;
+    }
+
+    /** A connection sees a new grant on its schema only after this. */
+    static void refreshPrivileges(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("USE " + quoted(connection.getCatalog()));
+        }
+    }
+
+    static String quoted(String schema) {
+        return "`" + schema.replace("`", "``") + "`";
     }
 
     /** Aborts a connection that is broken or in an unknown state, and returns it to its pool, which drops it. */

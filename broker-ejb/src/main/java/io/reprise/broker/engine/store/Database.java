@@ -34,7 +34,7 @@ public final class Database implements VpnCatalog {
 
     /** Only known families, because variables such as wsrep_sst_auth hold passwords. */
     private static final Pattern REPORTED_VARIABLES = Pattern.compile(
-            "(version|innodb_|max_|binlog_|character_set_).*|.*_(timeout|isolation)|log_bin|sync_binlog|read_only|sql_mode|time_zone|wsrep_(on|sync_wait)");
+            "(version|innodb_|max_|binlog_|rpl_semi_sync_|character_set_).*|.*_(timeout|isolation)|log_bin|sync_binlog|read_only|sql_mode|time_zone|wsrep_(on|sync_wait)");
 
     private final DataSource dataSource;
     private final VpnOpener opener;

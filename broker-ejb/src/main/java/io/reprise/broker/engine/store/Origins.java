@@ -1,9 +1,11 @@
 package io.reprise.broker.engine.store;
 
+import java.math.BigDecimal;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import org.hibernate.StatelessSession;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * from a dump (see docs/backup.md).
  *
  * <p>Each database has a mark (a timestamp), which changes when it is loaded from a dump. Its VPNs then get new origins, because
- * the original database may assign the same ids to other messages. All methods run in the caller's transaction.
+ * the original database may assign the same ids to other messages. Unless stated, methods run in the caller's transaction.
  */
 final class Origins {
     /**
@@ -52,6 +54,31 @@ final class Origins {
                         .setParameter("vpn", vpn)
                         .executeUpdate()
                 == 1;
+    }
+
+    /**
+     * Makes a replica that was seeded from a dump the same database, in a transaction of its own. The caller is an owner that has found all its
+     * writes there. The server takes the former mark, by which cluster nodes also recognise each other. If {@code secure_timestamp} forbids that, the
+     * VPNs take the server's mark.
+     */
+    static void carryOver(Connection connection, long formerMark) throws SQLException {
+        try (Statement sql = connection.createStatement()) {
+            sql.execute("START TRANSACTION");
+            long ownMark = SchemaMigration.queryLong(connection, "SELECT " + MARK);
+            if (SchemaMigration.queryLong(connection, "SELECT @@secure_timestamp = 'NO'") == 1) {
+                sql.execute("DELETE FROM database_mark");
+                // The variable is a double, which MariaDB truncates to microseconds. The extra digit keeps it from
+                // falling short.
+                sql.execute("SET STATEMENT timestamp = " + BigDecimal.valueOf(formerMark, 6)
+                        + "3 FOR INSERT IGNORE INTO database_mark (id) VALUES (1)");
+            }
+            sql.execute("UPDATE vpn SET origin_mark = " + MARK + " WHERE origin_mark IN (" + formerMark + ", " + ownMark
+                    + ")");
+            sql.execute("COMMIT");
+        } catch (SQLException failure) {
+            Connections.abort(connection); // Its transaction is still open.
+            throw failure;
+        }
     }
 
     /** Makes the next takeover create a new origin. */

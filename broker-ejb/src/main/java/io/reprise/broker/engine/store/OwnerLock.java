@@ -68,12 +68,25 @@ final class OwnerLock implements AutoCloseable {
             return false;
         }
         if (!isHeldBy(connection)) {
-            holder = null;
-            connection.discard();
+            giveUp(connection);
             return false;
         }
-        work.execute(connection.pooled());
-        return true;
+        try {
+            work.execute(connection.pooled());
+            return true;
+        } catch (SQLException failure) {
+            if (!SqlFailure.isReadOnly(failure)) {
+                throw failure;
+            }
+            // After a switchover, only a new connection reaches the server whose lock counts.
+            giveUp(connection);
+            return false;
+        }
+    }
+
+    private void giveUp(LockConnection connection) {
+        holder = null;
+        connection.discard();
     }
 
     private boolean isHeldBy(LockConnection connection) {

@@ -22,8 +22,9 @@ final class OwnerWrites {
               EXISTS (SELECT 1 FROM log_entry WHERE vpn = o.vpn AND commit_no = ? AND nonce = ?),
               EXISTS (SELECT 1 FROM log_entry WHERE vpn = o.vpn AND commit_no = ? AND nonce = ?)
                 AND (SELECT MIN(commit_no) FROM vpn_takeover WHERE vpn = o.vpn AND epoch > ?) > ?,
-              EXISTS (SELECT 1 FROM vpn WHERE name = o.vpn AND origin_mark IS NULL)
-            FROM vpn_owner o WHERE o.vpn = ?""";
+              EXISTS (SELECT 1 FROM vpn WHERE name = o.vpn AND origin_mark IS NULL),
+              (SELECT origin_mark FROM vpn WHERE name = o.vpn AND origin_mark <> %s)
+            FROM vpn_owner o WHERE o.vpn = ?""".formatted(Origins.MARK);
 
     private static final long HEARTBEAT_WAIT_MILLIS = 500;
 
@@ -46,8 +47,10 @@ final class OwnerWrites {
     /**
      * @param continued whether a later owner began after the last entry, and so was entitled to delete it
      * @param marked whether a former owner or an administrator has reported that the database lost commits
+     * @param formerMark the mark of the VPN's origin if this server has another; otherwise 0
      */
-    private record StoredState(long epoch, long touch, boolean hasLastEntry, boolean continued, boolean marked) {}
+    private record StoredState(
+            long epoch, long touch, boolean hasLastEntry, boolean continued, boolean marked, long formerMark) {}
 
     OwnerWrites(SessionRunner sessions, String vpn, EntryIdentity opening, StoreStatus status) {
         this.sessions = sessions;
@@ -150,6 +153,9 @@ final class OwnerWrites {
                     return Verdict.TAKEN_OVER;
                 }
                 if (!stored.marked()) {
+                    if (stored.formerMark() != 0) {
+                        Origins.carryOver(connection, stored.formerMark());
+                    }
                     return Verdict.OWNED;
                 }
                 status.rolledBack("Another broker or an administrator reported that the database lost commits");
@@ -178,8 +184,13 @@ final class OwnerWrites {
             try (ResultSet row = query.executeQuery()) {
                 return row.next()
                         ? new StoredState(
-                                row.getLong(1), row.getLong(2), row.getBoolean(3), row.getBoolean(4), row.getBoolean(5))
-                        : new StoredState(0, 0, false, false, false);
+                                row.getLong(1),
+                                row.getLong(2),
+                                row.getBoolean(3),
+                                row.getBoolean(4),
+                                row.getBoolean(5),
+                                row.getLong(6))
+                        : new StoredState(0, 0, false, false, false, 0);
             }
         }
     }

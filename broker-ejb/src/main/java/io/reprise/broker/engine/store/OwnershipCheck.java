@@ -57,9 +57,9 @@ final class OwnershipCheck implements Liveness {
 
     private void confirm(Connection connection) throws SQLException {
         long requestStartNanos = System.nanoTime();
+        ServerCheck.requireWritable(connection);
         requireOwner(connection);
         status.readSettings(connection);
-        ServerCheck.requireWritable(connection);
         status.renewLease(requestStartNanos);
     }
 

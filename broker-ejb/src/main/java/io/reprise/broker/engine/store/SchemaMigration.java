@@ -111,7 +111,7 @@ final class SchemaMigration {
         } catch (FlywayException | SQLException failure) {
             // Flyway does not return a connection that broke, and repeated attempts would exhaust the pool.
             borrowed.forEach(Connections::closeQuietly);
-            keepWayBack(dataSource, failure);
+            prepareRetry(dataSource, failure);
             throw new BrokerException(
                     SqlFailure.of(failure) == SqlFailure.UNCLEAR
                             ? ErrorCode.DATABASE_UNAVAILABLE
@@ -121,10 +121,14 @@ final class SchemaMigration {
         }
     }
 
-    /** An older broker refuses the schema even for the record of a migration that failed. */
-    private static void keepWayBack(DataSource dataSource, Exception failure) {
+    /**
+     * Keeps the way back open, because an older broker refuses the schema even for the record of a migration that failed. It also renews one
+     * connection of the pool, because only a new one sees a grant for the whole server.
+     */
+    private static void prepareRetry(DataSource dataSource, Exception failure) {
         try {
             forgetFailedAttempts(dataSource);
+            Connections.discard(dataSource.getConnection());
         } catch (SQLException another) {
             failure.addSuppressed(another);
         }
@@ -140,6 +144,7 @@ final class SchemaMigration {
                     }
                     Connection connection = pool.getConnection();
                     borrowed.add(connection);
+                    Connections.refreshPrivileges(connection);
                     return connection;
                 });
     }

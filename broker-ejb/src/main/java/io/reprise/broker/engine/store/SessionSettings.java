@@ -21,6 +21,13 @@ final class SessionSettings {
     /** ER_SPECIFIC_ACCESS_DENIED_ERROR */
     private static final int PRIVILEGE_MISSING = 1227;
 
+    /** ER_WRONG_VALUE_FOR_VAR */
+    private static final int WRONG_VALUE = 1231;
+
+    /** Changes nothing, but is invalid on a read-only server. That saves every borrower the round trip of asking. */
+    private static final String UNLESS_READ_ONLY =
+            ", sql_warnings = IF(" + ServerCheck.IS_READ_ONLY + ", -1, @@session.sql_warnings)";
+
     private final DatabaseOptions options;
     private final String statement;
     private final boolean galera;
@@ -40,6 +47,11 @@ final class SessionSettings {
                 + ", time_zone = '+00:00'"
                 // Reads, updates and deletes wait until the member has applied all earlier commits [LOG.md L9].
                 + (galera ? ", wsrep_sync_wait = 3" : "");
+    }
+
+    /** Returns whether the connection had been prepared. */
+    boolean forget(Connection connection) throws SQLException {
+        return checked.remove(Connections.physical(connection));
     }
 
     /** Runs once for each physical connection. One to Galera may lead to a member that has not been checked yet. */
@@ -81,13 +93,29 @@ final class SessionSettings {
         }
     }
 
+    /** Also fails if the server is read-only for this user. */
     void apply(Connection connection) throws SQLException {
         connection.setNetworkTimeout(
                 Runnable::run, Math.toIntExact(options.answerTimeout().toMillis()));
         connection.setAutoCommit(true);
         connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
         try (Statement set = connection.createStatement()) {
-            set.execute(statement);
+            if (!applyUnlessReadOnly(set)) {
+                ServerCheck.requireWritable(connection);
+                set.execute(statement);
+            }
+        }
+    }
+
+    private boolean applyUnlessReadOnly(Statement set) throws SQLException {
+        try {
+            set.execute(statement + UNLESS_READ_ONLY);
+            return true;
+        } catch (SQLException failure) {
+            if (failure.getErrorCode() != WRONG_VALUE) {
+                throw failure;
+            }
+            return false;
         }
     }
 }

@@ -43,7 +43,7 @@ public final class SlotProcedure {
     private final String secret;
 
     SlotProcedure(String schema, String secret) {
-        this.statement = "CALL " + quoted(schema) + "." + NAME + "(?, ?, ?, ?, ?)";
+        this.statement = "CALL " + Connections.quoted(schema) + "." + NAME + "(?, ?, ?, ?, ?)";
         this.secret = secret;
     }
 
@@ -70,8 +70,7 @@ public final class SlotProcedure {
 
     private static void replace(Connection connection, String definition, SlotLease probe) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            // A connection sees a new grant on its schema only after USE.
-            statement.execute("USE " + quoted(connection.getCatalog()));
+            Connections.refreshPrivileges(connection);
             statement.execute(definition);
             call(connection, probe);
         } catch (SQLException failure) {
@@ -82,10 +81,6 @@ public final class SlotProcedure {
                             + NAME + ": " + SqlFailure.text(failure),
                     failure);
         }
-    }
-
-    private static String quoted(String schema) {
-        return "`" + schema.replace("`", "``") + "`";
     }
 
     /** Calls the procedure as an application does. Returns whether that has written the slot. */

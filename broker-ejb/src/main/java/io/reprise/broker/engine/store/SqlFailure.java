@@ -15,6 +15,7 @@ enum SqlFailure {
 
     private static final int DUPLICATE_ENTRY = 1062;
     private static final int DEADLOCK = 1213;
+    private static final int READ_ONLY = 1290;
 
     /**
      * Transient errors of a reachable server: too many connections (1040, 1203), not ready (1047), shutting down (1053), lock
@@ -39,6 +40,11 @@ enum SqlFailure {
     static boolean isDeadlock(Throwable failure) {
         SQLException cause = sqlCause(failure);
         return cause != null && cause.getErrorCode() == DEADLOCK;
+    }
+
+    /** Whether the server is read-only, as a former primary is after a switchover. */
+    static boolean isReadOnly(SQLException failure) {
+        return failure.getErrorCode() == READ_ONLY;
     }
 
     /** Returns the innermost {@link SQLException}, beneath the wrappers of pools and Hibernate, or null. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.configuration.EngineSettings;
+import io.reprise.broker.engine.fixture.BrokerNode;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineInternals;
 import io.reprise.broker.engine.vpn.EngineThreads;
@@ -112,6 +113,25 @@ class L37FormatLevelTest {
 
         assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(FormatLevel.ONE);
         assertThat(levelAtStart(UpgradePolicy.AUTOMATIC)).isEqualTo(FormatLevel.LATEST);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStartResumesOnTheSamePoolOnceThePrivilegesAreGranted(boolean globally) throws SQLException {
+        createAt(FormatLevel.TWO);
+        server.execute(
+                "GRANT SELECT, INSERT, UPDATE, DELETE ON %s.* TO %<s@'%%' IDENTIFIED BY 'secret'".formatted(schema));
+        DatabaseOptions options = DatabaseOptions.defaults();
+        StandalonePool pool = StandalonePool.open(server.url(schema), schema, "secret", options);
+        try (BrokerNode node = new BrokerNode(() -> Database.fromDataSource(pool.dataSource(), options))) {
+            node.awaitAlarm("database-away", "ALTER command denied");
+
+            server.execute("GRANT CREATE, ALTER ON %s.* TO %s@'%%'".formatted(globally ? "*" : schema, schema));
+
+            soon().until(() -> UpgradeSpi.of(node.broker).level() == FormatLevel.LATEST);
+        } finally {
+            pool.close();
+        }
     }
 
     @Test

@@ -89,6 +89,23 @@ class L9RollbackTest {
     }
 
     @Test
+    void anOwnerThatFindsAllItsWritesRestoresTheExactMark() {
+        MariaDbServer server = MariaDbServer.shared();
+        String schema = server.newDatabase();
+        try (Database database = Database.connect(
+                        server.url(schema), server.user(), server.password(), DatabaseOptions.defaults());
+                VpnStore owner = database.openVpn("default", "node")) {
+            for (long mark = 1_700_000_000_999_980L; mark < 1_700_000_001_000_020L; mark++) {
+                server.execute("UPDATE " + schema + ".vpn SET origin_mark = " + mark);
+
+                assertThat(owner.verifyOwnership()).isTrue();
+
+                assertThat(database.identity()).isEqualTo(schema + "@" + mark);
+            }
+        }
+    }
+
+    @Test
     void aCheckpointBeyondTheEndOfTheLogIsRejectedAtEveryAttempt() {
         checkpoint();
         store.close();

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.store;
 
+import io.reprise.broker.it.database.DatabaseDump;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.database.MariaDbSettings;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
@@ -97,6 +99,25 @@ public final class MariaDbServer implements AutoCloseable {
         try (Connection connection = connect("");
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
+        } catch (SQLException failure) {
+            throw new IllegalStateException(sql, failure);
+        }
+    }
+
+    /** Creates the schema on another server, from a dump. */
+    void copyTo(MariaDbServer other, String schema) {
+        Path dump = server.log().resolveSibling(schema + ".sql");
+        DatabaseDump.writeTogether(server, List.of(schema), dump);
+        DatabaseDump.load(other.server, EmbeddedMariaDb.DATABASE, dump);
+    }
+
+    /** Returns the first column of the first row. */
+    public String query(String sql) {
+        try (Connection connection = connect("");
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(sql)) {
+            row.next();
+            return row.getString(1);
         } catch (SQLException failure) {
             throw new IllegalStateException(sql, failure);
         }

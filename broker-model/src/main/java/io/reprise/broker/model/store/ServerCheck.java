@@ -20,6 +20,11 @@ import java.util.regex.Pattern;
  * applies the same checks.
  */
 public final class ServerCheck {
+    /** A condition in SQL. The variable is a flag or a word, depending on MariaDB's version. */
+    public static final String IS_READ_ONLY = "CONCAT(@@global.read_only) NOT IN ('0', 'OFF')";
+
+    private static final int NO_SUCH_TABLE = 1146;
+
     /** A commit's row has up to 1 MB, or more for a single large message. A chunk of a large body has 1 MiB. */
     private static final long MIN_PACKET_BYTES = 4L << 20;
 
@@ -37,7 +42,7 @@ public final class ServerCheck {
                 ResultSet rows = statement.executeQuery("""
                         SHOW GLOBAL VARIABLES WHERE Variable_name IN ('version', 'innodb_flush_log_at_trx_commit', 'log_bin',
                         'sync_binlog', 'binlog_format', 'max_allowed_packet', 'innodb_log_file_size', 'wsrep_on',
-                          'wsrep_node_name')""")) {
+                          'wsrep_node_name', 'rpl_semi_sync_master_enabled', 'rpl_semi_sync_master_wait_point')""")) {
             while (rows.next()) {
                 variables.put(rows.getString(1).toLowerCase(Locale.ROOT), rows.getString(2));
             }
@@ -55,6 +60,7 @@ public final class ServerCheck {
         check.checkVersion();
         check.checkDurability();
         check.checkSizes();
+        check.checkReplication();
         check.checkStorageEngine(connection);
         check.checkDriver(connection.getMetaData());
         if (!check.problems.isEmpty()) {
@@ -65,6 +71,11 @@ public final class ServerCheck {
 
     public static boolean isGalera(Connection connection) throws SQLException {
         return new ServerCheck(connection).isOn("wsrep_on");
+    }
+
+    /** Whether the server confirms a commit only when a replica has it. */
+    public static boolean isSemiSynchronous(Connection connection) throws SQLException {
+        return new ServerCheck(connection).isOn("rpl_semi_sync_master_enabled");
     }
 
     /** Fails if the connection leads to a Galera member whose settings would have prevented the start. */
@@ -91,9 +102,14 @@ public final class ServerCheck {
     /** Fails on a read-only server. Privileged users are exempt from {@code read_only}, so an empty update decides. */
     public static void requireWritable(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet readOnly = statement.executeQuery("SELECT CONCAT(@@global.read_only) NOT IN ('0', 'OFF')")) {
+                ResultSet readOnly = statement.executeQuery("SELECT " + IS_READ_ONLY)) {
             if (readOnly.next() && readOnly.getBoolean(1)) {
                 statement.execute("SET STATEMENT lock_wait_timeout = 1 FOR UPDATE vpn_owner SET touch = 0 WHERE FALSE");
+            }
+        } catch (SQLException failure) {
+            // In an empty schema, the first migration decides.
+            if (failure.getErrorCode() != NO_SUCH_TABLE) {
+                throw failure;
             }
         }
     }
@@ -117,6 +133,14 @@ public final class ServerCheck {
             if (value("binlog_format").equals("STATEMENT")) {
                 addProblem("binlog_format", "STATEMENT", "ROW or MIXED");
             }
+        }
+    }
+
+    private void checkReplication() {
+        if (isOn("rpl_semi_sync_master_enabled")
+                && value("rpl_semi_sync_master_wait_point").equals("AFTER_COMMIT")) {
+            warnings.add(
+                    "rpl_semi_sync_master_wait_point = AFTER_COMMIT: other sessions see a commit before the replica has it, and waiting connections pile up while the replica is away. Use AFTER_SYNC");
         }
     }
 
