@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.Faults;
 import io.reprise.broker.engine.fixture.QueueFixture;
+import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -19,6 +21,8 @@ import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.management.RetryObstacle;
 import io.reprise.broker.model.management.RetryResult;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.Map;
@@ -152,6 +156,29 @@ class RefusedRemovalTest extends QueueFixture {
             broker.backgroundTasks.runAll();
             assertThat(drain(DMQ)).containsExactly("expired");
         });
+    }
+
+    @Test
+    void aReplayThatStartsDuringDeadLetteringKeepsItsCopy() {
+        ReplayLogs.enable(broker);
+        publish("kept");
+        // Queue the start first, and let the committer go on when the reserved message has followed it.
+        Faults.beforeNextRead(broker, () -> {
+            ScriptedStore.Gate gate = broker.holdCommitter();
+            new Thread(() -> broker.replay().start(ADMIN, QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning())))
+                    .start();
+            broker.awaitQueuedOperations(1);
+            new Thread(() -> {
+                        broker.awaitQueuedOperations(2);
+                        gate.open();
+                    })
+                    .start();
+        });
+
+        assertThat(messages("q").deadLetter("")).isZero();
+
+        assertThat(TestVpn.next(broker.consume("q")).replay()).isPositive();
+        assertThat(broker.spooled(DMQ)).isZero();
     }
 
     private ActionOutcome act(long msgId, MessageAction action) {

@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.fixture.Faults;
+import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
@@ -23,9 +26,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** Tests which copies a replay adds when that depends on their content or on earlier copies. */
+/** Tests which copies a replay adds when that depends on their content, on earlier copies or on a trim. */
 class ReplayCopiesTest extends ReplayFixture {
     private static final ReplayRequest WHOLE_LOG = ReplayRequest.from(new ReplayStart.Beginning());
     private static final ReplayRequest MATCHING_NONE =
@@ -89,6 +93,36 @@ class ReplayCopiesTest extends ReplayFixture {
 
         int partition = (int) (0xE3069283L % 7); // the CRC-32C of the group
         assertThat(partitions()).containsExactly(partition, partition);
+    }
+
+    @Test
+    void aSelectorThatIsNoLongerValidKeepsAllMessages() {
+        broker.publish("t/a", "kept").orThrow();
+        ReplayScope stored = new ReplayScope("TRUE = -1", false);
+
+        // Only an earlier release accepted this selector, so bypass the checks of a request.
+        new ReplayDecider(broker.core())
+                .start(new ReplayPlan(
+                        broker.endpointId("q"), "", 0, OptionalLong.empty(), Long.MAX_VALUE, 0, stored, false));
+
+        assertThat(drainReplay()).containsExactly("kept");
+    }
+
+    @Test
+    void aTrimBeforeAnUnloggedMessageRemovesTheRestOfItsTransaction() {
+        new ReplayLogFixture(broker).filter("t/>");
+        WorkUnit unit =
+                WorkUnit.publishing(TestVpn.message("t/a", "trimmed")).publish(TestVpn.message("unlogged", "m"));
+        long unlogged = broker.vpn.commit(unit).orThrow().firstMsgId() + 1;
+        broker.publish("t/a", "kept").orThrow();
+
+        assertThat(broker.administration
+                        .replayLog()
+                        .trimBefore(new ReplicationGroupMsgId(broker.originBits(), unlogged)))
+                .isOne();
+
+        start(WHOLE_LOG);
+        assertThat(drainReplay()).containsExactly("kept");
     }
 
     /** Writes a message as the releases did that stored no keys. */

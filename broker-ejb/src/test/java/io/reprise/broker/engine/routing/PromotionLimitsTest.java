@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.fixture.QueueFixture;
 import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.fixture.ScriptedStore;
+import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
@@ -45,6 +46,18 @@ class PromotionLimitsTest extends QueueFixture {
 
         soon().until(() -> broker.spooled("q") == 2);
         assertThat(discards()).isZero();
+    }
+
+    @Test
+    void anMqttSessionGetsNoDirectMessageThatAnotherQueueStores() {
+        String session = EndpointName.ofMqttSession("device").text();
+        broker.createQueue(session, "t");
+
+        publishDirect(1);
+        soon().until(() -> broker.spooled("q") == 1);
+        publish("guaranteed");
+
+        assertThat(drain(session)).containsExactly("guaranteed");
     }
 
     private void publishDirect(int bodyBytes) {

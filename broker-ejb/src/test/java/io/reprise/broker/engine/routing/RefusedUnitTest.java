@@ -9,14 +9,18 @@ import io.reprise.broker.engine.fixture.LargeMessages;
 import io.reprise.broker.engine.fixture.QueueFixture;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.session.SessionChange;
 import io.reprise.broker.model.spi.BodyStoreSpi;
+import io.reprise.broker.model.spi.SlotLease;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Collections;
 import java.util.List;
@@ -116,6 +120,23 @@ class RefusedUnitTest extends QueueFixture {
 
         broker.vpn.commitPrepared(BRANCH).orThrow();
         assertThat(drain("q")).containsExactly("m");
+    }
+
+    @Test
+    void aVpnThatAnotherBrokerOwnsRejectsSettlementsWithoutThrowing() {
+        Delivery delivery = broker.publishAndReceive(broker.consume("q"), "t", "m");
+        broker.vpn.prepare(BRANCH, WorkUnit.publishing(MESSAGE)).orThrow();
+        VpnSpi vpn = broker.spi();
+        SlotLease lease = vpn.leaseSlot(WorkUnit.publishing(MESSAGE));
+        broker.backgroundTasks.holdRetries();
+
+        broker.simulateTakeover();
+        broker.publish(MESSAGE); // discovers the takeover
+        soon().until(broker::isFenced);
+
+        assertThat(vpn.fail(delivery).await()).isInstanceOf(CommitOutcome.Rejected.class);
+        assertThat(vpn.commitPrepared(BRANCH)).isInstanceOf(CommitOutcome.Rejected.class);
+        assertThat(vpn.completeSlot(lease.id(), true).await()).isInstanceOf(CommitOutcome.Rejected.class);
     }
 
     private void assertNotStored(WorkUnit unit, ErrorCode code, String phrase) {
