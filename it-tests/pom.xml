@@ -591,6 +591,12 @@
                 <goals>
                   <goal>report-aggregate</goal>
                 </goals>
+                <configuration>
+                  <!-- The kit's classes folder also holds the EAR, with its libraries -->
+                  <includes>
+                    <include>**/*.class</include>
+                  </includes>
+                </configuration>
               </execution>
             </executions>
           </plugin>
