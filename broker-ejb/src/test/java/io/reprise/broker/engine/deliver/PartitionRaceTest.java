@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -184,6 +185,7 @@ class PartitionRaceTest {
 
     @ParameterizedTest(name = "seed {0}, {1} partitions, selector {2}")
     @CsvSource({"1, 16, ''", "2, 5, ''", "3, 16, ''", "4, 5, ''", "5, 0, ''", "6, 0, JMSPriority = 4"})
+    @Tag("slow")
     void messagesOfAKeyAreHandledInOrderByOneConsumerAtATime(long seed, int partitions, String selector)
             throws Exception {
         this.selector = selector;

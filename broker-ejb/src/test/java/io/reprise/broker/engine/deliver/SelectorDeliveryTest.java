@@ -37,6 +37,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -338,6 +339,7 @@ class SelectorDeliveryTest {
     /** Sessions with and without selectors fail, release and close at random, on several threads. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
+    @Tag("slow")
     void concurrentSelectorConsumersAcknowledgeEachMessageOnce(long seed) throws Exception {
         int messages = 3_000;
         List<String> selectors =

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -384,6 +385,7 @@ class LiveDeliveryTest {
     // ---- isolation between subscribers ----
 
     @Test
+    @Tag("slow")
     void stalledSubscriberDoesNotAffectAThousandOthers() {
         List<LiveSubscription> others = new ArrayList<>();
         LiveSubscription stalled = fixture.subscribe(NOTHING, "s/>");

@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,6 +36,7 @@ class LiveRaceTest {
     }
 
     @Test
+    @Tag("slow")
     void noSubscriberMissesAMessageOrReceivesOneTwice() throws Exception {
         fixture.set(VpnAttributes.MAX_CACHED_MESSAGES, 1_000_000L);
         fixture.engine = fixture.newEngine(pool, Inbox.Bounds.DEFAULT);

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Installs from the archive on a stopped WildFly, both outside the checkout. {@link SetupScriptIT} has a running one. */
 @Tag("system")
+@Tag("smoke")
 class DistributionIT {
     @TempDir
     Path folder = Path.of("");
