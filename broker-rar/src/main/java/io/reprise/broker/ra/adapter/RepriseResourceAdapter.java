@@ -64,6 +64,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             AdapterEnvironment environment,
             InboundDelivery inbound,
             ActivationWatch watch,
+            MariaDbXaHook xaHook,
             @Nullable SharedDataSource sharedDataSource) {}
 
     @Override
@@ -92,12 +93,15 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             SharedDataSource forSenders = sharing.map(settings -> SharedDataSource.ofSenders(
                             settings, () -> ServerNaming.lookup(settings.jndiName()), environment))
                     .orElse(null);
+            MariaDbXaHook xaHook = new MariaDbXaHook(transactions.manager());
+            engine.whenAvailable(shared -> shared.branches().setEndListenerIfAbsent(xaHook::install));
             running = new Running(
                     executor,
                     threads,
                     environment,
                     inbound,
                     new ActivationWatch(inbound, environment, new ArtemisServer()::snapshot),
+                    xaHook,
                     forSenders);
             Optional.ofNullable(forSenders).ifPresent(dataSource -> dataSource.start(refusal -> {}));
             if (wire.isEnabled()) {
@@ -137,6 +141,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         stopping.inbound().stopAll();
         Optional.ofNullable(stopping.sharedDataSource()).ifPresent(SharedDataSource::stop);
         stopping.environment().engine().close(Duration.parse(drainTimeout));
+        stopping.xaHook().remove();
         stopping.executor().stop();
         stopping.threads().stop();
         LOG.log(Level.INFO, "the adapter has stopped");

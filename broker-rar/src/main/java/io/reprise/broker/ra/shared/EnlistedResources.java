@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,14 +25,19 @@ public final class EnlistedResources {
 
     private EnlistedResources() {}
 
+    /** Returns the resources, as the server has wrapped them; none if it does not reveal them. */
+    public static XAResource[] of(Transaction transaction) {
+        return call(RESOURCES, provided(transaction)) instanceof Map<?, ?> resources
+                ? resources.keySet().toArray(XAResource[]::new)
+                : new XAResource[0];
+    }
+
     /** Returns the JNDI names under which the server recovers the resources; none if it does not reveal them. */
     static List<String> names(Transaction transaction) {
         List<String> names = new ArrayList<>(2);
-        if (call(RESOURCES, provided(transaction)) instanceof Map<?, ?> resources) {
-            for (Object resource : resources.keySet().toArray()) {
-                if (call(JNDI_NAME, resource) instanceof String name) {
-                    names.add(name);
-                }
+        for (XAResource resource : of(transaction)) {
+            if (call(JNDI_NAME, resource) instanceof String name) {
+                names.add(name);
             }
         }
         return names;
@@ -39,10 +45,8 @@ public final class EnlistedResources {
 
     /** Returns whether a transaction has a non-XA datasource of this name. */
     static boolean isNonXa(Transaction transaction, String jndiName) {
-        return call(RESOURCES, provided(transaction)) instanceof Map<?, ?> resources
-                && Stream.of(resources.keySet().toArray())
-                        .anyMatch(resource ->
-                                jndiName.equals(call(JNDI_NAME, resource)) && NamedResource.isNonXa(resource));
+        return Stream.of(of(transaction))
+                .anyMatch(resource -> jndiName.equals(call(JNDI_NAME, resource)) && NamedResource.isNonXa(resource));
     }
 
     /**

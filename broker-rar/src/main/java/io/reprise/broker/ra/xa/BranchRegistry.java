@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class BranchRegistry {
     private final ConcurrentMap<BranchName, Branch> branches = new ConcurrentHashMap<>();
     private final OnePhaseCommits onePhaseCommits;
+    private volatile @Nullable Runnable endListener;
 
     /** Creates a registry that no other user of the broker shares. */
     public BranchRegistry() {
@@ -35,6 +36,23 @@ public final class BranchRegistry {
 
     public OnePhaseCommits onePhaseCommits() {
         return onePhaseCommits;
+    }
+
+    /**
+     * Sets what a transaction's thread runs when its work with the broker ends, which is before any resource prepares. The first listener is
+     * kept, because it belongs to the adapter that stops last.
+     */
+    public synchronized void setEndListenerIfAbsent(Runnable listener) {
+        if (endListener == null) {
+            endListener = listener;
+        }
+    }
+
+    void associationEnded() {
+        Runnable listener = endListener;
+        if (listener != null) {
+            listener.run();
+        }
     }
 
     /** Returns the number of uncompleted branches. Steady growth indicates a leak. */

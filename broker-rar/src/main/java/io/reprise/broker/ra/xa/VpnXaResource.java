@@ -77,6 +77,9 @@ public final class VpnXaResource implements XAResource {
         if (branch != null && (flags & TMFAIL) != 0) {
             branch.markRollbackOnly();
         }
+        if ((flags & TMSUCCESS) != 0) {
+            registry().associationEnded();
+        }
     }
 
     @Override

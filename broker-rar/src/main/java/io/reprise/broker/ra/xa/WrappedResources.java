@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * org.jboss.tm.XAResourceWrapper}), but not those of deliveries. The wrapper's {@code getResource()} is called by
  * reflection, so that this class does not link against the server.
  */
-final class WrappedResources {
+public final class WrappedResources {
     private static final Logger LOG = SafeLogger.of(WrappedResources.class);
     private static final int MAX_WRAPPERS = 5;
 
@@ -27,7 +27,7 @@ final class WrappedResources {
 
     private WrappedResources() {}
 
-    static @Nullable XAResource innermost(@Nullable XAResource resource) {
+    public static @Nullable XAResource innermost(@Nullable XAResource resource) {
         XAResource current = resource;
         for (int depth = 0; current != null && depth < MAX_WRAPPERS; depth++) {
             XAResource inner = unwrap(current);
