@@ -1,0 +1,211 @@
+package io.reprise.broker.it.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.process.JavaProcess;
+import io.reprise.broker.it.server.ApplicationDatasource;
+import io.reprise.broker.it.server.ApplicationUser;
+import io.reprise.broker.it.server.ServerConfiguration;
+import io.reprise.broker.it.server.ServerSettings;
+import io.reprise.broker.it.server.WildFlyServer;
+import io.reprise.broker.it.shop.app.MailBean;
+import io.reprise.broker.it.shop.app.OrderBean;
+import io.reprise.broker.it.shop.app.UpdateBean;
+import io.reprise.broker.it.suite.BrokerEar;
+import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.suite.TestSchema;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jboss.as.controller.client.helpers.Operations;
+import org.jboss.dmr.ModelNode;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.EmptyAsset;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+
+/**
+ * The application in {@code shop.app}, as its owner runs and sees it. Its server has WildFly's stock pools for 16 processors, and only the
+ * configuration that the manual gives.
+ */
+public final class Shop implements AutoCloseable {
+    public static final Duration TIMEOUT = Duration.ofMinutes(4);
+    public static final int MAX_ATTEMPTS = 5;
+    public static final List<String> QUEUES = List.of(OrderBean.QUEUE, UpdateBean.QUEUE, MailBean.QUEUE);
+
+    private static final String DATASOURCE = "java:jboss/datasources/Shop";
+    private static final ApplicationUser OWNER =
+            ApplicationUser.withGeneratedPassword("owner", "reprise-admin", "reprise-client");
+
+    /** How the beans commit their rows with their messages. */
+    public enum Transactions {
+        XA,
+        SHARED
+    }
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final TestSchema tables;
+    private final WildFlyServer server;
+
+    /** Creates the tables and configures the server, with further system properties. */
+    public Shop(EmbeddedMariaDb database, MailService mail, Transactions transactions, Map<String, String> properties)
+            throws SQLException {
+        new TestSchema(database.jdbcUrl(), database.user(), database.password()).execute("CREATE DATABASE shop");
+        tables = new TestSchema(database.jdbcUrl("shop"), database.user(), database.password());
+        tables.execute("""
+                CREATE TABLE shop_order (id INT PRIMARY KEY, invoice INT UNIQUE, customer VARCHAR(20), state VARCHAR(10),
+                    reservations INT, timeouts INT, mails INT)""");
+        ServerSettings settings = ServerSettings.in(Path.of("target", "it", "shop-" + transactions))
+                .withConfiguration(ServerConfiguration.reprise().withAllSubsystems())
+                .withJavaOptions(
+                        Stream.concat(Stream.of(JavaProcess.serverOptions()), Stream.of("-XX:ActiveProcessorCount=16"))
+                                .toArray(String[]::new))
+                .withDatabase(database)
+                .withUser(OWNER)
+                .withProperty(MailBean.SERVICE_PROPERTY, mail.url());
+        server = WildFlyServer.create(
+                withDataSource(settings, transactions).withProperties(properties), commands(transactions));
+    }
+
+    /** Starts the server, and deploys the broker and the application. */
+    public void start() {
+        server.start();
+        server.management().deploy(BrokerEar.file());
+        RepriseClient broker = broker();
+        broker.awaitReady(TIMEOUT);
+        QUEUES.forEach(queue -> broker.createQueue(
+                queue,
+                Map.of(
+                        "accessType",
+                        "non-exclusive",
+                        "maxRedelivery",
+                        MAX_ATTEMPTS,
+                        "respectMsgPriorityEnabled",
+                        true)));
+        server.management().deploy(archive());
+        QUEUES.forEach(queue -> broker.awaitConsumers(queue, 1, TIMEOUT));
+    }
+
+    public RepriseClient broker() {
+        return new RepriseClient(server.httpUri(), OWNER.name(), OWNER.password());
+    }
+
+    /** Places orders of the form {@code <id>,<invoice>,<customer>,<PAID or UNPAID>}. */
+    public void order(Stream<String> orders) throws IOException, InterruptedException {
+        post("/shop/orders", orders);
+    }
+
+    public void cancel(IntStream ids) throws IOException, InterruptedException {
+        post("/shop/cancellations", ids.mapToObj(Integer::toString));
+    }
+
+    /** Returns the ids of the orders that meet an SQL condition, in ascending order. */
+    public List<Integer> ordersWhere(String condition) throws SQLException {
+        return tables.column("SELECT id FROM shop_order WHERE " + condition + " ORDER BY id").stream()
+                .map(Integer::valueOf)
+                .toList();
+    }
+
+    /** Returns the first 100 dead letters, as the monitor API describes them. */
+    public List<JsonObject> deadLetters() {
+        return Api.at(server.httpUri(), OWNER)
+                .get("SEMP/v2/monitor/msgVpns/default/queues/%23DEAD_MSG_QUEUE/msgs?count=100")
+                .json()
+                .getJsonArray("data")
+                .getValuesAs(JsonObject.class);
+    }
+
+    /** Returns the ids of the records in WildFly's transaction log. */
+    public List<ModelNode> transactionRecords() {
+        ModelNode store = Operations.createAddress("subsystem", "transactions", "log-store", "log-store");
+        server.management().call(Operations.createOperation("probe", store));
+        ModelNode list = Operations.createOperation("read-children-names", store);
+        list.get("child-type").set("transactions");
+        return server.management().call(list).asList();
+    }
+
+    public int failedMailCalls() throws IOException, InterruptedException {
+        return Integer.parseInt(
+                get(server.httpUri().resolve("/shop/failed-calls")).body());
+    }
+
+    /** Returns the HTTP statuses of the broker's readiness probe and of the server's MicroProfile probe. */
+    public List<Integer> readiness() throws IOException, InterruptedException {
+        return List.of(
+                Api.at(server.httpUri(), OWNER).get("health/ready").status(),
+                get(URI.create("http://127.0.0.1:" + server.managementPort() + "/health/ready"))
+                        .statusCode());
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+
+    private ServerSettings withDataSource(ServerSettings settings, Transactions transactions) {
+        boolean shared = transactions == Transactions.SHARED;
+        ApplicationDatasource datasource = new ApplicationDatasource(
+                "Shop",
+                shared ? ApplicationDatasource.Kind.LAST_RESOURCE : ApplicationDatasource.Kind.XA,
+                tables.jdbcUrl(),
+                tables.user(),
+                tables.password());
+        return settings.withConfiguration(settings.configuration().with(datasource))
+                .withProperties(
+                        shared
+                                ? Map.of(
+                                        "reprise.sharedDataSource",
+                                        DATASOURCE,
+                                        "reprise.sharedDataSourceRequired",
+                                        "true")
+                                : Map.of());
+    }
+
+    /** The manual's commands for XA recovery and MicroProfile Health, and the stock pool in place of the test kit's larger one. */
+    private static List<String> commands(Transactions transactions) {
+        return List.of(
+                "/system-property=RecoveryEnvironmentBean.periodicRecoveryPeriod:add(value=10)",
+                "/extension=org.wildfly.extension.microprofile.health-smallrye:add",
+                "/subsystem=microprofile-health-smallrye:add(security-enabled=false)",
+                "/subsystem=datasources/%s=Shop:undefine-attribute(name=max-pool-size)"
+                        .formatted(transactions == Transactions.XA ? "xa-data-source" : "data-source"));
+    }
+
+    private static WebArchive archive() {
+        return ShrinkWrap.create(WebArchive.class, "shop.war")
+                .addPackage(OrderBean.class.getPackage())
+                .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml")
+                .addAsResource(new StringAsset("""
+                        <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+                          <persistence-unit name="shop"><jta-data-source>%s</jta-data-source></persistence-unit>
+                        </persistence>""".formatted(DATASOURCE)), "META-INF/persistence.xml");
+    }
+
+    private HttpResponse<String> get(URI uri) throws IOException, InterruptedException {
+        return http.send(HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), BodyHandlers.ofString());
+    }
+
+    private void post(String path, Stream<String> lines) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(server.httpUri().resolve(path))
+                .POST(BodyPublishers.ofString(lines.collect(Collectors.joining("\n"))))
+                .build();
+        HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    }
+}
