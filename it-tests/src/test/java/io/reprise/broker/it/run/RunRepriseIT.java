@@ -197,6 +197,7 @@ class RunRepriseIT {
                 .anyMatch(line -> line.matches("replayed to the late joiner +1707 +1707"))
                 .anyMatch(line -> line.matches("replayed to the corrected queue +39 +39"))
                 .anyMatch(line -> line.matches("rows in the recovered table +1707 +1707"))
+                .anyMatch(line -> line.matches("posted after the outage +39 +39"))
                 .contains(
                         "  /Stocks/NYSE/IBM  SNAPSHOT Feb 1 2010: 127.16",
                         "  /Stocks/NYSE/IBM  UPDATE Mar 1 2010: 125.55")
