@@ -102,6 +102,11 @@ public enum AlarmCode {
             "activation or senders",
             "The shared datasource failed its test, so transactions do not commit in one database transaction.",
             "Fix the cause given in the detail. The test is repeated every two seconds."),
+    @SinceLevel(3)
+    SHARED_DATASOURCE_UNVALIDATED(
+            "activation or senders",
+            "The shared datasource does not validate its connections, so it hands out broken ones after a restart of the database.",
+            "Add the settings given in the detail to the datasource, and reload the server."),
     BRANCH_UNDECIDED(
             "VPN",
             "An XA transaction has been in doubt for more than ten minutes.",

@@ -42,8 +42,7 @@ final class FlowPause implements Presenter.OutcomeListener {
 
     /** May wait for another node. Call it again from time to time, because the format level can rise. */
     void enableProbes(Runnable onChange) {
-        boolean canPause = policy.failures() > 0 || outages.canOccur();
-        if (flow != null && probing.isEmpty() && canPause && flow.enableProbes(policy, onChange)) {
+        if (flow != null && probing.isEmpty() && expectsUncountedFailures() && flow.enableProbes(policy, onChange)) {
             probing = Optional.of(flow);
             onChange.run();
         }
@@ -60,7 +59,7 @@ final class FlowPause implements Presenter.OutcomeListener {
 
     @Override
     public boolean expectsUncountedFailures() {
-        return policy.failures() > 0 || !outages.exceptions().names().isEmpty();
+        return policy.failures() > 0 || outages.canOccur();
     }
 
     @Override

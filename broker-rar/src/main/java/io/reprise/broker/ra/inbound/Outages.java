@@ -2,6 +2,7 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.ra.shared.SharedDataSource;
+import java.util.List;
 import java.util.Optional;
 
 /** Recognises the failures of one bean that mean an outage. Thread-safe. */
@@ -16,8 +17,12 @@ record Outages(OutageExceptions exceptions, Optional<SharedDataSource> sharedDat
      * @param first the first delivery of the failed transaction
      */
     Optional<String> find(Delivery first, Throwable failure) {
-        return exceptions
-                .match(BeanFailures.chain(failure))
-                .map(name -> "a delivery failed with " + name + ", which means an outage");
+        List<Throwable> causes = BeanFailures.chain(failure);
+        // The datasource comes first, because it also closes broken connections.
+        return sharedDataSource
+                .flatMap(dataSource -> dataSource.findOutage(causes, first.msgId()))
+                .or(() -> exceptions
+                        .match(causes)
+                        .map(name -> "a delivery failed with " + name + ", which means an outage"));
     }
 }

@@ -39,7 +39,7 @@ record Presenter(
          */
         default void onFailure(Delivery first, Throwable cause, Runnable release) {}
 
-        /** Whether the bean has asked for failures that are not counted, after which only {@code JMSRedelivered} shows a repeat. */
+        /** Whether the bean can have failures that are not counted, after which only {@code JMSRedelivered} shows a repeat. */
         default boolean expectsUncountedFailures() {
             return false;
         }

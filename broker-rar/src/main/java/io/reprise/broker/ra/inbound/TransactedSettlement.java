@@ -4,10 +4,10 @@ import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.ra.environment.AdapterExecutor;
+import io.reprise.broker.ra.shared.SharedDataSource;
 import io.reprise.broker.ra.xa.Branch;
 import io.reprise.broker.ra.xa.BranchParticipant;
 import io.reprise.broker.ra.xa.BranchState;
-import io.reprise.broker.ra.xa.SlotWriter;
 import io.reprise.broker.ra.xa.VpnAccess;
 import io.reprise.broker.ra.xa.VpnXaResource;
 import java.util.ArrayList;
@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class TransactedSettlement implements Settlement, BranchParticipant {
     private final CreditReceiver receiver;
     private final VpnXaResource resource;
+    private final @Nullable SharedDataSource sharedDataSource;
     private final ContainerWait containerWait;
     private final List<Delivery> deliveries = new ArrayList<>();
     private volatile @Nullable Branch branch;
@@ -38,9 +39,10 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
             CreditReceiver receiver,
             VpnAccess access,
             AdapterExecutor executor,
-            @Nullable SlotWriter sharedDataSource) {
+            @Nullable SharedDataSource sharedDataSource) {
         this.containerWait = new ContainerWait(executor);
         this.receiver = receiver;
+        this.sharedDataSource = sharedDataSource;
         this.resource = VpnXaResource.of(access, this, sharedDataSource);
     }
 
@@ -51,6 +53,9 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
 
     @Override
     public void begin(Delivery next) {
+        if (sharedDataSource != null) {
+            sharedDataSource.beforeDelivery();
+        }
         deliveries.add(next);
         branch = null;
         mustRollBack = false;

@@ -1,5 +1,7 @@
 package io.reprise.broker.ra.shared;
 
+import io.reprise.broker.ra.shared.ConnectionFailures.State;
+import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -17,12 +19,13 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports each connection that a non-XA datasource of WildFly, or any of Agroal, hands out [WILDFLY.md 52]. It takes the place of WildFly's
+ * Reports each connection that a datasource of WildFly or Agroal hands out [WILDFLY.md 52]. It takes the place of WildFly's
  * connection listener, and passes every call on to a configured one. In Agroal it is one more interceptor. A datasource has at most one
  * hook, which leaves with its last subscriber. Thread-safe.
  */
 final class ConnectionHook implements InvocationHandler {
-    private static final String NON_XA_FACTORY = "org.jboss.jca.adapters.jdbc.local.LocalManagedConnectionFactory";
+    private static final String FACTORY = "org.jboss.jca.adapters.jdbc.BaseWrapperManagedConnectionFactory";
+    private static final String XA_PACKAGE = "org.jboss.jca.adapters.jdbc.xa";
     private static final String AGROAL_POOL = "io.agroal.pool.ConnectionPool";
     private static final Set<String> HANDING_OUT = Set.of("activated", "onConnectionAcquire");
 
@@ -30,6 +33,10 @@ final class ConnectionHook implements InvocationHandler {
     private final Removal removal;
     private final @Nullable Object configured;
     private final Set<Subscriber> subscribers = new CopyOnWriteArraySet<>();
+
+    /** The driver's own connection. The reference is weak, because the server's threads outlive a datasource. */
+    @SuppressWarnings("ThreadLocalUsage") // one for each datasource
+    private final ThreadLocal<WeakReference<Connection>> lastHandedOut = new ThreadLocal<>();
 
     interface Subscriber {
         /** Called on the application's thread, after the connection has joined that thread's transaction. */
@@ -59,9 +66,9 @@ final class ConnectionHook implements InvocationHandler {
         }
         Object factory = partOf(dataSource, "mcf");
         for (Class<?> type = factory.getClass(); type != null; type = type.getSuperclass()) {
-            if (type.getName().equals(NON_XA_FACTORY)) {
+            if (type.getName().equals(FACTORY)) {
                 synchronized (factory) {
-                    ConnectionHook hook = findOrInstall(factory, type.getSuperclass());
+                    ConnectionHook hook = findOrInstall(factory, type);
                     hook.subscribers.add(subscriber);
                     return hook;
                 }
@@ -127,6 +134,29 @@ final class ConnectionHook implements InvocationHandler {
         return listener instanceof Proxy && Proxy.getInvocationHandler(listener) instanceof ConnectionHook;
     }
 
+    /** False for Agroal, which does not tell. */
+    boolean isXa() {
+        return lock.getClass().getPackageName().equals(XA_PACKAGE);
+    }
+
+    void forgetConnection() {
+        lastHandedOut.remove();
+    }
+
+    /** Returns the state of the calling thread's last connection, without using it. The driver closes one that it finds broken. */
+    State lastConnection() {
+        WeakReference<Connection> last = lastHandedOut.get();
+        if (last == null) {
+            return State.ABSENT;
+        }
+        Connection connection = last.get();
+        try {
+            return connection == null || connection.isClosed() ? State.BROKEN : State.WORKING;
+        } catch (SQLException e) {
+            return State.BROKEN;
+        }
+    }
+
     void unsubscribe(Subscriber subscriber) throws ReflectiveOperationException {
         synchronized (lock) {
             if (subscribers.remove(subscriber) && subscribers.isEmpty()) {
@@ -149,8 +179,10 @@ final class ConnectionHook implements InvocationHandler {
             throw Objects.requireNonNull(e.getCause());
         } finally {
             if (HANDING_OUT.contains(method.getName())) {
+                Connection connection = (Connection) arguments[0];
+                lastHandedOut.set(new WeakReference<>(connection.unwrap(Connection.class)));
                 for (Subscriber subscriber : subscribers) {
-                    subscriber.handedOut((Connection) arguments[0]);
+                    subscriber.handedOut(connection);
                 }
             }
         }

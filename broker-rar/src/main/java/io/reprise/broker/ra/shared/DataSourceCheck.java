@@ -78,7 +78,8 @@ final class DataSourceCheck {
 
     synchronized void stop() {
         stopped = true;
-        clearAlarm();
+        clear(AlarmCode.SHARED_DATASOURCE_UNUSABLE);
+        clear(AlarmCode.SHARED_DATASOURCE_UNVALIDATED);
         firstResult.countDown();
     }
 
@@ -195,7 +196,14 @@ final class DataSourceCheck {
         lastProof = proof;
         failure = "";
         testing = false;
-        clearAlarm();
+        clear(AlarmCode.SHARED_DATASOURCE_UNUSABLE);
+        if (proof.missingValidation().isEmpty()) {
+            clear(AlarmCode.SHARED_DATASOURCE_UNVALIDATED);
+        } else {
+            raise(
+                    AlarmCode.SHARED_DATASOURCE_UNVALIDATED,
+                    jndiName + " does not validate its connections. Set " + proof.missingValidation());
+        }
         firstResult.countDown();
     }
 
@@ -207,24 +215,19 @@ final class DataSourceCheck {
 
     private synchronized void recordFailure(String reason) {
         failure = "Cannot share transactions with " + jndiName + ": " + reason;
-        if (alarms != null && !stopped) {
-            alarms.raise(
-                    AlarmCode.SHARED_DATASOURCE_UNUSABLE,
-                    vpnName,
-                    user,
-                    failure,
-                    environment.clock().instant());
-        }
+        raise(AlarmCode.SHARED_DATASOURCE_UNUSABLE, failure);
         firstResult.countDown();
     }
 
-    private void clearAlarm() {
+    private void raise(AlarmCode code, String detail) {
+        if (alarms != null && !stopped) {
+            alarms.raise(code, vpnName, user, detail, environment.clock().instant());
+        }
+    }
+
+    private void clear(AlarmCode code) {
         if (alarms != null) {
-            alarms.clear(
-                    AlarmCode.SHARED_DATASOURCE_UNUSABLE,
-                    vpnName,
-                    user,
-                    environment.clock().instant());
+            alarms.clear(code, vpnName, user, environment.clock().instant());
         }
     }
 }

@@ -4,8 +4,10 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.SlotLease;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
+import io.reprise.broker.ra.shared.ConnectionFailures.State;
 import io.reprise.broker.ra.shared.SlotStatements.Proof;
 import io.reprise.broker.ra.shared.SlotStatements.UnusableException;
 import io.reprise.broker.ra.xa.SlotWriter;
@@ -14,6 +16,7 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -38,6 +41,7 @@ public final class SharedDataSource implements SlotWriter {
     private final AdapterEnvironment environment;
     private final TransactionGuard guard;
     private final DataSourceCheck check;
+    private final ConnectionFailures failures = new ConnectionFailures(this::lookUp);
     private volatile @Nullable DataSource lastFound;
     private volatile boolean firstTestAwaited;
 
@@ -53,12 +57,7 @@ public final class SharedDataSource implements SlotWriter {
         this.environment = environment;
         this.guard = new TransactionGuard(environment.transactions(), bean == null, this::hasConnection);
         this.check = new DataSourceCheck(
-                jndiName,
-                vpnName,
-                bean == null,
-                Objects.requireNonNullElse(bean, "senders"),
-                environment,
-                vpn -> SlotStatements.prove(lookUp(), guard, vpn, environment.transactions()));
+                jndiName, vpnName, bean == null, Objects.requireNonNullElse(bean, "senders"), environment, this::prove);
     }
 
     /** Serves the connections of all VPNs. Its alarm is listed under the default VPN, like the server's other alarms. */
@@ -109,6 +108,44 @@ public final class SharedDataSource implements SlotWriter {
     /** Returns why no transaction can commit, if the datasource is required and unusable. */
     public Optional<String> refusal() {
         return Optional.of(check.failure()).filter(failure -> required && !failure.isEmpty());
+    }
+
+    /** Called on a bean's thread before each of its transactions. */
+    public void beforeDelivery() {
+        Proof proof = check.lastProof();
+        if (proof != null) {
+            // A broken XA connection is discarded before the hook sees it, so a bean that hides the exception leaves no
+            // evidence.
+            failures.beforeDelivery(proof.xa() && !proof.missingValidation().isEmpty());
+        }
+
+        guard.hook().ifPresent(ConnectionHook::forgetConnection);
+    }
+
+    /**
+     * Returns the outage that made the calling thread's delivery fail; empty for an ordinary failure. Call it after the transaction has ended.
+     * It may wait for a connection.
+     *
+     * @param causes the failure, followed by its causes
+     */
+    public Optional<String> findOutage(List<Throwable> causes, long msgId) {
+        State used = guard.hook().map(ConnectionHook::lastConnection).orElse(State.ABSENT);
+        // A datasource that has never worked may be misconfigured, and must not stop a bean that does not use it.
+        boolean suspected = check.lastProof() != null
+                || ConnectionFailures.reportedBy(causes).orElse(false);
+        return suspected && failures.isOutage(causes, used, msgId)
+                ? Optional.of("the shared datasource " + jndiName + " had no working connection")
+                : Optional.empty();
+    }
+
+    private Proof prove(VpnSpi vpn) throws UnusableException {
+        try {
+            return SlotStatements.prove(lookUp(), guard, vpn, environment.transactions());
+        } catch (UnusableException e) {
+            failures.test(); // so that the next attempt gets no broken connection
+
+            throw e;
+        }
     }
 
     private DataSource lookUp() throws UnusableException {

@@ -36,8 +36,11 @@ final class SlotStatements {
         }
     }
 
-    /** @param resourceName the datasource's name among a transaction's resources, whichever JNDI name was used to find it */
-    record Proof(String resourceName, boolean xa) {}
+    /**
+     * @param resourceName the datasource's name among a transaction's resources, whichever JNDI name was used to find it
+     * @param missingValidation see {@link ServerPool#missingValidation}
+     */
+    record Proof(String resourceName, boolean xa, String missingValidation) {}
 
     /**
      * Commits an empty work unit through the datasource, and has the broker read it. The calling thread must have no transaction.
@@ -103,7 +106,7 @@ final class SlotStatements {
                 throw new UnusableException(
                         "it does not find the broker's slot, so it uses another database server" + reached, null);
             }
-            proof = new Proof(names.get(0), xa);
+            proof = new Proof(names.get(0), xa, new ServerPool(dataSource).missingValidation());
             return proof;
         } catch (SQLException e) {
             throw new UnusableException(

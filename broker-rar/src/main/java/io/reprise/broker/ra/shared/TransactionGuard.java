@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -20,13 +21,19 @@ import org.jspecify.annotations.Nullable;
 final class TransactionGuard implements ConnectionHook.Subscriber {
     private static final System.Logger LOG = SafeLogger.of(TransactionGuard.class);
     private static final String SAVEPOINT = "SAVEPOINT reprise_start";
-    private static final String REQUIRE_SAVEPOINT = "RELEASE " + SAVEPOINT + ";";
 
-    /** Only a reconnect can end an XA transaction unnoticed, and the new connection has none. Fails like {@link #REQUIRE_SAVEPOINT}. */
-    private static final String REQUIRE_TRANSACTION = "IF @@in_transaction = 0 THEN " + REQUIRE_SAVEPOINT + " END IF;";
+    /** An SQL state of the class "transaction rollback" that MariaDB does not use. */
+    private static final String ENDED = "40R01";
 
-    /** ER_SP_DOES_NOT_EXIST, which also stands for a missing procedure. */
-    private static final int DOES_NOT_EXIST = 1305;
+    private static final String SIGNAL_ENDED =
+            "SIGNAL SQLSTATE '" + ENDED + "' SET MESSAGE_TEXT = 'The transaction has ended';";
+
+    /** Error 1305 also stands for a missing procedure, so it is replaced. The inner block makes this valid with {@code sql_mode=ORACLE} too. */
+    private static final String REQUIRE_SAVEPOINT =
+            "BEGIN DECLARE EXIT HANDLER FOR 1305 " + SIGNAL_ENDED + " BEGIN RELEASE " + SAVEPOINT + "; END; END;";
+
+    /** Only a reconnect can end an XA transaction unnoticed, and the new connection has none. */
+    private static final String REQUIRE_TRANSACTION = "IF @@in_transaction = 0 THEN " + SIGNAL_ENDED + " END IF;";
 
     /** Kept with the JTA transaction under the datasource's hook, so that all guards of a datasource share one savepoint. */
     private enum Savepoint {
@@ -58,7 +65,7 @@ final class TransactionGuard implements ConnectionHook.Subscriber {
             ConnectionHook current = closed ? hook : ConnectionHook.subscribe(dataSource, this);
             if (current != hook) {
                 unsubscribe();
-                if (guardsAll && current != null) {
+                if (guardsAll && current != null && !current.isXa()) {
                     userTransactions = UserTransactionHook.install(dataSource, () -> guardOpenConnection(dataSource));
                 }
                 hook = current;
@@ -94,10 +101,16 @@ final class TransactionGuard implements ConnectionHook.Subscriber {
         registry().putResource(this, Boolean.TRUE);
     }
 
+    /** Returns the hook of the datasource that is watched; empty if it has none. */
+    Optional<ConnectionHook> hook() {
+        return Optional.ofNullable(hook);
+    }
+
     @Override
     public void handedOut(Connection connection) throws SQLException {
         ConnectionHook current = hook;
         if (current != null
+                && !current.isXa()
                 && transactions.isActive()
                 && (guardsAll || registry().getResource(this) != null)
                 && registry().getResource(current) == null
@@ -156,8 +169,7 @@ final class TransactionGuard implements ConnectionHook.Subscriber {
 
     /** Whether a {@linkplain #guarded guarded} statement failed because its transaction had ended. */
     static boolean reportsEndedTransaction(SQLException failure) {
-        return failure.getErrorCode() == DOES_NOT_EXIST
-                && String.valueOf(failure.getMessage()).contains(SAVEPOINT + " ");
+        return ENDED.equals(failure.getSQLState());
     }
 
     private TransactionSynchronizationRegistry registry() {

@@ -134,6 +134,15 @@ final class SharedDataSourceTest {
                 .hasMessageContaining("the bean has no sharedDataSource");
     }
 
+    @Test
+    void anOrdinaryFailureIsNoOutageOfADatasourceThatHasNeverWorked() {
+        SharedDataSource shared = SharedDataSource.ofBean(
+                new SharingSettings("java:/Mistyped", false), () -> "no datasource", VPN, "bean", environment);
+
+        assertThat(shared.findOutage(List.of(new IllegalArgumentException("poison")), 1))
+                .isEmpty();
+    }
+
     private static RepriseActivationSpec requiring(String dataSource) {
         RepriseActivationSpec spec = new RepriseActivationSpec();
         spec.setVpn(VPN);

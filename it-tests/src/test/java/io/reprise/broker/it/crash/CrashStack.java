@@ -134,6 +134,7 @@ final class CrashStack implements AutoCloseable {
             configuration = configuration.with(new ApplicationDatasource(name, kind, url, user, password));
         }
         return settings.withConfiguration(configuration)
+                .withProperty("reprise.failurePauseInterval", "PT0.2S")
                 .withProperty("reprise.sharedDataSource", "java:jboss/datasources/CrashXa");
     }
 

@@ -55,7 +55,7 @@ class SharedTransactionIT {
     private static final Path FOLDER = Path.of("target", "it", "shared-transactions");
     private static final ApplicationUser ADMIN = ApplicationUser.withGeneratedPassword(
             "admin", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
-    private static final String PERSISTENCE = """
+    static final String PERSISTENCE = """
             <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
               <persistence-unit name="shop">
                 <jta-data-source>%s</jta-data-source>
@@ -64,7 +64,7 @@ class SharedTransactionIT {
               </persistence-unit>
             </persistence>""".formatted(Shop.LOCAL);
 
-    private static final List<String> AGROAL = List.of(
+    static final List<String> AGROAL = List.of(
             "/extension=org.wildfly.extension.datasources-agroal:add",
             "/subsystem=datasources-agroal:add",
             "/subsystem=datasources-agroal/driver=mariadb:add(module=org.mariadb.jdbc, class=org.mariadb.jdbc.Driver)",
@@ -136,6 +136,7 @@ class SharedTransactionIT {
                                 "broker",
                                 "secret")
                         .withProperty("reprise.sharedDataSource", Shop.LOCAL)
+                        .withProperty("reprise.failurePauseInterval", "PT0.2S")
                         .withRecoveryEvery(1)
                         .withProperty("shop.url", database.jdbcUrl("shop"))
                         .withUser(ADMIN),
