@@ -227,6 +227,12 @@ class ArchitectureTest {
             slices().matching("io.reprise.broker.engine.(*)..").should().beFreeOfCycles();
 
     @ArchTest
+    static final ArchRule theDeliveryPackagesHaveNoCycles = slices().matching("io.reprise.broker.engine.(**)")
+            .that(describe("deliver messages", slice -> slice.getNamePart(1).startsWith("deliver")))
+            .should()
+            .beFreeOfCycles();
+
+    @ArchTest
     static final ArchRule theModelsPackagesHaveNoCycles = slices().matching("io.reprise.broker.model.(*)..")
             .should()
             .beFreeOfCycles()

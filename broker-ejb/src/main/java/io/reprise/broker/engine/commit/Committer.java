@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.commit;
 
-import io.reprise.broker.engine.deliver.LoadedEntry;
-import io.reprise.broker.engine.deliver.MessageReader;
 import io.reprise.broker.engine.deliver.VpnDispatch;
+import io.reprise.broker.engine.deliver.read.LoadedEntry;
+import io.reprise.broker.engine.deliver.read.MessageReader;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.live.LiveFeed;
 import io.reprise.broker.engine.log.EntryCodec;

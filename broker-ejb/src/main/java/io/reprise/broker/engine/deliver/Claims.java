@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.state.DeliveryState;
 import io.reprise.broker.engine.log.AckRef;
 import java.util.ArrayList;
 import java.util.Comparator;

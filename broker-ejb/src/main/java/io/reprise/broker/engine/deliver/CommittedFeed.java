@@ -1,5 +1,8 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.state.BacklogGenerations;
+import io.reprise.broker.engine.deliver.state.DeliveryState;
+import io.reprise.broker.engine.deliver.state.InDoubtAcks;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.Removal;
@@ -131,7 +134,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
         timer.schedule();
     }
 
-    /** Raises the {@link DeliveryHorizon}, the stored id up to which messages may be delivered without a log write. */
+    /** Raises the {@code DeliveryHorizon}, the stored id up to which messages may be delivered without a log write. */
     void horizonStored(int priority, long msgId) {
         synchronized (monitor) {
             monitor.horizon().advance(priority, msgId);

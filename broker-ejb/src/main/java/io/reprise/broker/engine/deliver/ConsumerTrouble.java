@@ -1,5 +1,9 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.failure.FailureStreak;
+import io.reprise.broker.engine.deliver.failure.RecentFailures;
+import io.reprise.broker.engine.deliver.order.FreeMessages;
+import io.reprise.broker.engine.deliver.order.SelectorScan;
 import io.reprise.broker.model.management.ConsumerPause;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.WaitReason;

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.read.MessageReader;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;

@@ -1,5 +1,11 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.failure.FailureStreak;
+import io.reprise.broker.engine.deliver.order.FreeMessages;
+import io.reprise.broker.engine.deliver.order.Partitions;
+import io.reprise.broker.engine.deliver.state.BacklogGenerations;
+import io.reprise.broker.engine.deliver.state.DeliveryHorizon;
+import io.reprise.broker.engine.deliver.statistics.DispatchCounters;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.state.EndpointState;

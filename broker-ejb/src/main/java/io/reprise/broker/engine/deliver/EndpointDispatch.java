@@ -1,5 +1,13 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.failure.FailureVerdict;
+import io.reprise.broker.engine.deliver.failure.RecentFailures;
+import io.reprise.broker.engine.deliver.state.BacklogGenerations;
+import io.reprise.broker.engine.deliver.statistics.BacklogTrend;
+import io.reprise.broker.engine.deliver.statistics.ConsumerOverride;
+import io.reprise.broker.engine.deliver.statistics.DispatchMetrics;
+import io.reprise.broker.engine.deliver.statistics.MessageStatus;
+import io.reprise.broker.engine.deliver.statistics.Refusals;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.HistoryNote;

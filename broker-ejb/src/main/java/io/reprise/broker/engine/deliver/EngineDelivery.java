@@ -1,5 +1,10 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.failure.FailureVerdict;
+import io.reprise.broker.engine.deliver.failure.RecentFailures;
+import io.reprise.broker.engine.deliver.state.BatchRole;
+import io.reprise.broker.engine.deliver.state.ClaimInfo;
+import io.reprise.broker.engine.deliver.state.PendingDeliveryMark;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.log.MessageSlot;

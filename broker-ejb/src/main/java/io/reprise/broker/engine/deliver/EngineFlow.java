@@ -2,6 +2,8 @@ package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.access.Revocable;
 import io.reprise.broker.engine.client.ClientCounters;
+import io.reprise.broker.engine.deliver.order.Claimant;
+import io.reprise.broker.engine.deliver.order.SelectorScan;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.selector.Selector;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * A consumer's binding to an endpoint. Thread-safe: the {@link DispatchMonitor} guards its counters, and its closed
  * state is volatile.
  */
-public abstract class EngineFlow implements ConsumerFlow, ProbingFlow, WebhookFlow, Revocable {
+public abstract class EngineFlow implements ConsumerFlow, ProbingFlow, WebhookFlow, Revocable, Claimant.Flow {
     private static final int DEFAULT_MAX_UNACKED =
             EndpointSettings.defaults(EndpointKind.QUEUE).maxDeliveredUnackedMsgsPerFlow();
     private static final long STALL_MILLIS = 10_000;
@@ -326,7 +328,8 @@ public abstract class EngineFlow implements ConsumerFlow, ProbingFlow, WebhookFl
         return !request.clientSession().isEmpty() && request.clientSession().equals(other.request.clientSession());
     }
 
-    boolean isConcurrent() {
+    @Override
+    public boolean isConcurrent() {
         return request.concurrent();
     }
 

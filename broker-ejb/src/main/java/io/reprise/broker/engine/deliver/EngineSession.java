@@ -1,5 +1,13 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.failure.RecentFailures;
+import io.reprise.broker.engine.deliver.order.Claimant;
+import io.reprise.broker.engine.deliver.order.SelectorScan;
+import io.reprise.broker.engine.deliver.read.StoredContent;
+import io.reprise.broker.engine.deliver.state.BatchRole;
+import io.reprise.broker.engine.deliver.state.ClaimInfo;
+import io.reprise.broker.engine.deliver.state.DeliveryState;
+import io.reprise.broker.engine.deliver.state.PendingDeliveryMark;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.MessageSlot;
@@ -30,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * A serial stream of deliveries from one flow. One thread receives, and any thread may signal, settle or close. Its own
  * state is volatile, and the {@link DispatchMonitor} guards its deliveries in flight.
  */
-final class EngineSession implements ConsumerSession {
+final class EngineSession implements ConsumerSession, Claimant {
     private static final System.Logger LOG = SafeLogger.of(EngineSession.class);
     private static final long NOTHING = -1;
 
@@ -101,7 +109,8 @@ final class EngineSession implements ConsumerSession {
         return beanCommit;
     }
 
-    EngineFlow flow() {
+    @Override
+    public EngineFlow flow() {
         return flow;
     }
 
@@ -512,7 +521,8 @@ final class EngineSession implements ConsumerSession {
     }
 
     /** Returns whether the session or its flow is closed. */
-    boolean isEnded() {
+    @Override
+    public boolean isEnded() {
         return closed || flow.isClosed();
     }
 

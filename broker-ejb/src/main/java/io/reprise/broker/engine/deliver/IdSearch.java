@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.order.FreeMessages;
+import io.reprise.broker.engine.deliver.order.IdIndex;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.model.message.Message;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.order.FreeMessages;
+import io.reprise.broker.engine.deliver.read.StoredContent;
 import io.reprise.broker.engine.log.KeyHash;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.message.Message;
@@ -7,7 +9,7 @@ import io.reprise.broker.model.message.MessageCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a session's next message from overtaking an earlier one with the same key ({@link BlockedKeys}). Reads happen
+ * Keeps a session's next message from overtaking an earlier one with the same key ({@code BlockedKeys}). Reads happen
  * outside the {@link DispatchMonitor}. Thread-safe.
  */
 record KeyOrderCheck(DispatchMonitor monitor) {

@@ -1,6 +1,18 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.collection.PackedMap;
+import io.reprise.broker.engine.deliver.failure.DeadLetterCapacity;
+import io.reprise.broker.engine.deliver.failure.UndeliverableMessages;
+import io.reprise.broker.engine.deliver.order.BlockedKeys;
+import io.reprise.broker.engine.deliver.order.DelaySchedule;
+import io.reprise.broker.engine.deliver.order.FreeMessages;
+import io.reprise.broker.engine.deliver.order.GroupOrder;
+import io.reprise.broker.engine.deliver.order.Partitions;
+import io.reprise.broker.engine.deliver.order.PrefetchBuffers;
+import io.reprise.broker.engine.deliver.order.SelectorScan;
+import io.reprise.broker.engine.deliver.state.DeliveryState;
+import io.reprise.broker.engine.deliver.state.TransitionChecker;
+import io.reprise.broker.engine.deliver.statistics.MessageStatus;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.Note;
@@ -41,7 +53,7 @@ final class MessageStateTable {
     private final PackedMap expirations = new PackedMap();
 
     private final BlockedKeys blockedKeys;
-    private final GroupOrder groups;
+    private final GroupOrder<EngineSession> groups;
     private final TransitionChecker transitions;
 
     MessageStateTable(Partitions partitions, String endpoint) {
@@ -49,7 +61,7 @@ final class MessageStateTable {
         this.free = new FreeMessages(partitions);
         this.buffers = new PrefetchBuffers(free);
         this.blockedKeys = new BlockedKeys(partitions, free);
-        this.groups = new GroupOrder(free, claims);
+        this.groups = new GroupOrder<>(free, claims::isContinuedBy);
         this.transitions = new TransitionChecker(endpoint);
     }
 
@@ -425,7 +437,7 @@ final class MessageStateTable {
         assert transitions.check(msgId, deliveryState(msgId));
     }
 
-    /** Makes the messages that {@link HeldDeadMessages#release} selects deliverable or delayed again; returns whether there were any. */
+    /** Makes the messages that {@code HeldDeadMessages.release} selects deliverable or delayed again; returns whether there were any. */
     boolean releaseDead(DeathReason reason, DeadLetterCapacity capacity, int maxDeliveries, long nowMillis) {
         return undeliverable.dead(reason).release(capacity, maxDeliveries, (msgId, dueMillis) -> {
             if (dueMillis > nowMillis && attempts(msgId) > 0) {
@@ -446,7 +458,7 @@ final class MessageStateTable {
         assert transitions.check(msgId, deliveryState(msgId));
     }
 
-    /** Adds a message to the {@link IdIndex}, unless it has left the endpoint. Returns false if the index is full. */
+    /** Adds a message to the {@code IdIndex}, unless it has left the endpoint. Returns false if the index is full. */
     boolean index(int lane, long msgId, Message message) {
         boolean present = free.contains(effectiveLane(lane), msgId)
                 || free.isParked(msgId)
@@ -493,7 +505,7 @@ final class MessageStateTable {
         return blockedKeys;
     }
 
-    GroupOrder groups() {
+    GroupOrder<EngineSession> groups() {
         return groups;
     }
 

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.order.DelaySchedule;
+
 /** Offers delayed messages when they are due. Thread-safe, by means of the {@link DispatchMonitor}. */
 record OfferTimer(DispatchMonitor monitor) {
 

@@ -1,5 +1,8 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.failure.FailedMessages;
+import io.reprise.broker.engine.deliver.failure.FailureVerdict;
+import io.reprise.broker.engine.deliver.failure.StoredPause;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.management.ConsumerPause;
 import io.reprise.broker.model.spi.consumer.ConsecutiveFailures;

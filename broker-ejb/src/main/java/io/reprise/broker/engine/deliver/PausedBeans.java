@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.failure.FailureVerdict;
+import io.reprise.broker.engine.deliver.failure.StoredPause;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.ConsumerPause;

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.failure.DeadLetterCapacity;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeathReason;
@@ -32,7 +33,7 @@ public final class RemovalReservations {
         }
     }
 
-    /** Reserves the oldest ready, prefetched or delayed message. Returns {@link FreeMessages#NONE} if there is none. */
+    /** Reserves the oldest ready, prefetched or delayed message. Returns {@code FreeMessages.NONE} if there is none. */
     public long reserveOldest() {
         synchronized (monitor) {
             return monitor.messages().reserveOldest();

@@ -1,7 +1,10 @@
 package io.reprise.broker.engine.deliver;
 
-import io.reprise.broker.engine.deliver.SelectorScan.Action;
-import io.reprise.broker.engine.deliver.SelectorScan.Step;
+import io.reprise.broker.engine.deliver.order.FreeMessages;
+import io.reprise.broker.engine.deliver.order.SelectorScan;
+import io.reprise.broker.engine.deliver.order.SelectorScan.Action;
+import io.reprise.broker.engine.deliver.order.SelectorScan.Step;
+import io.reprise.broker.engine.deliver.read.StoredContent;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.error.BrokerException;

@@ -1,5 +1,14 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.order.FreeMessages;
+import io.reprise.broker.engine.deliver.order.SelectorRouter;
+import io.reprise.broker.engine.deliver.order.SelectorScan;
+import io.reprise.broker.engine.deliver.read.MessageReader;
+import io.reprise.broker.engine.deliver.read.ScatteredReader;
+import io.reprise.broker.engine.deliver.read.StoredContent;
+import io.reprise.broker.engine.deliver.state.ClaimInfo;
+import io.reprise.broker.engine.deliver.state.DeliveryState;
+import io.reprise.broker.engine.deliver.state.PendingDeliveryMark;
 import io.reprise.broker.model.message.Message;
 import java.util.Collection;
 import java.util.List;
@@ -130,7 +139,7 @@ final class SessionDispatcher {
         monitor.change(() -> monitor.messages().groups().passOver(session));
     }
 
-    /** Adds a peeked message to the {@link IdIndex}. */
+    /** Adds a peeked message to the {@code IdIndex}. */
     void index(long msgId, Message message) {
         synchronized (monitor) {
             monitor.messages().index(monitor.messages().free().lane(msgId), msgId, message);

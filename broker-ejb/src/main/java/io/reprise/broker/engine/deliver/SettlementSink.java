@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.failure.StoredPause;
+import io.reprise.broker.engine.deliver.state.PendingDeliveryMark;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.publish.PendingOutcome;

@@ -1,5 +1,11 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.failure.DeadLetterCapacity;
+import io.reprise.broker.engine.deliver.state.InDoubtAcks;
+import io.reprise.broker.engine.deliver.statistics.ArrivalTimes;
+import io.reprise.broker.engine.deliver.statistics.DispatchCounters;
+import io.reprise.broker.engine.deliver.statistics.DispatchMetrics;
+import io.reprise.broker.engine.deliver.statistics.DispatchTotals;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect;

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.erasure;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.StoredContent;
+import io.reprise.broker.engine.deliver.read.StoredContent;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.MessageSlot;

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.live;
 
-import io.reprise.broker.engine.deliver.MessageReader;
-import io.reprise.broker.engine.deliver.StoredContent;
+import io.reprise.broker.engine.deliver.read.MessageReader;
+import io.reprise.broker.engine.deliver.read.StoredContent;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.SubjectPosition;

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.deliver.DispatchTimer;
-import io.reprise.broker.engine.deliver.MessageReader;
+import io.reprise.broker.engine.deliver.read.MessageReader;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import java.time.InstantSource;

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.live;
 
-import io.reprise.broker.engine.deliver.MessageReader;
+import io.reprise.broker.engine.deliver.read.MessageReader;
 import io.reprise.broker.engine.live.InitialMessages.HistoryMessage;
 import io.reprise.broker.engine.live.InitialMessages.InitialMessage;
 import io.reprise.broker.engine.live.InitialMessages.Snapshot;

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.redelivery;
 
-import io.reprise.broker.engine.deliver.ConsumerOverride;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.statistics.ConsumerOverride;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;

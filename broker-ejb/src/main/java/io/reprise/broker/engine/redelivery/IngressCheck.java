@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.DispatchCounters;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
-import io.reprise.broker.engine.deliver.Refusals;
+import io.reprise.broker.engine.deliver.statistics.DispatchCounters;
+import io.reprise.broker.engine.deliver.statistics.Refusals;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.RejectToSender;

@@ -2,8 +2,8 @@ package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
-import io.reprise.broker.engine.deliver.MessageStatus;
-import io.reprise.broker.engine.deliver.TimedSearch;
+import io.reprise.broker.engine.deliver.read.TimedSearch;
+import io.reprise.broker.engine.deliver.statistics.MessageStatus;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;

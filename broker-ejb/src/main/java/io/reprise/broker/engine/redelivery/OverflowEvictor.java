@@ -2,9 +2,9 @@ package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.commit.OverflowControl;
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.DeadLetterCapacity;
-import io.reprise.broker.engine.deliver.DispatchMetrics;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.failure.DeadLetterCapacity;
+import io.reprise.broker.engine.deliver.statistics.DispatchMetrics;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.maintenance.BackgroundTask;

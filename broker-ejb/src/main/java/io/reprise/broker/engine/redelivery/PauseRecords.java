@@ -2,7 +2,7 @@ package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.StoredPause;
+import io.reprise.broker.engine.deliver.failure.StoredPause;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.state.SessionTable;
 import io.reprise.broker.model.format.FormatLevel;

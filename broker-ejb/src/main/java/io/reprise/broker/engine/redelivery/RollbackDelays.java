@@ -4,7 +4,7 @@ import io.reprise.broker.engine.commit.CommitListener;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.EngineDelivery;
-import io.reprise.broker.engine.deliver.FailureVerdict;
+import io.reprise.broker.engine.deliver.failure.FailureVerdict;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;

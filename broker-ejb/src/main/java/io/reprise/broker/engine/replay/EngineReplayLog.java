@@ -2,8 +2,8 @@ package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.StoredContent;
-import io.reprise.broker.engine.deliver.TimedSearch;
+import io.reprise.broker.engine.deliver.read.StoredContent;
+import io.reprise.broker.engine.deliver.read.TimedSearch;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.VpnEpoch;

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.replay;
 
-import io.reprise.broker.engine.deliver.DispatchCounters;
-import io.reprise.broker.engine.deliver.DispatchMetrics;
+import io.reprise.broker.engine.deliver.statistics.DispatchCounters;
+import io.reprise.broker.engine.deliver.statistics.DispatchMetrics;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 

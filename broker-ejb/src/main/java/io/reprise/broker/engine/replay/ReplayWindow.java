@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.replay;
 
-import io.reprise.broker.engine.deliver.DispatchMetrics;
+import io.reprise.broker.engine.deliver.statistics.DispatchMetrics;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 
 /**

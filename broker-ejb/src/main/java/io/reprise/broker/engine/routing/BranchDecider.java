@@ -7,7 +7,7 @@ import io.reprise.broker.engine.commit.ReplayLogQuota;
 import io.reprise.broker.engine.commit.RoutingDecision;
 import io.reprise.broker.engine.commit.SubjectHeads;
 import io.reprise.broker.engine.deliver.EngineDelivery;
-import io.reprise.broker.engine.deliver.FailureVerdict;
+import io.reprise.broker.engine.deliver.failure.FailureVerdict;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect.AttemptsCounted;

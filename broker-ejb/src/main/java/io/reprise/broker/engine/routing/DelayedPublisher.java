@@ -4,7 +4,7 @@ import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.DraftSubjects;
 import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.StoredContent;
+import io.reprise.broker.engine.deliver.read.StoredContent;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.DelayedSlots;
 import io.reprise.broker.engine.log.MessageSlot;

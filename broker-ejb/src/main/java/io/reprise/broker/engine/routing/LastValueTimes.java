@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.routing;
 
-import io.reprise.broker.engine.deliver.MessageReader;
-import io.reprise.broker.engine.deliver.StoredContent;
+import io.reprise.broker.engine.deliver.read.MessageReader;
+import io.reprise.broker.engine.deliver.read.StoredContent;
 import io.reprise.broker.model.message.MessageCodec;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.routing;
 
-import io.reprise.broker.engine.deliver.MessageReader;
+import io.reprise.broker.engine.deliver.read.MessageReader;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.UploadRef;

@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.testing;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.MessageReader;
-import io.reprise.broker.engine.deliver.StoredContent;
+import io.reprise.broker.engine.deliver.read.MessageReader;
+import io.reprise.broker.engine.deliver.read.StoredContent;
 import io.reprise.broker.engine.live.LiveFeed;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;

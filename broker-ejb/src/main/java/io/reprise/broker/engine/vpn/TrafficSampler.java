@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.DispatchMetrics;
-import io.reprise.broker.engine.deliver.DispatchTotals;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.statistics.DispatchMetrics;
+import io.reprise.broker.engine.deliver.statistics.DispatchTotals;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.traffic.RecentTraffic;

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.live;
 import static java.util.Objects.requireNonNull;
 
 import io.reprise.broker.engine.client.ClientCounters;
-import io.reprise.broker.engine.deliver.MessageReader;
+import io.reprise.broker.engine.deliver.read.MessageReader;
 import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect;

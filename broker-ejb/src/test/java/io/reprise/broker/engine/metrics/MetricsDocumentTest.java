@@ -3,7 +3,7 @@ package io.reprise.broker.engine.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.CommitListener;
-import io.reprise.broker.engine.deliver.DispatchCounters;
+import io.reprise.broker.engine.deliver.statistics.DispatchCounters;
 import io.reprise.broker.engine.state.StorageUsage;
 import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.model.documentation.CheckedInDocument;

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.redelivery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.engine.deliver.StoredPause;
+import io.reprise.broker.engine.deliver.failure.StoredPause;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.ScriptedBean;
 import io.reprise.broker.engine.fixture.ScriptedBean.Result;

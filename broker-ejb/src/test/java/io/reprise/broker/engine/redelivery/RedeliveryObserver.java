@@ -2,7 +2,7 @@ package io.reprise.broker.engine.redelivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.deliver.StoredContent;
+import io.reprise.broker.engine.deliver.read.StoredContent;
 import io.reprise.broker.engine.log.Alias;
 import io.reprise.broker.engine.log.DeadLetterEvent;
 import io.reprise.broker.engine.redelivery.RedeliveryModel.Copy;

@@ -3,8 +3,8 @@ package io.reprise.broker.engine.vpn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.OperationState;
-import io.reprise.broker.engine.deliver.DeliveryState;
 import io.reprise.broker.engine.deliver.EngineDelivery.Settlement;
+import io.reprise.broker.engine.deliver.state.DeliveryState;
 import io.reprise.broker.model.documentation.CheckedInDocument;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.spi.management.ActivationState;

@@ -1,6 +1,0 @@
-package io.reprise.broker.engine.deliver;
-
-import io.reprise.broker.model.endpoint.RedeliveryOverride;
-
-/** The redelivery settings with which a consumer is bound. */
-public record ConsumerOverride(String clientName, RedeliveryOverride override) {}

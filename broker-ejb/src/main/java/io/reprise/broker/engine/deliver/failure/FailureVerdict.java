@@ -1,0 +1,26 @@
+package io.reprise.broker.engine.deliver.failure;
+
+import io.reprise.broker.engine.log.HistoryNote;
+import io.reprise.broker.model.format.FormatLevel;
+
+/**
+ * What a failed delivery costs its message.
+ *
+ * @param counts whether it uses up an attempt
+ * @param minDelayMillis how long the message waits, even without a redelivery delay
+ */
+public record FailureVerdict(boolean counts, long minDelayMillis) {
+    public static final FailureVerdict COUNTED = new FailureVerdict(true, 0);
+    public static final FailureVerdict UNCOUNTED = new FailureVerdict(false, 0);
+
+    /** Returns the time before which the message must not be delivered again, or 0. Only a counted failure has the back-off. */
+    public long dueMillis(long backoffMillis, long nowMillis) {
+        long delayMillis = Math.max(minDelayMillis, counts ? backoffMillis : 0);
+        return delayMillis == 0 ? 0 : nowMillis + delayMillis;
+    }
+
+    /** Returns the outcome for the message's history. Below level 3, an uncounted failure is recorded like a counted one. */
+    public HistoryNote.Outcome outcome(HistoryNote.Outcome ifCounted, FormatLevel level) {
+        return counts || !level.allows(FormatLevel.THREE) ? ifCounted : HistoryNote.Outcome.OUTAGE;
+    }
+}

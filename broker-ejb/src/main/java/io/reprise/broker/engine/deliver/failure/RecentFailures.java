@@ -1,0 +1,81 @@
+package io.reprise.broker.engine.deliver.failure;
+
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.model.delivery.DeliveryFailure;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last exception of each message that recently failed on one endpoint. It is kept in memory only, and becomes
+ * durable when the message is dead-lettered. Thread-safe.
+ */
+public final class RecentFailures {
+    private static final int MAX_MESSAGES = 1_000;
+    /** About a million characters. */
+    private static final int MAX_STORED_BYTES = 3 << 20;
+
+    private final Map<Long, DeliveryFailure> byMsgId = new LinkedHashMap<>();
+
+    /** Those of them that failed since a replay last replaced the backlog. Their failures may have been uncounted. */
+    private final Set<Long> sinceReplay = new HashSet<>();
+
+    private int storedBytes;
+
+    public synchronized void record(long msgId, DeliveryFailure failure) {
+        forget(msgId);
+        byMsgId.put(msgId, failure);
+        sinceReplay.add(msgId);
+        storedBytes += failure.maxStoredBytes();
+        while (byMsgId.size() > MAX_MESSAGES || storedBytes > MAX_STORED_BYTES) {
+            forget(byMsgId.keySet().iterator().next());
+        }
+    }
+
+    /** Returns the status with which a webhook last refused the message; 0 if there is none. */
+    public synchronized int httpStatus(long msgId) {
+        DeliveryFailure failure = byMsgId.get(msgId);
+        return failure == null ? 0 : failure.httpStatus();
+    }
+
+    /** Returns the {@link DeliveryFailure#kind} of the message's last failure; empty if there is none. */
+    public synchronized String kind(long msgId) {
+        DeliveryFailure failure = byMsgId.get(msgId);
+        return failure == null ? "" : failure.kind();
+    }
+
+    public synchronized void erase(LongPredicate erased) {
+        List.copyOf(byMsgId.keySet()).stream().filter(erased::test).forEach(this::forget);
+    }
+
+    public synchronized void backlogReplaced() {
+        sinceReplay.clear();
+    }
+
+    private void forget(long msgId) {
+        sinceReplay.remove(msgId);
+        DeliveryFailure forgotten = byMsgId.remove(msgId);
+        storedBytes -= forgotten == null ? 0 : forgotten.maxStoredBytes();
+    }
+
+    /**
+     * Returns the message's last exception here, or else the one it was dead-lettered with.
+     *
+     * @param attempts its deliveries here; a replayed copy starts at 0 and has the id of the original
+     */
+    public synchronized @Nullable DeliveryFailure of(MessageSlot slot, int attempts) {
+        DeliveryFailure recent =
+                attempts == 0 && !sinceReplay.contains(slot.msgId()) ? null : byMsgId.get(slot.msgId());
+        return recent != null || slot.alias() == null ? recent : slot.alias().failure();
+    }
+
+    /** An upper bound on what the message's exception adds to a commit. */
+    public int maxStoredBytes(MessageSlot slot) {
+        DeliveryFailure failure = of(slot, 1);
+        return failure == null ? 0 : failure.maxStoredBytes();
+    }
+}
