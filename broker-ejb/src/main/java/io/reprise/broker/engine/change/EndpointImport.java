@@ -57,7 +57,7 @@ record EndpointImport(
 
     private void delete(EndpointConfig removed) {
         long messages = 0;
-        for (EndpointConfig each : steps().withHoldingQueue(removed)) {
+        for (EndpointConfig each : steps().withStagingQueue(removed)) {
             EndpointState state = draft.endpointState(each);
             messages += state == null ? 0 : countMessages(state);
         }
@@ -65,7 +65,7 @@ record EndpointImport(
         planBuilder.tryStep(() -> steps().delete(removed.kind(), removed.name(), -1));
     }
 
-    /** Includes the messages that a replay has set aside or holds back. A message and its replayed copy count as one. */
+    /** Includes the messages that a replay has set aside or postpones. A message and its replayed copy count as one. */
     private static long countMessages(EndpointState state) {
         long[] count = {state.publishedMessages() + state.reservedMessages()};
         if (state.replay().state().isRunning()) {

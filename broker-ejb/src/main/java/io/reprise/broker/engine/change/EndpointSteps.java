@@ -94,7 +94,7 @@ public record EndpointSteps(ConfigurationDraft draft) {
 
     private EndpointConfig put(EndpointConfig after) {
         draft.put(after);
-        new HoldSteps(draft).follow(after);
+        new StagingSteps(draft).follow(after);
         return after;
     }
 
@@ -156,7 +156,7 @@ public record EndpointSteps(ConfigurationDraft draft) {
 
     /** A last-value queue holds one message. A queue with several cannot become one: the broker does not choose which to keep. */
     private void rejectLastValueQueueWithBacklog(EndpointConfig queue) {
-        List<EndpointState> contents = withHoldingQueue(queue).stream()
+        List<EndpointState> contents = withStagingQueue(queue).stream()
                 .flatMap(each -> Stream.ofNullable(draft.endpointState(each)))
                 .toList();
         long messages = contents.stream().mapToLong(EndpointState::messages).sum();
@@ -175,13 +175,13 @@ public record EndpointSteps(ConfigurationDraft draft) {
     public void delete(EndpointKind kind, String name, long expectedVersion) {
         EndpointConfig removed = require(kind, name);
         DeadMessageQueues.requireDeletable(removed);
-        withHoldingQueue(requireAtVersion(kind, name, expectedVersion)).forEach(draft::remove);
+        withStagingQueue(requireAtVersion(kind, name, expectedVersion)).forEach(draft::remove);
     }
 
-    /** Returns the queues that have an endpoint's messages. They are deleted together, or the held ones could never be released. */
-    List<EndpointConfig> withHoldingQueue(EndpointConfig endpoint) {
-        EndpointConfig holding = new HoldSteps(draft).holdingQueue(endpoint);
-        return holding == null ? List.of(endpoint) : List.of(endpoint, holding);
+    /** Returns the queues that have an endpoint's messages. They are deleted together, or the staged ones could never be released. */
+    List<EndpointConfig> withStagingQueue(EndpointConfig endpoint) {
+        EndpointConfig staging = new StagingSteps(draft).stagingQueue(endpoint);
+        return staging == null ? List.of(endpoint) : List.of(endpoint, staging);
     }
 
     /** Deletes the given endpoints, including any that are not in the directory. */

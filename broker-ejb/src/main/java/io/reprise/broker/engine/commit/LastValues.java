@@ -30,7 +30,7 @@ public final class LastValues {
 
     /**
      * Returns the published id of the newest message of a queue that keeps only one, or 0 for an empty queue or another kind. It may be
-     * one that a replay has added, set aside or held back. One that this draft adds counts as newer than all others.
+     * one that a replay has added, set aside or postponed. One that this draft adds counts as newer than all others.
      */
     public static long ofQueue(EndpointConfig endpoint, Draft draft) {
         EndpointState state = draft.state().endpoint(endpoint.id());

@@ -44,9 +44,9 @@ public final class MessagePlacer {
         long previousMsgId = added.lastValueMsgId;
         int previousBytes = added.lastValueBytes;
         if (previousMsgId == 0) {
-            boolean heldBack = endpoint.replay().state().holdsBack();
-            previousMsgId = heldBack ? endpoint.firstHeldBackMsgId() : endpoint.firstMsgId();
-            previousBytes = (int) (heldBack ? endpoint.heldBackBytes() : endpoint.sizeBytes());
+            boolean postponed = endpoint.replay().state().holdsBack();
+            previousMsgId = postponed ? endpoint.firstPostponedMsgId() : endpoint.firstMsgId();
+            previousBytes = (int) (postponed ? endpoint.postponedBytes() : endpoint.sizeBytes());
         }
         AckRef replaced = new AckRef(endpointId, endpoint.generationOf(previousMsgId), previousMsgId, previousBytes);
         if (previousMsgId != 0 && !draft.isRemoved(replaced)) {

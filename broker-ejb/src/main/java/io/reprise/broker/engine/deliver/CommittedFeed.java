@@ -44,8 +44,8 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
      * @param group the group within which it is ordered, or 0
      */
     void placed(int lane, long msgId, long group, boolean isDelayed) {
-        if (monitor.backlogs().holdsBack()) {
-            countHeldBack();
+        if (monitor.backlogs().postpones()) {
+            countPostponed();
             return;
         }
         monitor.change(() -> {
@@ -55,7 +55,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
         });
     }
 
-    private void countHeldBack() {
+    private void countPostponed() {
         synchronized (monitor) {
             monitor.counters().accepted++;
         }

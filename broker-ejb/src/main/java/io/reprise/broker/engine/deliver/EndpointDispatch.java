@@ -154,7 +154,7 @@ public final class EndpointDispatch {
 
     /** Wakes a running replay, because a consumer may have capacity and no message to take. */
     void wakeReplay() {
-        if (backlogs().holdsBack()) {
+        if (backlogs().postpones()) {
             context().replays().demand(config().id());
         }
     }

@@ -57,14 +57,14 @@ public record EndpointConfig(
         return EndpointName.isTemporary(name);
     }
 
-    /** Returns whether it is one of the {@link HoldingQueues}. */
-    public boolean isHoldingQueue() {
-        return kind == EndpointKind.QUEUE && name.startsWith(EndpointKey.HOLD_PREFIX);
+    /** Returns whether it is one of the {@link StagingQueues}. */
+    public boolean isStagingQueue() {
+        return kind == EndpointKind.QUEUE && name.startsWith(EndpointKey.STAGING_PREFIX);
     }
 
     /** Returns whether it is part of the VPN's definitions. The broker creates and deletes the others itself. */
     public boolean isDefinition() {
-        return !belongsToSession() && !isHoldingQueue();
+        return !belongsToSession() && !isStagingQueue();
     }
 
     /** Returns whether the endpoint exists only for client sessions. */

@@ -43,7 +43,7 @@ public final class EndpointDirectory {
 
     private final Map<String, Integer> countByOwner = new ConcurrentHashMap<>();
     private final ObjectDirectory objects = new ObjectDirectory();
-    private final HoldingQueues holdingQueues = new HoldingQueues();
+    private final StagingQueues stagingQueues = new StagingQueues();
     private final Set<String> appliedRevisions = ConcurrentHashMap.newKeySet();
     private volatile Diverts diverts = new Diverts(objects);
     private volatile Declarations declarations = Declarations.NONE;
@@ -71,8 +71,8 @@ public final class EndpointDirectory {
                 && (settings.enabled() || settings.values().get(VpnAttributes.EXPIRE_WHILE_DISABLED));
     }
 
-    public HoldingQueues holdingQueues() {
-        return holdingQueues;
+    public StagingQueues stagingQueues() {
+        return stagingQueues;
     }
 
     public Diverts diverts() {
@@ -187,7 +187,7 @@ public final class EndpointDirectory {
         }
         addToOwner(byId.put(endpoint.id(), endpoint), -1);
         addToOwner(endpoint, 1);
-        holdingQueues.put(endpoint);
+        stagingQueues.put(endpoint);
         names(endpoint.kind()).put(endpoint.name(), endpoint);
     }
 
@@ -207,7 +207,7 @@ public final class EndpointDirectory {
 
     public void remove(EndpointConfig endpoint) {
         addToOwner(byId.remove(endpoint.id()), -1);
-        holdingQueues.remove(endpoint);
+        stagingQueues.remove(endpoint);
         selectors.remove(endpoint.id());
         names(endpoint.kind()).remove(endpoint.name());
     }

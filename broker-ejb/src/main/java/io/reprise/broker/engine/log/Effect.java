@@ -107,11 +107,11 @@ public sealed interface Effect {
 
     /**
      * A replay started on an endpoint [LOG.md L21-L23]. The existing backlog is set aside (kept, but not delivered), and new
-     * messages are held back until the replay reaches the end of its range. Any previous replay has already ended.
+     * messages are postponed until the replay reaches the end of its range. Any previous replay has already ended.
      *
      * @param generation the new backlog generation for the replayed copies
-     * @param heldBack the backlog generation for the held-back messages
-     * @param heldFromMsgId the first id that is held back
+     * @param postponed the backlog generation for the postponed messages
+     * @param postponedFromMsgId the first id that is postponed
      * @param emptied the generations of the endpoint's empty backlogs, which are dropped
      * @param replayId the id of a client's request, which cannot be used again; empty for an administrator's request
      * @param fromMsgId the start of the range, exclusive
@@ -122,8 +122,8 @@ public sealed interface Effect {
     record ReplayStarted(
             long endpointId,
             int generation,
-            int heldBack,
-            long heldFromMsgId,
+            int postponed,
+            long postponedFromMsgId,
             List<Integer> emptied,
             String replayId,
             long fromMsgId,
@@ -167,14 +167,14 @@ public sealed interface Effect {
     record ReplayUnconsumed(long endpointId, int generation, long deadLettered, long discarded) implements Effect {}
 
     /**
-     * A replay reached the end of its range. The held-back messages, and the set-aside ones if it keeps them, become the
+     * A replay reached the end of its range. The postponed messages, and the set-aside ones if it keeps them, become the
      * endpoint's backlog beside the remaining copies [LOG.md L21].
      */
     record ReplayJoined(long endpointId, int generation) implements Effect {}
 
     /**
      * A replay completed, failed or was cancelled. Unless it completed, its copies are dropped, and the set-aside and
-     * held-back messages become the backlog.
+     * postponed messages become the backlog.
      *
      * @param failure {@code NONE} if it completed
      */

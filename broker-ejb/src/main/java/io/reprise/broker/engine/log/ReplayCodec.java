@@ -21,8 +21,9 @@ final class ReplayCodec {
     private ReplayCodec() {}
 
     static void write(WireWriter out, ReplayStarted started) {
-        out.writeVarLong(started.endpointId()).writeVarInt(started.generation()).writeVarInt(started.heldBack());
-        out.writeVarLong(started.heldFromMsgId()).writeVarInt(started.emptied().size());
+        out.writeVarLong(started.endpointId()).writeVarInt(started.generation()).writeVarInt(started.postponed());
+        out.writeVarLong(started.postponedFromMsgId())
+                .writeVarInt(started.emptied().size());
         started.emptied().forEach(out::writeVarInt);
         out.writeString(started.replayId());
         out.writeVarLong(started.fromMsgId()).writeVarLong(started.throughMsgId());
@@ -42,8 +43,8 @@ final class ReplayCodec {
     static ReplayStarted readStarted(WireReader in, boolean isScoped) {
         long endpointId = in.readVarLong();
         int generation = in.readVarInt();
-        int heldBack = in.readVarInt();
-        long heldFromMsgId = in.readVarLong();
+        int postponed = in.readVarInt();
+        long postponedFromMsgId = in.readVarLong();
         List<Integer> emptied = EntryCodec.readList(in, WireReader::readVarInt);
         String replayId = in.readString();
         long fromMsgId = in.readVarLong();
@@ -53,8 +54,8 @@ final class ReplayCodec {
         return new ReplayStarted(
                 endpointId,
                 generation,
-                heldBack,
-                heldFromMsgId,
+                postponed,
+                postponedFromMsgId,
                 emptied,
                 replayId,
                 fromMsgId,

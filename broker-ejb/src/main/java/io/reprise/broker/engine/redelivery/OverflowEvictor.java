@@ -138,7 +138,7 @@ public final class OverflowEvictor implements BackgroundTask {
         dispatch.canDiscard(madeProgress);
     }
 
-    /** While a replay holds new messages back, the endpoint has only its copies, and the replay waits for room instead. */
+    /** While a replay postpones new messages, the endpoint has only its copies, and the replay waits for room instead. */
     private static long excessBytes(EndpointDispatch dispatch) {
         return excessBytes(dispatch, dispatch.config().settings());
     }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the steps of a replay, each of which the log records: the start, each batch of copies, the <em>join</em>,
- * which releases the messages that were published and held back meanwhile, and the end [LOG.md L21-L23]. A start has a
+ * which releases the messages that were published and postponed meanwhile, and the end [LOG.md L21-L23]. A start has a
  * log entry (commit) to itself, and an entry has at most one step per endpoint. Decisions run on the committer thread.
  */
 final class ReplayDecider {
@@ -218,11 +218,11 @@ final class ReplayDecider {
         }
     }
 
-    /** Keeps the newest of a last-value queue's new and old copies and, at the join, held-back messages. */
+    /** Keeps the newest of a last-value queue's new and old copies and, at the join, postponed messages. */
     private static void keepNewest(EndpointState endpointState, boolean joins, Copies copies, Draft draft) {
-        boolean hasNewerHeldBack = joins && endpointState.heldBackMessages() > 0;
-        copies.keepLast(hasNewerHeldBack ? 0 : 1);
-        if (hasNewerHeldBack || copies.count() > 0) {
+        boolean hasNewerPostponed = joins && endpointState.postponedMessages() > 0;
+        copies.keepLast(hasNewerPostponed ? 0 : 1);
+        if (hasNewerPostponed || copies.count() > 0) {
             endpointState.forEach(endpointState.replay().generation(), (lane, msgId) -> {
                 AckRef ref =
                         new AckRef(endpointState.id(), endpointState.replay().generation(), msgId, (int)
@@ -234,7 +234,7 @@ final class ReplayDecider {
         }
     }
 
-    /** Keeps the newest of a last-value queue's set-aside, held-back and later published messages. */
+    /** Keeps the newest of a last-value queue's set-aside, postponed and later published messages. */
     private static void keepNewestOfAll(EndpointState endpointState, Draft draft) {
         LastValues.superseded(endpointState).forEach(ref -> {
             if (!draft.isRemoved(ref)) {

@@ -26,7 +26,7 @@ final class ReplayJoin {
     static boolean overflows(EndpointSettings settings, EndpointState state, long addedBytes) {
         long keptBytes = state.replay().scope().keepsBacklog() ? state.setAsideBytes() : 0;
         return OverflowControl.discardsOld(settings)
-                && state.sizeBytes() + keptBytes + state.heldBackBytes() + state.reservedBytes() + addedBytes
+                && state.sizeBytes() + keptBytes + state.postponedBytes() + state.reservedBytes() + addedBytes
                         > settings.maxSpoolBytes();
     }
 }

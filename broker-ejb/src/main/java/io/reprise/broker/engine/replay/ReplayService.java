@@ -227,7 +227,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
                 replay.throughMsgId(),
                 remaining,
                 estimatedEndMillis(replayAccess, replay, remaining),
-                committed.heldBackMessages(),
+                committed.postponedMessages(),
                 committed.setAsideMessages(),
                 committed.replaySkippedMessages(),
                 committed.unconsumed().deadLettered(),

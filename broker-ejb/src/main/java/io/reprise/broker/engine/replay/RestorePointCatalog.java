@@ -64,7 +64,7 @@ public final class RestorePointCatalog {
     }
 
     private static boolean holdsAny(EndpointState endpoint, long fromMsgId, long throughMsgId) {
-        List<Long> firstIds = new ArrayList<>(List.of(endpoint.firstHeldBackMsgId()));
+        List<Long> firstIds = new ArrayList<>(List.of(endpoint.firstPostponedMsgId()));
         for (int lane : endpoint.laneNumbers()) {
             endpoint.forEachInLane(lane, fromMsgId, msgId -> {
                 firstIds.add(msgId);

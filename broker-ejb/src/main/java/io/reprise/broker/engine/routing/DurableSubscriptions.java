@@ -119,12 +119,12 @@ record DurableSubscriptions(EndpointAdministration endpoints, CallScope scope) {
         }
     }
 
-    /** Includes the messages that a replay has set aside or holds back, and those that prepared transactions will add. */
+    /** Includes the messages that a replay has set aside or postpones, and those that prepared transactions will add. */
     private boolean hasMessages(EndpointView view) {
         VpnCore core = scope.core();
         EndpointSummary stored = core.dispatchOf(core.endpoint(EndpointKind.TOPIC_ENDPOINT, view.name()))
                 .storedSummary();
-        return stored.messages() + stored.setAsideMessages() + stored.heldBackMessages() + stored.reservedMessages()
+        return stored.messages() + stored.setAsideMessages() + stored.postponedMessages() + stored.reservedMessages()
                 > 0;
     }
 

@@ -2,13 +2,13 @@ package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.change.ConfigurationDraft;
 import io.reprise.broker.engine.change.EndpointSteps;
-import io.reprise.broker.engine.change.HoldSteps;
+import io.reprise.broker.engine.change.StagingSteps;
 import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.redelivery.ExportedMessages;
-import io.reprise.broker.engine.redelivery.HoldRelease;
+import io.reprise.broker.engine.redelivery.StagingRelease;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.state.VpnState;
@@ -39,20 +39,20 @@ record EngineTransfers(CallScope scope) implements Transfers {
         VpnCore core = core();
         core.requireDatabase();
         return core.callOnCommitter(state -> core.directory().all().stream()
-                .filter(endpoint -> !endpoint.isTemporary() && !endpoint.isHoldingQueue())
+                .filter(endpoint -> !endpoint.isTemporary() && !endpoint.isStagingQueue())
                 .map(endpoint ->
-                        backlog(endpoint, core.directory().holdingQueues().of(endpoint), state))
+                        backlog(endpoint, core.directory().stagingQueues().of(endpoint), state))
                 .toList());
     }
 
-    private static EndpointBacklog backlog(EndpointConfig endpoint, @Nullable EndpointConfig holding, VpnState state) {
+    private static EndpointBacklog backlog(EndpointConfig endpoint, @Nullable EndpointConfig staging, VpnState state) {
         EndpointSummary own = summary(endpoint, state);
-        EndpointSummary held = summary(holding, state);
+        EndpointSummary staged = summary(staging, state);
         return new EndpointBacklog(
                 endpoint.view(),
-                own.messages() + held.messages(),
-                own.hiddenMessages() + held.reservedMessages(),
-                holding != null);
+                own.messages() + staged.messages(),
+                own.hiddenMessages() + staged.reservedMessages(),
+                staging != null);
     }
 
     private static EndpointSummary summary(@Nullable EndpointConfig endpoint, VpnState state) {
@@ -94,36 +94,36 @@ record EngineTransfers(CallScope scope) implements Transfers {
 
     @Override
     public void hold(EndpointKey endpoint) {
-        Idempotent.create(() -> ConfigurationDraft.commit(core(), draft -> new HoldSteps(draft).hold(endpoint)));
+        Idempotent.create(() -> ConfigurationDraft.commit(core(), draft -> new StagingSteps(draft).create(endpoint)));
     }
 
     @Override
     public boolean release(EndpointKey endpoint) {
         VpnCore core = core();
         EndpointConfig target = core.endpoint(endpoint.kind(), endpoint.name());
-        EndpointConfig holding = core.directory().holdingQueues().of(target);
-        if (holding == null) {
+        EndpointConfig staging = core.directory().stagingQueues().of(target);
+        if (staging == null) {
             return true;
         }
         try {
-            int moved = core.offer(new HoldRelease(core, holding, target))
+            int moved = core.offer(new StagingRelease(core, staging, target))
                     .await()
                     .orThrow()
                     .messages();
-            return deleteIfEmpty(core, holding) || moved > 0;
+            return deleteIfEmpty(core, staging) || moved > 0;
         } catch (StoreUnavailableException e) {
             throw e.readFailure("held messages of " + endpoint);
         }
     }
 
     /** A releasing queue that is empty, and that no prepared transaction will fill, stays empty for this ownership epoch. */
-    private static boolean deleteIfEmpty(VpnCore core, EndpointConfig holding) {
-        EndpointSummary left = core.callOnCommitter(state -> summary(holding, state));
+    private static boolean deleteIfEmpty(VpnCore core, EndpointConfig staging) {
+        EndpointSummary left = core.callOnCommitter(state -> summary(staging, state));
         if (left.messages() + left.reservedMessages() > 0) {
             return false;
         }
         ConfigurationDraft.commit(
-                core, draft -> new EndpointSteps(draft).delete(holding.kind(), holding.name(), holding.version()));
+                core, draft -> new EndpointSteps(draft).delete(staging.kind(), staging.name(), staging.version()));
         return true;
     }
 }

@@ -258,7 +258,7 @@ final class PublishAcceptor {
     /** Assigns the message's id, and places it on its endpoints. */
     MessageSlot place(MessageSlot template, Draft draft) {
         MessageSlot slot =
-                MessagePlacer.place(HoldRouting.atCommit(template, directory, draft), state, directory, draft);
+                MessagePlacer.place(StagingRouting.atCommit(template, directory, draft), state, directory, draft);
         for (Placement placement : slot.placements()) {
             if (placement.endpointId() != VpnState.SNAPSHOTS) {
                 draft.expectDelivery(placement, slot.msgId());

@@ -300,10 +300,10 @@ final class PublishPlanner {
         if (!encoded.message().deliveryMode().isGuaranteed() && !endpoint.acceptsDirect()) {
             return null;
         }
-        EndpointConfig holding =
-                HoldRouting.holdingQueue(endpoint, encoded.message().deliveryTimeMillis(), directory, draft);
-        if (holding != null) {
-            return place(holding.id(), encoded, expirationMillis, draft, totals, placements, lastValues);
+        EndpointConfig staging =
+                StagingRouting.stagingQueue(endpoint, encoded.message().deliveryTimeMillis(), directory, draft);
+        if (staging != null) {
+            return place(staging.id(), encoded, expirationMillis, draft, totals, placements, lastValues);
         }
         KeyDigest lastValue =
                 MessageKeys.lastValue(encoded.message(), endpoint.settings().lastValueKey());

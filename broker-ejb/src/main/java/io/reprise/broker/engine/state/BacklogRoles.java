@@ -27,7 +27,7 @@ final class BacklogRoles {
          */
         SET_ASIDE,
         /** It holds new messages until the replay reaches the end of its range. */
-        HELD_BACK
+        POSTPONED
     }
 
     private static final int FIRST = 1;
@@ -82,14 +82,14 @@ final class BacklogRoles {
     }
 
     /** Starts a replay, and drops the empty live backlogs in {@code emptied}. */
-    void start(int replayedNumber, int heldBack, long heldFromMsgId, List<Integer> emptied) {
+    void start(int replayedNumber, int postponed, long postponedFromMsgId, List<Integer> emptied) {
         emptied.forEach(this::drop);
         roles.replaceAll((number, role) -> Role.SET_ASIDE);
         roles.put(replayedNumber, Role.LIVE);
-        roles.put(heldBack, Role.HELD_BACK);
-        receiving.put(heldFromMsgId, heldBack);
+        roles.put(postponed, Role.POSTPONED);
+        receiving.put(postponedFromMsgId, postponed);
         replayed = replayedNumber;
-        last = heldBack;
+        last = postponed;
     }
 
     /** Makes the set-aside backlogs live beside the copies. */
@@ -102,12 +102,12 @@ final class BacklogRoles {
         return replayed != 0 && roles.headMap(replayed).containsValue(Role.LIVE);
     }
 
-    /** Makes the held-back backlog live. */
+    /** Makes the postponed backlog live. */
     void join() {
-        roles.replaceAll((number, role) -> role == Role.HELD_BACK ? Role.LIVE : role);
+        roles.replaceAll((number, role) -> role == Role.POSTPONED ? Role.LIVE : role);
     }
 
-    /** Makes the set-aside and held-back backlogs live. Returns the dropped backlog of copies. */
+    /** Makes the set-aside and postponed backlogs live. Returns the dropped backlog of copies. */
     int fail() {
         int dropped = replayed;
         drop(dropped);

@@ -23,7 +23,7 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
 /**
  * The durable state of an endpoint: its backlogs, quota usage, attempt counts and replay. Unless stated otherwise,
  * methods consider only the messages being delivered (<em>live</em>), not the old backlog that a replay has <em>set
- * aside</em>, or the new messages that it <em>holds back</em>. A <em>generation</em> is the number of a
+ * aside</em>, or the new messages that it <em>postpones</em>. A <em>generation</em> is the number of a
  * {@link Backlog}. Changed only by {@link VpnState#apply}, and used only by the committer thread.
  */
 public final class EndpointState {
@@ -76,13 +76,13 @@ public final class EndpointState {
     }
 
     /** Returns the number of new messages that wait for the replay to end. */
-    public long heldBackMessages() {
-        return backlogs.messages(Role.HELD_BACK);
+    public long postponedMessages() {
+        return backlogs.messages(Role.POSTPONED);
     }
 
-    /** Returns the number of live and held-back messages, which count towards the VPN's total. */
+    /** Returns the number of live and postponed messages, which count towards the VPN's total. */
     long spooledMessages() {
-        return messages() + heldBackMessages();
+        return messages() + postponedMessages();
     }
 
     /** Returns the number of messages with any role, except a replay's copies. */
@@ -104,8 +104,8 @@ public final class EndpointState {
         return bytes.bytesOf(Role.SET_ASIDE, false);
     }
 
-    public long heldBackBytes() {
-        return bytes.heldBack();
+    public long postponedBytes() {
+        return bytes.postponed();
     }
 
     /** Returns the number of messages that prepared XA branches will add. */
@@ -241,9 +241,9 @@ public final class EndpointState {
         return backlogs.firstMsgId(Role.LIVE);
     }
 
-    /** Returns the lowest held-back id, or 0 if there is none. */
-    public long firstHeldBackMsgId() {
-        return backlogs.firstMsgId(Role.HELD_BACK);
+    /** Returns the lowest postponed id, or 0 if there is none. */
+    public long firstPostponedMsgId() {
+        return backlogs.firstMsgId(Role.POSTPONED);
     }
 
     /** Returns the highest id, or 0 if the endpoint is empty. */
@@ -495,7 +495,7 @@ public final class EndpointState {
         }
         totals.addMessages(-messages());
         totals.addBytes(-bytes.live());
-        backlogs.roles().start(start.generation(), start.heldBack(), start.heldFromMsgId(), start.emptied());
+        backlogs.roles().start(start.generation(), start.postponed(), start.postponedFromMsgId(), start.emptied());
         start.emptied().forEach(backlogs::drop);
         bytes.start();
         replaySkippedMessages = 0;
@@ -539,7 +539,7 @@ public final class EndpointState {
         }
     }
 
-    /** Makes the held-back messages live, and the set-aside ones if the replay keeps them. */
+    /** Makes the postponed messages live, and the set-aside ones if the replay keeps them. */
     void joinReplay(long commitNo) {
         if (commitNo <= totalAsOf) {
             return;
@@ -562,7 +562,7 @@ public final class EndpointState {
         }
         List<Backlog> dropped = new ArrayList<>(2);
         if (end.failure() == ReplayFailure.NONE) {
-            if (replay.state().holdsBack()) { // A log repair discarded the commit that released the held-back messages.
+            if (replay.state().holdsBack()) { // A log repair discarded the commit that released the postponed messages.
                 joinReplay(commitNo);
             }
             backlogs.roles().complete().forEach(number -> dropped.add(backlogs.drop(number)));

@@ -11,7 +11,7 @@ package io.reprise.broker.engine.state;
  * @param newestMsgId 0 if the endpoint is empty
  * @param replay the state of its current or last replay
  * @param replayedMessages the copies from a running replay that are on the endpoint
- * @param heldBackMessages the new messages that wait for the replay to end
+ * @param postponedMessages the new messages that wait for the replay to end
  * @param setAsideMessages the messages that are restored if the replay fails
  * @param replaySkippedMessages the logged messages that the last replay could not read
  */
@@ -24,7 +24,7 @@ public record EndpointSummary(
         long newestMsgId,
         EndpointReplay replay,
         long replayedMessages,
-        long heldBackMessages,
+        long postponedMessages,
         long setAsideMessages,
         long replaySkippedMessages,
         UnconsumedCopies unconsumed) {
@@ -34,7 +34,7 @@ public record EndpointSummary(
 
     /** Returns what {@link #messages} leaves out: those that prepared branches will add, or that a replay keeps out of the backlog. */
     public long hiddenMessages() {
-        return reservedMessages + setAsideMessages + heldBackMessages;
+        return reservedMessages + setAsideMessages + postponedMessages;
     }
 
     /** Summarises an endpoint. Must be called on the committer thread. */
@@ -48,13 +48,13 @@ public record EndpointSummary(
                 endpoint.lastMsgId(),
                 endpoint.replay(),
                 endpoint.replayedMessages(),
-                endpoint.heldBackMessages(),
+                endpoint.postponedMessages(),
                 endpoint.setAsideMessages(),
                 endpoint.replaySkippedMessages(),
                 endpoint.unconsumed());
     }
 
-    /** Returns how much of the quota is taken. While a replay holds new messages back, the quota does not apply to reserved ones. */
+    /** Returns how much of the quota is taken. While a replay postpones new messages, the quota does not apply to reserved ones. */
     public long usedBytes() {
         return sizeBytes + (replay.state().holdsBack() ? 0 : reservedBytes);
     }

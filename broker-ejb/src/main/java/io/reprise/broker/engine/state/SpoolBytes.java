@@ -14,14 +14,14 @@ final class SpoolBytes {
     private long replayed;
 
     private long setAside;
-    private long heldBack;
+    private long postponed;
 
     long live() {
         return live;
     }
 
-    long heldBack() {
-        return heldBack;
+    long postponed() {
+        return postponed;
     }
 
     /** Returns the bytes of a role. A replay's copies are counted apart from the other live messages. */
@@ -29,7 +29,7 @@ final class SpoolBytes {
         return switch (role) {
             case LIVE -> copies ? replayed : live - replayed;
             case SET_ASIDE -> setAside;
-            case HELD_BACK -> heldBack;
+            case POSTPONED -> postponed;
         };
     }
 
@@ -38,7 +38,7 @@ final class SpoolBytes {
         switch (role) {
             case LIVE -> live += bytes;
             case SET_ASIDE -> setAside += bytes;
-            case HELD_BACK -> heldBack += bytes;
+            case POSTPONED -> postponed += bytes;
         }
         replayed += copies ? bytes : 0;
     }
@@ -48,13 +48,13 @@ final class SpoolBytes {
         setAside = live;
         live = 0;
         replayed = 0;
-        heldBack = 0;
+        postponed = 0;
     }
 
-    /** Counts the messages that waited for the replay (held back) as being delivered. */
+    /** Counts the messages that waited for the replay (postponed) as being delivered. */
     void join() {
-        live += heldBack;
-        heldBack = 0;
+        live += postponed;
+        postponed = 0;
     }
 
     /** Makes the set-aside bytes live. Returns the change in the VPN's spool usage. */
@@ -76,7 +76,7 @@ final class SpoolBytes {
     /** Drops the copies and makes all other bytes live. Returns the change in the VPN's spool usage. */
     long fail() {
         long change = setAside - replayed;
-        live += change + heldBack;
+        live += change + postponed;
         clearReplay();
         return change;
     }
@@ -84,7 +84,7 @@ final class SpoolBytes {
     private void clearReplay() {
         replayed = 0;
         setAside = 0;
-        heldBack = 0;
+        postponed = 0;
     }
 
     void load(long loadedLive) {
@@ -95,10 +95,10 @@ final class SpoolBytes {
     void load(WireReader in) {
         replayed = in.readVarLong();
         setAside = in.readVarLong();
-        heldBack = in.readVarLong();
+        postponed = in.readVarLong();
     }
 
     void serialize(WireWriter out) {
-        out.writeVarLong(replayed).writeVarLong(setAside).writeVarLong(heldBack);
+        out.writeVarLong(replayed).writeVarLong(setAside).writeVarLong(postponed);
     }
 }

@@ -67,7 +67,7 @@ final class SpoolTotals {
 
     void subtract(EndpointState deleted) {
         messages -= deleted.spooledMessages();
-        bytes -= deleted.sizeBytes() + deleted.heldBackBytes();
+        bytes -= deleted.sizeBytes() + deleted.postponedBytes();
         reservedBytes -= deleted.reservedBytes();
         moveReplay(deleted.replay().state(), ReplayState.NONE);
     }
@@ -79,7 +79,7 @@ final class SpoolTotals {
         replays = Map.of();
         for (EndpointState endpoint : endpoints) {
             messages += endpoint.spooledMessages();
-            bytes += endpoint.sizeBytes() + endpoint.heldBackBytes();
+            bytes += endpoint.sizeBytes() + endpoint.postponedBytes();
             reservedBytes += endpoint.reservedBytes();
             moveReplay(ReplayState.NONE, endpoint.replay().state());
         }

@@ -188,7 +188,7 @@ final class SettingLosses {
         if (isShorter(limit, current.settings().maxMsgAge())) {
             // The messages that a replay hides are deleted after it, if they are old enough.
             EndpointSummary summary = core.dispatchOf(current).storedSummary();
-            long hidden = summary.setAsideMessages() + summary.heldBackMessages();
+            long hidden = summary.setAsideMessages() + summary.postponedMessages();
             long tooOld = new OldMessages(core, current.id(), nowMillis - limit.toMillis()).count();
             add(
                     "maxMsgAge of " + current.label()

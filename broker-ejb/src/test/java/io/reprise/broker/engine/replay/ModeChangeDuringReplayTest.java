@@ -36,7 +36,7 @@ class ModeChangeDuringReplayTest extends ReplayFixture {
     }
 
     @Test
-    void keepsAMessageThatIsHeldBack() {
+    void keepsAMessageThatIsPostponed() {
         replayUntilEmpty();
         broker.publish(TOPIC, "held back").orThrow();
 

@@ -32,7 +32,7 @@ final class ModelEndpoint {
     final Set<String> filters = new LinkedHashSet<>();
     final TreeMap<Long, Item> live = new TreeMap<>();
     final TreeMap<Long, Item> setAside = new TreeMap<>();
-    final TreeMap<Long, Item> heldBack = new TreeMap<>();
+    final TreeMap<Long, Item> postponed = new TreeMap<>();
 
     ReplayState state = ReplayState.NONE;
     Set<String> replayFilters = Set.of();
@@ -217,7 +217,7 @@ final class ModelEndpoint {
     // ---- state transitions ----
 
     void enqueue(Logged message, long expirationMillis) {
-        TreeMap<Long, Item> to = state.holdsBack() ? heldBack : live;
+        TreeMap<Long, Item> to = state.holdsBack() ? postponed : live;
         if (lastValue) {
             to.values().forEach(Item::revokeDelivery);
             to.clear();
@@ -260,12 +260,12 @@ final class ModelEndpoint {
     }
 
     void join() {
-        if (lastValue && !heldBack.isEmpty()) {
+        if (lastValue && !postponed.isEmpty()) {
             live.values().forEach(Item::revokeDelivery);
             live.clear();
         }
-        live.putAll(heldBack);
-        heldBack.clear();
+        live.putAll(postponed);
+        postponed.clear();
         state = ReplayState.PENDING_COMPLETE;
     }
 
@@ -282,9 +282,9 @@ final class ModelEndpoint {
         prepared.clear();
         live.values().removeIf(item -> item.copy);
         live.putAll(setAside);
-        live.putAll(heldBack);
+        live.putAll(postponed);
         setAside.clear();
-        heldBack.clear();
+        postponed.clear();
         while (lastValue && live.size() > 1) {
             live.pollFirstEntry();
         }
@@ -312,7 +312,7 @@ final class ModelEndpoint {
      * database.
      */
     void crash(boolean marked) {
-        for (Map<Long, Item> items : List.of(live, setAside, heldBack)) {
+        for (Map<Long, Item> items : List.of(live, setAside, postponed)) {
             for (Item item : items.values()) {
                 item.claim = null;
                 if (item.branch == null && item.presentedAttempt > 0) {
@@ -327,13 +327,13 @@ final class ModelEndpoint {
     List<Item> all() {
         List<Item> all = new ArrayList<>(live.values());
         all.addAll(setAside.values());
-        all.addAll(heldBack.values());
+        all.addAll(postponed.values());
         return all;
     }
 
     @Override
     public String toString() {
         return name + " " + state + " [" + fromMsgId + "-" + cursorMsgId + "-" + throughMsgId + "] live "
-                + live.values() + " aside " + setAside.values() + " held " + heldBack.values();
+                + live.values() + " aside " + setAside.values() + " held " + postponed.values();
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class PruneDuringReplayTest extends ReplayFixture {
     @Test
-    void dryRunCountsEachMessageThatTheReplayHasAddedSetAsideOrHeldBack() {
+    void dryRunCountsEachMessageThatTheReplayHasAddedSetAsideOrPostponed() {
         broker.publish("t/1", "consumed");
         try (Flow flow = broker.bind("q")) {
             take(flow.openSession(), 1);

@@ -273,13 +273,13 @@ abstract class ReplayModelFixture implements AutoCloseable {
             EndpointReplay replay,
             Set<Long> live,
             Set<Long> setAside,
-            Set<Long> heldBack,
+            Set<Long> postponed,
             long liveBytes,
             long heldBytes) {
         static EngineEndpointState of(EndpointState endpoint) {
             Set<Long> live = new TreeSet<>();
             Set<Long> setAside = new TreeSet<>();
-            Set<Long> heldBack = new TreeSet<>();
+            Set<Long> postponed = new TreeSet<>();
             endpoint.forEach((lane, msgId) -> live.add(msgId));
             for (int generation : endpoint.publishedGenerations()) {
                 endpoint.forEach(generation, (lane, msgId) -> {
@@ -289,10 +289,10 @@ abstract class ReplayModelFixture implements AutoCloseable {
                 });
             }
             if (endpoint.replay().state().holdsBack()) {
-                endpoint.forEach(endpoint.lastGeneration(), (lane, msgId) -> heldBack.add(msgId));
+                endpoint.forEach(endpoint.lastGeneration(), (lane, msgId) -> postponed.add(msgId));
             }
             return new EngineEndpointState(
-                    endpoint.replay(), live, setAside, heldBack, endpoint.sizeBytes(), endpoint.heldBackBytes());
+                    endpoint.replay(), live, setAside, postponed, endpoint.sizeBytes(), endpoint.postponedBytes());
         }
     }
 
@@ -311,12 +311,12 @@ abstract class ReplayModelFixture implements AutoCloseable {
         assertThat(sums[0])
                 .as("messages of the VPN")
                 .isEqualTo(endpoints.stream()
-                        .mapToLong(endpoint -> endpoint.live.size() + endpoint.heldBack.size())
+                        .mapToLong(endpoint -> endpoint.live.size() + endpoint.postponed.size())
                         .sum());
         assertThat(sums[1])
                 .as("bytes of the VPN")
                 .isEqualTo(endpoints.stream()
-                        .mapToLong(endpoint -> bytes(endpoint.live) + bytes(endpoint.heldBack))
+                        .mapToLong(endpoint -> bytes(endpoint.live) + bytes(endpoint.postponed))
                         .sum());
     }
 
@@ -358,9 +358,9 @@ abstract class ReplayModelFixture implements AutoCloseable {
     private void compare(ModelEndpoint endpoint, EngineEndpointState observed) {
         assertThat(observed.live()).as("live").isEqualTo(endpoint.live.keySet());
         assertThat(observed.setAside()).as("set aside").isEqualTo(endpoint.setAside.keySet());
-        assertThat(observed.heldBack()).as("held back").isEqualTo(endpoint.heldBack.keySet());
+        assertThat(observed.postponed()).as("held back").isEqualTo(endpoint.postponed.keySet());
         assertThat(observed.liveBytes()).as("bytes").isEqualTo(bytes(endpoint.live));
-        assertThat(observed.heldBytes()).as("bytes held back").isEqualTo(bytes(endpoint.heldBack));
+        assertThat(observed.heldBytes()).as("bytes held back").isEqualTo(bytes(endpoint.postponed));
         ReplayStatus status = broker.administration.replays().status(endpoint.kind, endpoint.name);
         assertThat(status.state()).as("state").isEqualTo(endpoint.state);
         assertThat(List.of(status.startCount(), status.successCount(), status.failureCount()))
@@ -369,7 +369,7 @@ abstract class ReplayModelFixture implements AutoCloseable {
         if (!endpoint.lastValue) {
             assertThat(status.replayedTxMsgs()).as("replayed").isEqualTo(endpoint.fedCount);
         }
-        assertThat(status.heldBackMsgs()).isEqualTo(endpoint.heldBack.size());
+        assertThat(status.heldBackMsgs()).isEqualTo(endpoint.postponed.size());
         assertThat(status.setAsideMsgs()).isEqualTo(endpoint.setAside.size());
     }
 

@@ -317,7 +317,7 @@ class ReplayProgressTest {
     }
 
     @Test
-    void heldBackMessagesEvictNoReplayedMessage() {
+    void postponedMessagesEvictNoReplayedMessage() {
         log(4, ReplayProgressTest::third);
         discardOldAboveThreeMessages();
         start(0);

@@ -166,7 +166,7 @@ class ReplayTest extends ReplayFixture {
     }
 
     @Test
-    void cancelRestoresUnacknowledgedBacklogThenHeldBackMessages() {
+    void cancelRestoresUnacknowledgedBacklogThenPostponedMessages() {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 2L);
         publish("1", "2", "3", "4");
         DeliverySession session = broker.consume("q");

@@ -149,7 +149,7 @@ class TransferFaultsTest extends QueueFixture {
 
         transfers.release(TARGET);
 
-        assertThat(transfers.backlogs()).noneMatch(EndpointBacklog::held);
+        assertThat(transfers.backlogs()).noneMatch(EndpointBacklog::staged);
         assertThat(drain("q")).containsExactly("intact");
         assertThat(messages("q").after(0, 10))
                 .extracting(MessageView::heldReason)

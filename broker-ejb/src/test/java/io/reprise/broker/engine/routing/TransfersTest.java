@@ -9,7 +9,7 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.fixture.DefinitionTexts;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.SettableClock;
-import io.reprise.broker.engine.redelivery.HoldRelease;
+import io.reprise.broker.engine.redelivery.StagingRelease;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineInternals;
 import io.reprise.broker.model.access.ClientIdentity;
@@ -216,7 +216,7 @@ class TransfersTest {
         assertThat(isHeld()).isFalse();
     }
 
-    /** The first message refills the emptied holding queue, and the second follows it in the same entry. */
+    /** The first message refills the emptied staging queue, and the second follows it in the same entry. */
     @Test
     void aTransactionThatSpansAReleaseKeepsItsOrder() {
         createOrders(Map.of("lastValueKey", "key"));
@@ -322,7 +322,7 @@ class TransfersTest {
     }
 
     @Test
-    void deletingAnEndpointDeletesItsHoldingQueue() {
+    void deletingAnEndpointDeletesItsStagingQueue() {
         createOrders(Map.of());
         transfers.hold(ORDERS);
         publish(order("held"));
@@ -330,7 +330,7 @@ class TransfersTest {
         broker.administration().deleteEndpoint(ORDERS.kind(), "orders");
         broker.reopen("default");
 
-        assertThat(broker.administration().endpoint(EndpointKind.QUEUE, ORDERS.holdingQueue()))
+        assertThat(broker.administration().endpoint(EndpointKind.QUEUE, ORDERS.stagingQueue()))
                 .isEmpty();
         assertThat(broker.administration().statistics().spooledMsgCount()).isZero();
     }
@@ -357,8 +357,8 @@ class TransfersTest {
         transfers.hold(ORDERS);
         publish(order("a"));
         VpnCore core = core();
-        HoldRelease release = new HoldRelease(
-                core, core.endpoint(EndpointKind.QUEUE, ORDERS.holdingQueue()), core.endpoint(ORDERS.kind(), "orders"));
+        StagingRelease release = new StagingRelease(
+                core, core.endpoint(EndpointKind.QUEUE, ORDERS.stagingQueue()), core.endpoint(ORDERS.kind(), "orders"));
         publish(order("b"));
         core.reader().clear();
 
@@ -408,7 +408,7 @@ class TransfersTest {
     }
 
     private boolean isHeld() {
-        return transfers.backlogs().stream().anyMatch(EndpointBacklog::held);
+        return transfers.backlogs().stream().anyMatch(EndpointBacklog::staged);
     }
 
     private void createOrders(Map<String, ?> attributes) {

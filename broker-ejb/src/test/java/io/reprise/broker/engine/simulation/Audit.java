@@ -86,8 +86,8 @@ final class Audit implements Invariant {
                 .filter(found -> world.deployment.store().formatLevel().allows(FormatLevel.TWO));
     }
 
-    Optional<AuditedEndpoint> holdingQueue(EndpointConfig endpoint) {
-        return endpoint(new EndpointKey(endpoint.kind(), endpoint.name()).holdingQueue());
+    Optional<AuditedEndpoint> stagingQueue(EndpointConfig endpoint) {
+        return endpoint(new EndpointKey(endpoint.kind(), endpoint.name()).stagingQueue());
     }
 
     /** Returns the matching messages of the replay log, by their ids. */
@@ -115,10 +115,10 @@ final class Audit implements Invariant {
             endpoint.compareWith(world.monitor());
             consumers.checkProgress(world, endpoint);
             Violation.check(
-                    !endpoint.config.isHoldingQueue()
+                    !endpoint.config.isStagingQueue()
                             || endpoints().stream()
                                     .anyMatch(
-                                            other -> holdingQueue(other.config).orElse(null) == endpoint),
+                                            other -> stagingQueue(other.config).orElse(null) == endpoint),
                     "stranded hold",
                     "%s has no endpoint for %s",
                     endpoint,
@@ -205,7 +205,7 @@ final class Audit implements Invariant {
 
     private void publish(AuditedSend sent, MessageSlot slot, long nowMillis) {
         for (AuditedEndpoint endpoint : endpoints.values()) {
-            EndpointConfig holding = directory.holdingQueues().of(endpoint.config);
+            EndpointConfig holding = directory.stagingQueues().of(endpoint.config);
             if (holding != null) {
                 sent.applyHold(endpoint.config, endpoints.get(holding.id()), nowMillis);
             }

@@ -41,7 +41,7 @@ record AuditedDrain() implements Step {
                                     endpoint + " owes " + endpoint.messages + ", replay=" + (endpoint.replay != null))
                             .toList());
             List<AuditedEndpoint> unbound = owing(audit).stream()
-                    .filter(endpoint -> !endpoint.config.isHoldingQueue() && !world.clients.containsKey(slot(endpoint)))
+                    .filter(endpoint -> !endpoint.config.isStagingQueue() && !world.clients.containsKey(slot(endpoint)))
                     .toList();
             if (!unbound.isEmpty()) {
                 unbound.forEach(endpoint -> bind(world, endpoint));

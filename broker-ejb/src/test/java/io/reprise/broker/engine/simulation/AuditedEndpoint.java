@@ -39,7 +39,7 @@ final class AuditedEndpoint {
     /** The last step in which it was above its quota with {@code discardOld}. */
     int overflowStep = -1;
 
-    /** Whether it is a holding queue whose release has begun under the present owner. */
+    /** Whether it is a staging queue whose release has begun under the present owner. */
     boolean releasing;
 
     /** The last step in which it was not paused throughout. */
@@ -61,7 +61,7 @@ final class AuditedEndpoint {
         message.leftStep = Math.min(message.leftStep, step);
     }
 
-    /** Whether it is a holding queue that new messages skip. */
+    /** Whether it is a staging queue that new messages skip. */
     boolean isEmptiedByRelease() {
         return releasing && messages.isEmpty();
     }

@@ -16,7 +16,7 @@ final class AuditedSend {
     /** The settings of the endpoints that match the message, by their ids. */
     final Map<Long, EndpointSettings> routes = new HashMap<>();
 
-    /** The holding queues of those among them that were held. */
+    /** The staging queues of those among them that were held. */
     final Map<Long, AuditedEndpoint> holds = new HashMap<>();
 
     /** Whether a drain added it to its one endpoint. */
@@ -45,7 +45,7 @@ final class AuditedSend {
                 EndpointConfig config = world.audit.endpoint(endpoint.name).orElseThrow().config;
                 sent.routes.put(config.id(), endpoint.settings);
                 world.audit
-                        .holdingQueue(config)
+                        .stagingQueue(config)
                         .ifPresent(holding -> sent.applyHold(config, holding, world.ledger.nowMillis()));
             }
         }
@@ -78,7 +78,7 @@ final class AuditedSend {
 
     /**
      * Checks that the endpoint got the confirmed message exactly if it matches, unless its settings let it be skipped. During a hold, its
-     * holding queue must get the message instead, until a release has emptied that. The endpoint's settings at the send apply.
+     * staging queue must get the message instead, until a release has emptied that. The endpoint's settings at the send apply.
      */
     void checkArrival(EndpointConfig endpoint, MessageSlot slot) {
         AuditedEndpoint holding = holds.get(endpoint.id());
@@ -95,7 +95,7 @@ final class AuditedSend {
         Violation.check(
                 arrived
                         ? admitting != null && isAllowed(admitting)
-                        : admitting == null || endpoint.isHoldingQueue() || !isRequired(admitting),
+                        : admitting == null || endpoint.isStagingQueue() || !isRequired(admitting),
                 "routing",
                 "%s on %s: arrived=%s",
                 send,

@@ -59,7 +59,7 @@ final class ObjectLifeSteps {
                     .mapToLong(PlannedChange::messages)
                     .sum();
             world.audit
-                    .holdingQueue(endpoint.config)
+                    .stagingQueue(endpoint.config)
                     .ifPresent(holding ->
                             holding.deletableMessages = endpoint.deletableMessages - endpoint.countMessages());
             ImportPlan plan = importWithout(world, false);

@@ -62,7 +62,7 @@ final class TransferSteps {
             world.audit
                     .endpoint(name)
                     .ifPresent(endpoint -> world.audit
-                            .holdingQueue(endpoint.config)
+                            .stagingQueue(endpoint.config)
                             .ifPresent(holding -> release(world, endpoint, holding)));
         }
 
@@ -88,7 +88,7 @@ final class TransferSteps {
             Violation.check(
                     arrived.equals(owed), "order of held messages", "%s got %s for %s", endpoint, arrived, owed);
             Violation.check(
-                    world.audit.holdingQueue(endpoint.config).isEmpty()
+                    world.audit.stagingQueue(endpoint.config).isEmpty()
                             || !world.audit.branches.isEmpty()
                             || owed.size() < held.size(),
                     "hold outlasts its release",

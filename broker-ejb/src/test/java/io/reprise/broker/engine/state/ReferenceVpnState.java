@@ -105,7 +105,7 @@ final class ReferenceVpnState {
     static final class Endpoint {
         final Part live = new Part();
         final Part setAside = new Part();
-        final Part heldBack = new Part();
+        final Part postponed = new Part();
         final TreeMap<Long, Copy> copies = live.copies;
         final Map<Long, Note> notes = live.notes;
         final long[] horizons = new long[Lanes.PRIORITIES];
@@ -122,7 +122,7 @@ final class ReferenceVpnState {
         }
 
         List<Part> parts() {
-            return List.of(live, setAside, heldBack);
+            return List.of(live, setAside, postponed);
         }
 
         boolean isReplaying() {
@@ -134,15 +134,15 @@ final class ReferenceVpnState {
         }
 
         private Part receivingPart() {
-            return replay.state().holdsBack() ? heldBack : live;
+            return replay.state().holdsBack() ? postponed : live;
         }
 
         private void start(ReplayStarted start) {
             live.moveTo(setAside);
             generations.removeAll(start.emptied());
-            generations.addAll(List.of(start.generation(), start.heldBack()));
-            receivingGeneration = start.heldBack();
-            lastGeneration = start.heldBack();
+            generations.addAll(List.of(start.generation(), start.postponed()));
+            receivingGeneration = start.postponed();
+            lastGeneration = start.postponed();
             replay = replay.started(start);
         }
 
@@ -158,7 +158,7 @@ final class ReferenceVpnState {
                 setAside.notes.clear();
             } else {
                 setAside.moveTo(live);
-                heldBack.moveTo(live);
+                postponed.moveTo(live);
             }
             replay = replay.ended(end);
         }
@@ -311,7 +311,7 @@ final class ReferenceVpnState {
             endpoint.replay = endpoint.replay.fed(fed);
         } else if (effect instanceof ReplayJoined joined) {
             Endpoint endpoint = endpointOrDummy(joined.endpointId());
-            endpoint.heldBack.moveTo(endpoint.live);
+            endpoint.postponed.moveTo(endpoint.live);
             if (endpoint.replay.scope().keepsBacklog()) {
                 endpoint.setAside.moveTo(endpoint.live);
             }

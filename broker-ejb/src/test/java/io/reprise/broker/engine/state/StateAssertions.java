@@ -79,12 +79,12 @@ final class StateAssertions {
         assertThat(actual.spooledMessages())
                 .as("messages on all endpoints")
                 .isEqualTo(expected.quotaEndpoints().stream()
-                        .mapToLong(endpoint -> endpoint.copies.size() + endpoint.heldBack.copies.size())
+                        .mapToLong(endpoint -> endpoint.copies.size() + endpoint.postponed.copies.size())
                         .sum());
         assertThat(actual.spooledBytes())
                 .as("bytes on all endpoints")
                 .isEqualTo(expected.quotaEndpoints().stream()
-                        .mapToLong(endpoint -> endpoint.sizeBytes() + endpoint.heldBack.sizeBytes())
+                        .mapToLong(endpoint -> endpoint.sizeBytes() + endpoint.postponed.sizeBytes())
                         .sum());
         assertThat(actual.reservedBytes())
                 .as("bytes reserved on all endpoints")
@@ -134,12 +134,12 @@ final class StateAssertions {
         assertThat(endpoint.setAsideMessages())
                 .as("set aside on endpoint %d", id)
                 .isEqualTo(wanted.setAside.copies.size());
-        assertThat(endpoint.heldBackMessages())
+        assertThat(endpoint.postponedMessages())
                 .as("held back on endpoint %d", id)
-                .isEqualTo(wanted.heldBack.copies.size());
-        assertThat(endpoint.heldBackBytes())
+                .isEqualTo(wanted.postponed.copies.size());
+        assertThat(endpoint.postponedBytes())
                 .as("bytes held back on endpoint %d", id)
-                .isEqualTo(wanted.heldBack.sizeBytes());
+                .isEqualTo(wanted.postponed.sizeBytes());
         Map<List<Long>, Note> notes = new HashMap<>();
         Map<List<Long>, Integer> lanes = new HashMap<>();
         for (Backlog backlog : endpoint.backlogs()) {

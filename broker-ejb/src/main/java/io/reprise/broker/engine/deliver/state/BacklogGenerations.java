@@ -15,14 +15,14 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
  * @param replayGeneration the generation of a running replay's copies; 0 if no replay is running
  * @param copies tells the ids of those copies from the other ids on the endpoint
  * @param suspectMsgId copies up to this id may have been delivered before a crash
- * @param holdsBack whether newly published messages wait for the replay
+ * @param postpones whether newly published messages wait for the replay
  */
 public record BacklogGenerations(
         TreeMap<Long, Integer> ranges,
         int replayGeneration,
         LongPredicate copies,
         long suspectMsgId,
-        boolean holdsBack) {
+        boolean postpones) {
     /** The value for a new endpoint. */
     public static final BacklogGenerations FIRST =
             new BacklogGenerations(new TreeMap<>(Map.of(0L, 1)), 0, msgId -> false, 0, false);

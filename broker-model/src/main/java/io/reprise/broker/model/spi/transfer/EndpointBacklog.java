@@ -6,12 +6,12 @@ import io.reprise.broker.model.management.EndpointView;
 /**
  * What a durable endpoint stores.
  *
- * @param messages includes those on its holding queue
+ * @param messages includes those on its staging queue
  * @param hiddenMessages those that prepared transactions will add, or that a replay keeps out of the backlog
- * @param held whether its new messages go to a holding queue
+ * @param staged whether its new messages go to a staging queue
  */
 @SinceLevel(2)
-public record EndpointBacklog(EndpointView endpoint, long messages, long hiddenMessages, boolean held) {
+public record EndpointBacklog(EndpointView endpoint, long messages, long hiddenMessages, boolean staged) {
     public EndpointKey key() {
         return new EndpointKey(endpoint.kind(), endpoint.name());
     }

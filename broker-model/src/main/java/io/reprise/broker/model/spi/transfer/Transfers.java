@@ -14,7 +14,7 @@ public interface Transfers {
     /** The most messages in one call. */
     int MAX_BATCH = 500;
 
-    /** Lists the durable endpoints, except for holding queues. */
+    /** Lists the durable endpoints, except for staging queues. */
     @SinceLevel(2)
     @Forwarded(QUERY)
     List<EndpointBacklog> backlogs();
@@ -44,12 +44,12 @@ public interface Transfers {
     @Forwarded(CHANGE)
     void remove(EndpointKey endpoint, long origin, List<Long> msgIds);
 
-    /** Keeps newly published messages on a holding queue, so that those from {@link #add} come first. The endpoint need not exist yet. */
+    /** Keeps newly published messages on a staging queue, so that those from {@link #add} come first. The endpoint need not exist yet. */
     @SinceLevel(2)
     @Forwarded(CHANGE)
     void hold(EndpointKey endpoint);
 
-    /** Moves the next held messages to their endpoint, and ends the hold after the last. Returns false if it could do neither. */
+    /** Moves the next staged messages to their endpoint, and ends the hold after the last. Returns false if it could do neither. */
     @SinceLevel(2)
     @Forwarded(CHANGE)
     boolean release(EndpointKey endpoint);

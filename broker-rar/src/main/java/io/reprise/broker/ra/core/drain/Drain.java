@@ -161,7 +161,7 @@ final class Drain implements ArtemisDrain {
                     return true;
                 });
             }
-            if (request.mode() == Mode.HOLD && pairing.artemisMsgs() > 0 && !pairing.isHeld()) {
+            if (request.mode() == Mode.HOLD && pairing.artemisMsgs() > 0 && !pairing.isStaged()) {
                 vpn.transfers().hold(pairing.endpoint());
             }
         }
@@ -205,7 +205,7 @@ final class Drain implements ArtemisDrain {
         }
 
         private boolean mayRelease(Pairing pairing, List<Pairing> all) {
-            return pairing.isHeld()
+            return pairing.isStaged()
                     && (back
                             || request.mode() == Mode.RELEASE
                             || all.stream()
@@ -266,7 +266,7 @@ final class Drain implements ArtemisDrain {
                             pairing.artemisMsgs(),
                             pairing.repriseMsgs(),
                             moved,
-                            pairing.isHeld(),
+                            pairing.isStaged(),
                             status.state(),
                             status.reason()));
                 }

@@ -65,8 +65,8 @@ record LeftBehindAlarms(DefaultVpn vpn, boolean replaceMode, InstantSource clock
     }
 
     private Stream<String> holds(int limit) {
-        return vpn.endpoints().endpoints(EndpointKind.QUEUE, EndpointKey.HOLD_PREFIX, limit).stream()
+        return vpn.endpoints().endpoints(EndpointKind.QUEUE, EndpointKey.STAGING_PREFIX, limit).stream()
                 .map(EndpointView::name)
-                .filter(name -> name.startsWith(EndpointKey.HOLD_PREFIX));
+                .filter(name -> name.startsWith(EndpointKey.STAGING_PREFIX));
     }
 }

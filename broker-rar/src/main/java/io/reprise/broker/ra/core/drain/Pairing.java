@@ -79,7 +79,7 @@ record Pairing(
         return queue != null && queue.consumers() > 0;
     }
 
-    boolean isHeld() {
-        return backlog != null && backlog.held();
+    boolean isStaged() {
+        return backlog != null && backlog.staged();
     }
 }

@@ -11,10 +11,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates an endpoint's holding queue, and keeps its limits equal to the endpoint's, so that senders meet the same ones
+ * Creates an endpoint's staging queue, and keeps its limits equal to the endpoint's, so that senders meet the same ones
  * (docs/design/DRAIN.md). Used only by the committer thread.
  */
-public record HoldSteps(ConfigurationDraft draft) {
+public record StagingSteps(ConfigurationDraft draft) {
     private static final EndpointSettings CLOSED_TO_CONSUMERS = EndpointSettings.defaults(EndpointKind.QUEUE)
             .with(EndpointAttributes.EGRESS_ENABLED, false)
             .with(EndpointAttributes.RESPECT_TTL_ENABLED, false)
@@ -31,32 +31,32 @@ public record HoldSteps(ConfigurationDraft draft) {
             EndpointAttributes.REJECT_LOW_PRIORITY_MSG_ENABLED,
             EndpointAttributes.REJECT_LOW_PRIORITY_MSG_LIMIT);
 
-    /** The endpoint need not exist yet. Throws {@code ALREADY_EXISTS} if it is held. */
-    public void hold(EndpointKey key) {
+    /** The endpoint need not exist yet. Throws {@code ALREADY_EXISTS} if it has a staging queue. */
+    public void create(EndpointKey key) {
         EndpointConfig endpoint = draft.endpoint(key.kind(), key.name());
         EndpointSettings settings = withLimitsOf(
                 endpoint == null ? EndpointSettings.standard(key.kind()) : endpoint.settings(), CLOSED_TO_CONSUMERS);
-        EndpointSteps.requireValid(EndpointKind.QUEUE, key.holdingQueue(), settings);
-        new EndpointSteps(draft).create(EndpointKind.QUEUE, key.holdingQueue(), settings, List.of());
+        EndpointSteps.requireValid(EndpointKind.QUEUE, key.stagingQueue(), settings);
+        new EndpointSteps(draft).create(EndpointKind.QUEUE, key.stagingQueue(), settings, List.of());
     }
 
     /** Passes on the limits of an endpoint that has been created or changed. */
     void follow(EndpointConfig endpoint) {
-        EndpointConfig holding = holdingQueue(endpoint);
-        if (holding != null) {
-            draft.put(holding.withSettings(withLimitsOf(endpoint.settings(), holding.settings())));
+        EndpointConfig staging = stagingQueue(endpoint);
+        if (staging != null) {
+            draft.put(staging.withSettings(withLimitsOf(endpoint.settings(), staging.settings())));
         }
     }
 
-    /** Returns null if the endpoint is not held. */
+    /** Returns null if the endpoint has none. */
     @Nullable
-    EndpointConfig holdingQueue(EndpointConfig endpoint) {
-        return draft.endpoint(EndpointKind.QUEUE, new EndpointKey(endpoint.kind(), endpoint.name()).holdingQueue());
+    EndpointConfig stagingQueue(EndpointConfig endpoint) {
+        return draft.endpoint(EndpointKind.QUEUE, new EndpointKey(endpoint.kind(), endpoint.name()).stagingQueue());
     }
 
-    /** A last-value queue has no limits on its backlog. Its held messages get the default ones, and replace each other when released. */
-    private static EndpointSettings withLimitsOf(EndpointSettings endpoint, EndpointSettings holding) {
-        EndpointSettings settings = holding;
+    /** A last-value queue has no limits on its backlog. Its staged messages get the default ones, and replace each other when released. */
+    private static EndpointSettings withLimitsOf(EndpointSettings endpoint, EndpointSettings staging) {
+        EndpointSettings settings = staging;
         for (EndpointAttribute<?> limit : MESSAGE_LIMITS) {
             settings = copy(limit, endpoint, settings);
         }

@@ -6,20 +6,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The queues on which endpoints' new messages wait for older ones from another broker (docs/design/DRAIN.md). Thread-safe. */
-public final class HoldingQueues {
+public final class StagingQueues {
     private final Map<String, EndpointConfig> byName = new ConcurrentHashMap<>();
 
-    /** Endpoint ids by the id of their holding queue. Not stored: after a restart a hold applies in full until it is released again. */
+    /** Endpoint ids by the id of their staging queue. Not stored: after a restart a hold applies in full until it is released again. */
     private final Map<Long, Long> releasing = new ConcurrentHashMap<>();
 
-    /** Returns null if the endpoint is not held. */
+    /** Returns null if the endpoint has none. */
     public @Nullable EndpointConfig of(EndpointConfig endpoint) {
-        return byName.isEmpty() ? null : byName.get(new EndpointKey(endpoint.kind(), endpoint.name()).holdingQueue());
+        return byName.isEmpty() ? null : byName.get(new EndpointKey(endpoint.kind(), endpoint.name()).stagingQueue());
     }
 
     /** From now on, the queue takes new messages only while it still has earlier ones. */
-    public void beginRelease(EndpointConfig holding, EndpointConfig endpoint) {
-        releasing.put(holding.id(), endpoint.id());
+    public void beginRelease(EndpointConfig staging, EndpointConfig endpoint) {
+        releasing.put(staging.id(), endpoint.id());
     }
 
     public boolean isEmpty() {
@@ -27,18 +27,18 @@ public final class HoldingQueues {
     }
 
     /** Returns the id of the endpoint to which a queue is being released, or null. */
-    public @Nullable Long releasedTo(long holdingId) {
-        return releasing.get(holdingId);
+    public @Nullable Long releasedTo(long stagingId) {
+        return releasing.get(stagingId);
     }
 
     void put(EndpointConfig endpoint) {
-        if (endpoint.isHoldingQueue()) {
+        if (endpoint.isStagingQueue()) {
             byName.put(endpoint.name(), endpoint);
         }
     }
 
     void remove(EndpointConfig endpoint) {
-        if (endpoint.isHoldingQueue()) {
+        if (endpoint.isStagingQueue()) {
             byName.remove(endpoint.name());
             releasing.remove(endpoint.id());
         }

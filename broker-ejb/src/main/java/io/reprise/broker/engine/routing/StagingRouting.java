@@ -5,35 +5,35 @@ import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.MessageSlot;
-import io.reprise.broker.engine.redelivery.HoldRelease;
+import io.reprise.broker.engine.redelivery.StagingRelease;
 import io.reprise.broker.engine.state.EndpointState;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a new message waits on its endpoint's holding queue (docs/design/DRAIN.md). Used only by the committer thread. */
-final class HoldRouting {
-    private HoldRouting() {}
+/** Decides whether a new message waits on its endpoint's staging queue (docs/design/DRAIN.md). Used only by the committer thread. */
+final class StagingRouting {
+    private StagingRouting() {}
 
     /**
      * Returns null if the message goes to the endpoint. A scheduled one does, because it has no place in the order, except on a last-value
-     * queue: there an older held message would replace it.
+     * queue: there an older staged message would replace it.
      */
-    static @Nullable EndpointConfig holdingQueue(
+    static @Nullable EndpointConfig stagingQueue(
             EndpointConfig endpoint, long deliveryTimeMillis, EndpointDirectory directory, Draft draft) {
-        EndpointConfig holding = directory.holdingQueues().of(endpoint);
-        return holding == null
+        EndpointConfig staging = directory.stagingQueues().of(endpoint);
+        return staging == null
                         || (deliveryTimeMillis > draft.nowMillis()
                                 && !endpoint.settings().isLastValueQueue())
-                        || emptiedInto(holding.id(), directory, draft) != null
+                        || emptiedInto(staging.id(), directory, draft) != null
                 ? null
-                : holding;
+                : staging;
     }
 
     /**
      * Applies the holds as they are at a message's commit, which for a prepared message is later than its routing. The message joins a
-     * holding queue so that it overtakes nothing. It skips an emptied one, which overlapping transactions would otherwise keep refilling.
+     * staging queue so that it overtakes nothing. It skips an emptied one, which overlapping transactions would otherwise keep refilling.
      */
     static MessageSlot atCommit(MessageSlot slot, EndpointDirectory directory, Draft draft) {
-        if (directory.holdingQueues().isEmpty()) {
+        if (directory.stagingQueues().isEmpty()) {
             return slot;
         }
         return slot.withPlacements(slot.placements().stream()
@@ -52,17 +52,17 @@ final class HoldRouting {
             MessageSlot slot, long routedId, EndpointDirectory directory, Draft draft) {
         EndpointConfig released = emptiedInto(routedId, directory, draft);
         if (released != null) {
-            return HoldRelease.needsContent(released) ? null : released;
+            return StagingRelease.needsContent(released) ? null : released;
         }
         EndpointConfig routed = directory.byId(routedId);
-        return routed == null ? null : holdingQueue(routed, slot.deliveryTimeMillis(), directory, draft);
+        return routed == null ? null : stagingQueue(routed, slot.deliveryTimeMillis(), directory, draft);
     }
 
-    /** Returns the endpoint to which all the messages of a holding queue have been released; otherwise null. */
-    private static @Nullable EndpointConfig emptiedInto(long holdingId, EndpointDirectory directory, Draft draft) {
-        Long endpointId = directory.holdingQueues().releasedTo(holdingId);
-        EndpointState held = draft.state().endpoint(holdingId);
-        return endpointId != null && held != null && held.messages() == 0 && !draft.added(holdingId).placed
+    /** Returns the endpoint to which all the messages of a staging queue have been released; otherwise null. */
+    private static @Nullable EndpointConfig emptiedInto(long stagingId, EndpointDirectory directory, Draft draft) {
+        Long endpointId = directory.stagingQueues().releasedTo(stagingId);
+        EndpointState staged = draft.state().endpoint(stagingId);
+        return endpointId != null && staged != null && staged.messages() == 0 && !draft.added(stagingId).placed
                 ? directory.byId(endpointId)
                 : null;
     }

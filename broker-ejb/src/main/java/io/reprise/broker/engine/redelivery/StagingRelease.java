@@ -32,44 +32,44 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves the oldest messages of a holding queue to their endpoint [LOG.md L13]. They were admitted when they were published, so the
+ * Moves the oldest messages of a staging queue to their endpoint [LOG.md L13]. They were admitted when they were published, so the
  * endpoint's quota does not apply.
  */
-public final class HoldRelease extends Operation {
-    private static final System.Logger LOG = SafeLogger.of(HoldRelease.class);
+public final class StagingRelease extends Operation {
+    private static final System.Logger LOG = SafeLogger.of(StagingRelease.class);
     private static final int BATCH_SIZE = 1_000;
 
     private final VpnCore core;
     private final EndpointConfig endpoint;
-    private final EndpointDispatch holding;
-    private final Map<Long, Optional<Held>> read = new HashMap<>();
+    private final EndpointDispatch staging;
+    private final Map<Long, Optional<Staged>> read = new HashMap<>();
     private final List<Long> reserved = new ArrayList<>();
     private int entryBytes;
 
-    private record Held(MessageSlot slot, @Nullable Integer keyHash) {}
+    private record Staged(MessageSlot slot, @Nullable Integer keyHash) {}
 
     /** Reads the messages that are there already, and so may block on the database. */
-    public HoldRelease(VpnCore core, EndpointConfig holding, EndpointConfig endpoint) {
+    public StagingRelease(VpnCore core, EndpointConfig staging, EndpointConfig endpoint) {
         super(core.timeoutMillis());
         this.core = core;
         this.endpoint = endpoint;
-        this.holding = core.dispatchOf(holding);
+        this.staging = core.dispatchOf(staging);
         List<Long> msgIds = core.callOnCommitter(this::oldest);
         msgIds.forEach(msgId -> read.put(msgId, readOne(msgId)));
         batch(msgIds);
     }
 
     private List<Long> oldest(VpnState state) {
-        return MessagePages.after(state, holding.config().id(), 0, BATCH_SIZE);
+        return MessagePages.after(state, staging.config().id(), 0, BATCH_SIZE);
     }
 
     /** Ends before the first message that would need the database. The next release reads that one. */
-    private List<Held> batch(List<Long> msgIds) {
-        List<Held> batch = msgIds.stream()
+    private List<Staged> batch(List<Long> msgIds) {
+        List<Staged> batch = msgIds.stream()
                 .takeWhile(this::isKnown)
                 .flatMap(msgId -> read.getOrDefault(msgId, Optional.empty()).stream())
                 .toList();
-        entryBytes = 64 + Draft.moveBytes(batch.stream().map(Held::slot).toList());
+        entryBytes = 64 + Draft.moveBytes(batch.stream().map(Staged::slot).toList());
         return batch;
     }
 
@@ -79,19 +79,19 @@ public final class HoldRelease extends Operation {
                 || endpoint.settings().partitionCount() > 0;
     }
 
-    private Optional<Held> readOne(long msgId) {
-        return held(msgId, core.reader()::slot, core.reader()::read);
+    private Optional<Staged> readOne(long msgId) {
+        return staged(msgId, core.reader()::slot, core.reader()::read);
     }
 
     private boolean isKnown(long msgId) {
         if (!read.containsKey(msgId)) {
-            held(msgId, core.reader()::cachedSlot, core.reader()::cached)
-                    .ifPresent(held -> read.put(msgId, Optional.of(held)));
+            staged(msgId, core.reader()::cachedSlot, core.reader()::cached)
+                    .ifPresent(staged -> read.put(msgId, Optional.of(staged)));
         }
         return read.containsKey(msgId);
     }
 
-    private Optional<Held> held(
+    private Optional<Staged> staged(
             long msgId, LongFunction<@Nullable MessageSlot> slots, LongFunction<@Nullable StoredContent> contents) {
         if (needsContent(endpoint)) {
             try {
@@ -101,15 +101,15 @@ public final class HoldRelease extends Operation {
                 LOG.log(System.Logger.Level.WARNING, "Held message " + msgId + " is damaged", damaged);
             }
         }
-        return Optional.ofNullable(slots.apply(msgId)).map(slot -> new Held(slot, null));
+        return Optional.ofNullable(slots.apply(msgId)).map(slot -> new Staged(slot, null));
     }
 
-    private Held withKeys(StoredContent stored) {
+    private Staged withKeys(StoredContent stored) {
         Message message = MessageCodec.decode(stored.content());
         MessageKeys keys = stored.slot()
                 .keys()
                 .withLastValue(message, endpoint.id(), endpoint.settings().lastValueKey());
-        return new Held(stored.slot().withKeys(keys), PartitionKey.hash(message));
+        return new Staged(stored.slot().withKeys(keys), PartitionKey.hash(message));
     }
 
     @Override
@@ -117,7 +117,7 @@ public final class HoldRelease extends Operation {
         return entryBytes;
     }
 
-    /** Includes the latest arrivals, if they are still cached. Otherwise a busy sender would keep the holding queue from ever being empty. */
+    /** Includes the latest arrivals, if they are still cached. Otherwise a busy sender would keep the staging queue from ever being empty. */
     @Override
     protected boolean decide(Draft draft) {
         if (!draft.isEmpty()) {
@@ -127,24 +127,24 @@ public final class HoldRelease extends Operation {
             settle(new CommitOutcome.Rejected(ErrorCode.NOT_FOUND, endpoint.label() + " has been deleted"));
             return true;
         }
-        List<Held> batch = batch(oldest(draft.state()));
-        core.directory().holdingQueues().beginRelease(holding.config(), endpoint);
-        batch.forEach(held -> move(held, draft));
+        List<Staged> batch = batch(oldest(draft.state()));
+        core.directory().stagingQueues().beginRelease(staging.config(), endpoint);
+        batch.forEach(staged -> move(staged, draft));
         draft.seal(); // The next publish must see the committed result.
         draft.include(this, new CommitOutcome.Stored(0, reserved.size()));
         return true;
     }
 
-    private void move(Held held, Draft draft) {
-        MessageSlot slot = held.slot();
-        AckRef ref = holding.ref(slot.msgId(), slot.sizeBytes());
-        if (!draft.isRemovable(ref) || !holding.reservations().reserve(slot.msgId())) {
+    private void move(Staged staged, Draft draft) {
+        MessageSlot slot = staged.slot();
+        AckRef ref = staging.ref(slot.msgId(), slot.sizeBytes());
+        if (!draft.isRemovable(ref) || !staging.reservations().reserve(slot.msgId())) {
             return;
         }
         reserved.add(slot.msgId());
         Placement placement = AdmissionCheck.placement(
                 endpoint,
-                PartitionKey.on(endpoint, held.keyHash(), 0),
+                PartitionKey.on(endpoint, staged.keyHash(), 0),
                 slot.priority(),
                 slot.senderExpirationMillis(),
                 draft.nowMillis());
@@ -167,7 +167,7 @@ public final class HoldRelease extends Operation {
     @Override
     protected void onSettled(CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.Rejected) {
-            holding.reservations().restore(reserved);
+            staging.reservations().restore(reserved);
         }
     }
 }
