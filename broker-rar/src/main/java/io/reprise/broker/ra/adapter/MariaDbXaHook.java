@@ -3,15 +3,11 @@ package io.reprise.broker.ra.adapter;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.shared.EnlistedResources;
 import io.reprise.broker.ra.xa.WrappedResources;
-import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
-import jakarta.transaction.TransactionManager;
 import java.lang.reflect.Field;
 import java.util.Map;
 import java.util.WeakHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import javax.transaction.xa.XAResource;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Puts a {@link RetriableXaResource} into each pooled MariaDB connection that takes part in a transaction with the broker [WILDFLY.md 61].
@@ -22,36 +18,16 @@ final class MariaDbXaHook {
     private static final String POOLED_CONNECTION = "org.jboss.jca.adapters.jdbc.xa.XAManagedConnection";
     private static final String DRIVER_PACKAGE = "org.mariadb.jdbc";
 
-    private final @Nullable TransactionManager manager;
-    private final AtomicBoolean warned = new AtomicBoolean();
-
     /** The connections seen so far, each with the field that holds its driver's resource. The sizes of the pools bound it. */
     private final Map<XAResource, Field> connections = new WeakHashMap<>();
 
     private boolean removed;
 
-    MariaDbXaHook(@Nullable TransactionManager manager) {
-        this.manager = manager;
-    }
-
-    /** Covers the connections of this thread's transaction. A failure leaves the transaction as it is. */
-    void install() {
-        try {
-            Transaction transaction = manager == null ? null : manager.getTransaction();
-            if (transaction != null) {
-                for (XAResource enlisted : EnlistedResources.of(transaction)) {
-                    XAResource connection = WrappedResources.innermost(enlisted);
-                    if (connection != null && connection.getClass().getName().equals(POOLED_CONNECTION)) {
-                        installIn(connection);
-                    }
-                }
-            }
-        } catch (SystemException | ReflectiveOperationException | RuntimeException e) {
-            if (!warned.getAndSet(true)) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "Cannot correct the XA error codes of MariaDB's driver. A lost connection may leave a branch prepared",
-                        e);
+    void install(Transaction transaction) throws ReflectiveOperationException {
+        for (XAResource enlisted : EnlistedResources.of(transaction)) {
+            XAResource connection = WrappedResources.innermost(enlisted);
+            if (connection != null && connection.getClass().getName().equals(POOLED_CONNECTION)) {
+                installIn(connection);
             }
         }
     }

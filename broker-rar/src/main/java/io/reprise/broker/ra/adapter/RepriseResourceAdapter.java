@@ -64,7 +64,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             AdapterEnvironment environment,
             InboundDelivery inbound,
             ActivationWatch watch,
-            MariaDbXaHook xaHook,
+            ApplicationDataSources dataSources,
             @Nullable SharedDataSource sharedDataSource) {}
 
     @Override
@@ -93,15 +93,15 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             SharedDataSource forSenders = sharing.map(settings -> SharedDataSource.ofSenders(
                             settings, () -> ServerNaming.lookup(settings.jndiName()), environment))
                     .orElse(null);
-            MariaDbXaHook xaHook = new MariaDbXaHook(transactions.manager());
-            engine.whenAvailable(shared -> shared.branches().setEndListenerIfAbsent(xaHook::install));
+            ApplicationDataSources dataSources = new ApplicationDataSources(environment);
+            engine.whenAvailable(shared -> shared.branches().setEndListenerIfAbsent(dataSources::inspect));
             running = new Running(
                     executor,
                     threads,
                     environment,
                     inbound,
                     new ActivationWatch(inbound, environment, new ArtemisServer()::snapshot),
-                    xaHook,
+                    dataSources,
                     forSenders);
             Optional.ofNullable(forSenders).ifPresent(dataSource -> dataSource.start(refusal -> {}));
             if (wire.isEnabled()) {
@@ -141,7 +141,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         stopping.inbound().stopAll();
         Optional.ofNullable(stopping.sharedDataSource()).ifPresent(SharedDataSource::stop);
         stopping.environment().engine().close(Duration.parse(drainTimeout));
-        stopping.xaHook().remove();
+        stopping.dataSources().stop();
         stopping.executor().stop();
         stopping.threads().stop();
         LOG.log(Level.INFO, "the adapter has stopped");

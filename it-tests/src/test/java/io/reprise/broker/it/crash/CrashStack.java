@@ -31,8 +31,8 @@ import org.awaitility.Awaitility;
 /**
  * The databases, server, broker and load application that crash tests kill and restart. Not thread-safe.
  *
- * <p>For two-phase commits, the application's rows are in a separate database server. If MariaDB dies during a commit, its driver throws an
- * XAException without an error code. The transaction manager treats that as a heuristic outcome and never retries.
+ * <p>For two-phase commits, the application's rows are in a separate database server. Some beans use it as a last
+ * resource, and could repeat a row if it died during a commit.
  */
 final class CrashStack implements AutoCloseable {
 

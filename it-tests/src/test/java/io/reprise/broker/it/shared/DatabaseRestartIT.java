@@ -154,6 +154,16 @@ class DatabaseRestartIT {
                 .contains("validate-on-match=true");
     }
 
+    @Test
+    void theLogWarnsOnceOfEachUnvalidatedDatasourceThatATransactionUses() {
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(server.log())
+                        .content()
+                        .containsOnlyOnce("/Plain keeps broken connections")
+                        .containsOnlyOnce("/PlainXa keeps broken connections")
+                        .doesNotContain("/Validated keeps", "/ValidatedXa keeps"));
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"THROWS", "MARKS", "PERSISTS"})
     void aRestartOfTheDatabaseCostsNoAttempt(Style style) throws SQLException {

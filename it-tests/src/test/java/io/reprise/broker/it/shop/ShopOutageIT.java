@@ -42,7 +42,7 @@ class ShopOutageIT {
                 Map.of(
                         "reprise.maxSequentialDeliveryFailures", "5",
                         "reprise.failurePauseInterval", "PT1S",
-                        "reprise.outageExceptions", "java.io.IOException"));
+                        "reprise.outageExceptions", "java.io.IOException,java.sql.SQLNonTransientConnectionException"));
     }
 
     @Test
