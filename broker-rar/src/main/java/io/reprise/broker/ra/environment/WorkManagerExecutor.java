@@ -74,7 +74,7 @@ public final class WorkManagerExecutor implements AdapterExecutor {
 
     private void begin(Runnable task) {
         waiting.decrementAndGet();
-        task.run();
+        runSafely(task);
     }
 
     private void logOnce(Throwable e) {
@@ -101,12 +101,12 @@ public final class WorkManagerExecutor implements AdapterExecutor {
         return timerTask;
     }
 
-    /** An uncaught exception would terminate the timer's thread. */
+    /** An uncaught exception would terminate a timer's thread, and the WorkManager would drop it without a log line. */
     private static void runSafely(Runnable task) {
         try {
             task.run();
         } catch (RuntimeException | Error e) {
-            LOG.log(Level.ERROR, "a timed task of the adapter failed", e);
+            LOG.log(Level.ERROR, "a task of the adapter failed", e);
         }
     }
 

@@ -319,9 +319,9 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                 health().reportUnbound(name, vpn(), endpoint.destination() + ": the VPN is starting", false);
                 return;
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             awaitsDataSource = false;
-            onBindFailure(e);
+            onBindFailure(e instanceof RuntimeException failure ? failure : new IllegalStateException(e));
         } finally {
             synchronized (this) {
                 bindInProgress = false;
@@ -392,7 +392,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                     environment.engine().vpn(vpn()).vpn(),
                     receiver -> presenters.create(receiver, vpn(), calls, pause),
                     sessionThreads);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             synchronized (this) {
                 delivery = null;
                 status.transitionTo(ActivationState.WAITING, String.valueOf(e.getMessage()));

@@ -42,6 +42,7 @@ public final class ObservedEndpoint {
     private final AtomicInteger failures = new AtomicInteger();
     private final AtomicInteger releases = new AtomicInteger();
     private volatile Runnable afterPresent = () -> {};
+    private volatile Runnable beforeSession = () -> {};
 
     ObservedEndpoint(InMemoryBroker engine, String vpn, EndpointKind kind, String name) {
         this.engine = engine;
@@ -77,6 +78,10 @@ public final class ObservedEndpoint {
     /** Runs an action after the engine has recorded that the application gets a message, and before the caller gets it. */
     public void afterPresent(Runnable action) {
         afterPresent = action;
+    }
+
+    public void beforeSession(Runnable action) {
+        beforeSession = action;
     }
 
     public int readyCount() {
@@ -134,6 +139,7 @@ public final class ObservedEndpoint {
         return new FlowDecorator(flow) {
             @Override
             public ConsumerSession openSession() {
+                beforeSession.run();
                 ConsumerSession session = flow.openSession();
                 sessions.add(session);
                 return new RecordingSession(session).proxy();

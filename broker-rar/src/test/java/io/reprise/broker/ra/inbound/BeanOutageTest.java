@@ -118,6 +118,24 @@ class BeanOutageTest {
         assertRecovers(1);
     }
 
+    @Test
+    void anErrorWhileTheSessionsStartIsReportedAndRetried() throws Exception {
+        vpn.put("q", "m");
+        queue.beforeSession(() -> {
+            throw new NoClassDefFoundError("shop/Missing");
+        });
+
+        access.open();
+        inbound.activate(bean, spec);
+        executor.runAll();
+
+        assertThat(activation().state()).isEqualTo(ActivationState.WAITING);
+        assertThat(activation().reason()).contains("NoClassDefFoundError: shop/Missing");
+        assertThat(queue.openFlows()).isZero();
+        queue.beforeSession(() -> {});
+        assertRecovers(1);
+    }
+
     private void deployAndFail(int messages) throws Exception {
         IntStream.range(0, messages).forEach(i -> vpn.put("q", "m" + i));
         access.open();
