@@ -80,14 +80,14 @@ class BackupTest {
             try (BackupLoad load = new BackupLoad(original, ledger)) {
                 awaitMore(ledger, 200);
                 before = ledger.snapshot();
-                run(server, EmbeddedMariaDb.DATABASE, PAGE.commands("mariadb-dump"));
+                run(server, EmbeddedMariaDb.DATABASE, PAGE.commands("=reprise.sql reprise"));
                 after = ledger.snapshot();
                 awaitMore(ledger, 50);
             }
         }
 
         start(otherServer, EmbeddedMariaDb.DATABASE).close(); // leaves tables that the restore must replace
-        run(otherServer, EmbeddedMariaDb.DATABASE, PAGE.commands("< reprise.sql"));
+        run(otherServer, EmbeddedMariaDb.DATABASE, PAGE.commands("reprise < reprise.sql"));
 
         try (EmbeddedBroker restored = start(otherServer, EmbeddedMariaDb.DATABASE)) {
             BackupContent.assertConsistentSnapshot(restored, before, after);
@@ -161,8 +161,8 @@ class BackupTest {
             publish(original, "waiting");
             origin = original.administration().vpn().origin();
         }
-        run(server, "moved_from", PAGE.commands("mariadb-dump"));
-        run(server, "moved_to", PAGE.commands("< reprise.sql"));
+        run(server, "moved_from", PAGE.commands("=reprise.sql reprise"));
+        run(server, "moved_to", PAGE.commands("reprise < reprise.sql"));
 
         run(server, "moved_to", PAGE.commands("database_mark"));
 

@@ -24,13 +24,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of docs/point-in-time-recovery.md. Both backups are taken under load, and the schema is dropped later. It uses the
+ * Runs the point-in-time recovery of docs/backup.md. Both backups are taken under load, and the schema is dropped later. It uses the
  * system's MariaDB, because {@code mariadb-backup} must match the server's version.
  */
 @Timeout(300)
 @Tag("system")
 class PointInTimeRecoveryTest {
-    private static final ManualPage PAGE = ManualPage.named("point-in-time-recovery.md");
+    private static final ManualPage PAGE = ManualPage.named("backup.md");
     private static final String TIME_ON_PAGE = "2026-03-14 10:29:00";
 
     /** Points the tools at the test's server, as the option files do on a database host. */
@@ -78,7 +78,7 @@ class PointInTimeRecoveryTest {
         try (BackupLoad load = new BackupLoad(broker, ledger)) {
             BackupTest.awaitMore(ledger, 50);
             String nextFile = "mariadb -e 'FLUSH BINARY LOGS'\n";
-            run(original, "original", nextFile + PAGE.commands("mariadb-dump") + PAGE.commands("--backup") + nextFile);
+            run(original, "original", nextFile + PAGE.commands("--master-data") + PAGE.commands("--backup") + nextFile);
             BackupTest.awaitMore(ledger, 50);
             before = ledger.snapshot();
             stopTime = LocalDateTime.now(ZoneOffset.UTC).withNano(0).plusSeconds(1);
@@ -98,7 +98,7 @@ class PointInTimeRecoveryTest {
         useServerFolder("new-wildfly");
 
         try (EmbeddedMariaDb server = EmbeddedMariaDb.start(settings("loaded"))) {
-            run(server, "loaded", PAGE.commands("< reprise.sql") + rollForward());
+            run(server, "loaded", PAGE.commands("CHANGE MASTER") + rollForward());
 
             assertRecovered(server);
         }

@@ -77,7 +77,10 @@ class ApplicationRecoveryIT {
 
     @Test
     void theManualsProceduresRecoverTheTables() throws Exception {
-        List<String> blocks = ManualPage.named("recovery.md").code("sh");
+        // The requests to the management API follow the procedures.
+        List<String> blocks = ManualPage.named("recovery.md").code("sh").stream()
+                .takeWhile(block -> !block.contains("curl"))
+                .toList();
         PageShell shell = new PageShell(folder).with(bookings.environment);
         assertThat(blocks).hasSize(5);
 

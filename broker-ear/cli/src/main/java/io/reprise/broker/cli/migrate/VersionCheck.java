@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** Finds a server's age from the schemas of its configuration, which WildFly updates whenever it writes the file. */
 record VersionCheck(Xml root, Report report) {
-    static final String USE_REMOTELY = "use a separate Reprise as a remote broker. See docs/older-servers.md.";
+    static final String USE_REMOTELY = "use a separate Reprise as a remote broker. See docs/artemis.md.";
 
     private static final Pattern SCHEMA = Pattern.compile("urn:jboss:domain:(?:.*:)?(\\d{1,9})\\.\\d+");
 

@@ -23,7 +23,7 @@ class ArtemisOperationTest {
 
     @Test
     void manualHasTheSameTable() throws IOException {
-        assertThat(Files.readAllLines(Path.of("../../docs/artemis-operations.md")))
+        assertThat(Files.readAllLines(Path.of("../../docs/artemis.md")))
                 .containsSequence(ArtemisOperation.ALL.stream()
                         .map(operation -> "| `%s` | `%s` | %s |"
                                 .formatted(

@@ -139,7 +139,7 @@ class MigrationCheckTest {
         String old = SAFE.replace("20.0", schema).replace("messaging-activemq:17.0", messaging);
 
         assertThat(problems(old)).containsExactly("server version: urn:jboss:domain:" + schema);
-        assertThat(check(old, Map.of()).problems().get(0).finding().fix()).contains(fix, "older-servers.md");
+        assertThat(check(old, Map.of()).problems().get(0).finding().fix()).contains(fix, "artemis.md");
     }
 
     @ParameterizedTest
