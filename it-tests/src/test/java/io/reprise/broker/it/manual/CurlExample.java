@@ -21,7 +21,8 @@ record CurlExample(
         List<String> headers,
         String body,
         String capturedField,
-        String expected) {
+        String expected)
+        implements Example {
     static CurlExample of(String line, List<String> words) {
         String verb = "";
         String address = "";
@@ -64,7 +65,8 @@ record CurlExample(
         return new CurlExample(line, verb, address, user, headers, body, field, expected);
     }
 
-    CurlExample expecting(String excerpt) {
+    @Override
+    public CurlExample expecting(String excerpt) {
         return new CurlExample(line, verb, address, user, headers, body, capturedField, excerpt);
     }
 
@@ -82,7 +84,13 @@ record CurlExample(
         return resolved;
     }
 
-    boolean creates() {
+    @Override
+    public boolean onlyReads() {
+        return verb.equals("GET");
+    }
+
+    @Override
+    public boolean creates() {
         return verb.equals("POST") && address.contains("/SEMP/v2/config/");
     }
 

@@ -13,11 +13,12 @@ import java.util.regex.Pattern;
 
 /**
  * Parses the {@code sh} blocks of a Markdown page. Variables and functions last until the end of the page. A {@code json} block
- * directly after a {@code sh} block is an excerpt of the last call's response.
+ * directly after a {@code sh} block is an excerpt of the last call's response. A {@code text} block there is the output of the last
+ * {@code reprise} command. Exports are skipped, because the test provides the command and its login.
  */
 final class PageExamples {
-    private static final Pattern BLOCK =
-            Pattern.compile("^ *```sh\\n(.*?)^ *```(?:\\s+```json\\n(.*?)^ *```)?", Pattern.DOTALL | Pattern.MULTILINE);
+    private static final Pattern BLOCK = Pattern.compile(
+            "^ *```sh\\n(.*?)^ *```(?:\\s+```(json|text)\\n(.*?)^ *```)?", Pattern.DOTALL | Pattern.MULTILINE);
     private static final Pattern ASSIGNMENT = Pattern.compile("([A-Z]+)=(.*)");
     private static final Pattern CAPTURE = Pattern.compile("([A-Z]+)=\\$\\((.*) \\| jq -r \\.(\\w+)\\)");
     private static final Pattern FUNCTION = Pattern.compile("(\\w+)\\(\\) \\{ (.*) \"\\$@\"; }");
@@ -28,14 +29,21 @@ final class PageExamples {
     private PageExamples() {}
 
     /** Returns the calls of each block that has any. The path is relative to the repository root. */
-    static List<List<CurlExample>> of(String page) {
+    static List<List<Example>> of(String page) {
+        return from(page, "");
+    }
+
+    /** As {@link #of}, from a heading to the end of the page. */
+    static List<List<Example>> from(String page, String heading) {
+        String text = text(page);
         PageExamples examples = new PageExamples();
-        List<List<CurlExample>> blocks = new ArrayList<>();
-        for (Matcher block = BLOCK.matcher(text(page)); block.find(); ) {
-            List<CurlExample> calls = examples.calls(block.group(1));
-            if (block.group(2) != null) {
-                int last = calls.size() - 1;
-                calls.set(last, calls.get(last).expecting(block.group(2)));
+        List<List<Example>> blocks = new ArrayList<>();
+        for (Matcher block = BLOCK.matcher(text.substring(text.indexOf(heading))); block.find(); ) {
+            List<Example> calls = examples.calls(block.group(1));
+            int last = calls.size() - 1;
+            if ("json".equals(block.group(2))
+                    || (block.group(2) != null && calls.get(last) instanceof CommandExample)) {
+                calls.set(last, calls.get(last).expecting(block.group(3)));
             }
             if (!calls.isEmpty()) {
                 blocks.add(calls);
@@ -52,8 +60,8 @@ final class PageExamples {
         }
     }
 
-    private List<CurlExample> calls(String block) {
-        List<CurlExample> calls = new ArrayList<>();
+    private List<Example> calls(String block) {
+        List<Example> calls = new ArrayList<>();
         for (String line : lines(block)) {
             Matcher capture = CAPTURE.matcher(line);
             Matcher assignment = ASSIGNMENT.matcher(line);
@@ -65,7 +73,10 @@ final class PageExamples {
                 variables.put(assignment.group(1), String.join(" ", ShellWords.of(assignment.group(2), variables)));
             } else if (function.matches()) {
                 functions.put(function.group(1), function.group(2));
-            } else if (!line.isEmpty()) {
+            } else if (line.startsWith("reprise ")) {
+                List<String> words = ShellWords.of(line, variables);
+                calls.add(new CommandExample(line, words.subList(1, words.size()), ""));
+            } else if (!line.isEmpty() && !line.startsWith("#") && !line.startsWith("export ")) {
                 calls.add(call(line));
             }
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.cli.Cli;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import io.reprise.broker.it.fixture.OpenApiExampleFixture;
@@ -29,19 +30,26 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jboss.arquillian.container.test.api.Deployer;
+import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.test.api.ArquillianResource;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the curl examples of the README and the manual, and compares the responses with those that the pages show. */
+/** Runs the {@code reprise} and curl examples of the README and the manual, and compares the responses with those that the pages show. */
 @RunAsClient
 class PageExamplesIT extends ManagementSuite {
     /** The activation that the pages use as an example. */
     private static final String EXAMPLE_ACTIVATION = "shop.OrderBean%231";
 
     private static final String EXAMPLE_BACKUP_TIME = "2026-11-30T02:00:00+01:00";
+
+    private static final String SHOP = "shop";
 
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -52,8 +60,13 @@ class PageExamplesIT extends ManagementSuite {
 
     private String activation = "";
 
-    /** When the page created its replay log. A backup must not be older. */
+    /** When the shop got its replay log. A backup must not be older. */
     private String backupTime = EXAMPLE_BACKUP_TIME;
+
+    @Deployment(name = SHOP, managed = false, testable = false)
+    static WebArchive shop() {
+        return ShrinkWrap.create(WebArchive.class, "manual-shop.war").addClass(UnknownProductBean.class);
+    }
 
     @AfterEach
     void clear() {
@@ -67,7 +80,6 @@ class PageExamplesIT extends ManagementSuite {
                 "topics-and-queues.md",
                 "message-keys.md",
                 "replay.md",
-                "redelivery.md",
                 "snapshots.md",
                 "live-http.md",
                 "definitions.md",
@@ -82,11 +94,36 @@ class PageExamplesIT extends ManagementSuite {
     @ParameterizedTest
     @ValueSource(strings = {"management-api.md", "monitoring.md"})
     void eachBlockRunsAgainstTheObjectsThatItNames(String page) throws Exception {
-        for (List<CurlExample> block : blocks("docs/" + page)) {
+        for (List<Example> block : blocks("docs/" + page)) {
             activation = Api.encoded(OpenApiExampleFixture.reset().getOrDefault("activationName", ""));
-            if (block.stream().anyMatch(CurlExample::creates)) {
+            if (block.stream().anyMatch(Example::creates)) {
                 OpenApiExampleFixture.clear();
             }
+            run(block);
+        }
+    }
+
+    @Test
+    void redeliveryRunsOnTheTutorialsShop(@ArquillianResource Deployer deployer) throws Exception {
+        defineShop();
+        purgeDeadLetters();
+        deployer.deploy(SHOP);
+        try {
+            runPage("docs/redelivery.md");
+        } finally {
+            deployer.undeploy(SHOP);
+            purgeDeadLetters();
+        }
+    }
+
+    @Test
+    void recoveryByTimeAndThroughTheApiRunsOnTheTutorialsShop() throws Exception {
+        defineShop();
+        backupTime = Instant.now().toString();
+        List<List<Example>> blocks = PageExamples.from("docs/recovery.md", "## Recover without a restore point");
+
+        assertThat(blocks).isNotEmpty();
+        for (List<Example> block : blocks) {
             run(block);
         }
     }
@@ -100,7 +137,7 @@ class PageExamplesIT extends ManagementSuite {
 
     @Test
     void listenersPageShowsTheOpenPort() throws Exception {
-        CurlExample list = blocks("docs/listeners.md").get(0).get(0);
+        CurlExample list = (CurlExample) blocks("docs/listeners.md").get(0).get(0);
         String port = Integer.toString(Listeners.uri("amqp").getPort());
 
         check(list.expecting(list.expected().replace("5672", port)));
@@ -109,19 +146,22 @@ class PageExamplesIT extends ManagementSuite {
     @Test
     void readmeReplaysFromALogThatWasJustCreated() throws Exception {
         SharedBroker.client().createReplayLog("demonstration", Map.of("maxSpoolUsage", 20));
-        for (String topic : List.of("us/earthquake/strong", "us/earthquake/minor", "ak/earthquake/strong")) {
-            SharedBroker.client().publish("quakes/" + topic, "{}");
+        SharedBroker.client().publish("quakes/us/earthquake/minor", "{}");
+        for (int i = 0; i < 39; i++) {
+            SharedBroker.client().publish("quakes/" + (i % 2 == 0 ? "us" : "ak") + "/earthquake/strong", "{}");
         }
 
         runPage("README.md");
 
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(Api.depth("audit")).isEqualTo(2));
+                .untilAsserted(() -> assertThat(Api.depth("audit")).isEqualTo(39));
     }
 
     @Test
     void failsWhenAPageShowsAWrongResponse() {
-        List<CurlExample> block = blocks("docs/snapshots.md").get(0);
+        List<CurlExample> block = blocks("docs/snapshots.md").get(2).stream()
+                .map(CurlExample.class::cast)
+                .toList();
         CurlExample publish = block.get(0);
         CurlExample read = block.get(block.size() - 1);
 
@@ -130,21 +170,42 @@ class PageExamplesIT extends ManagementSuite {
                 .hasMessageContaining("SNAPSHOT");
     }
 
-    private static List<List<CurlExample>> blocks(String page) {
-        List<List<CurlExample>> blocks = PageExamples.of(page);
+    @Test
+    void failsWhenAPageShowsAWrongOutput() {
+        Example publish = blocks("docs/snapshots.md").get(0).get(0);
+
+        assertThatThrownBy(() -> check(publish.expecting("Published 2 messages to …")))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("Published 1 message");
+    }
+
+    /** Creates the tutorial's queues and replay log. */
+    private static void defineShop() {
+        String definitions = ManualPage.named("tutorial.md").code("json").get(0);
+        new Cli("admin")
+                .pipe(definitions, "definitions apply - --on-conflict merge --yes")
+                .ok();
+    }
+
+    private static void purgeDeadLetters() {
+        new Cli("admin").run("queue purge #DEAD_MSG_QUEUE --yes").ok();
+    }
+
+    private static List<List<Example>> blocks(String page) {
+        List<List<Example>> blocks = PageExamples.of(page);
         assertThat(blocks).as("examples in " + page).isNotEmpty();
         return blocks;
     }
 
     private void runPage(String page) throws Exception {
-        for (List<CurlExample> block : blocks(page)) {
+        for (List<Example> block : blocks(page)) {
             run(block);
         }
     }
 
-    private void run(List<CurlExample> block) throws Exception {
-        for (CurlExample example : block) {
-            if (example.verb().equals("GET")) {
+    private void run(List<Example> block) throws Exception {
+        for (Example example : block) {
+            if (example.onlyReads()) {
                 // Reads observe asynchronous effects, such as a replay or a bean that resumes.
                 await().atMost(TIMEOUT).pollDelay(Duration.ZERO).untilAsserted(() -> check(example));
             } else {
@@ -153,7 +214,32 @@ class PageExamplesIT extends ManagementSuite {
         }
     }
 
-    private void check(CurlExample example) throws Exception {
+    private void check(Example example) throws Exception {
+        if (example instanceof CommandExample command) {
+            checkOutput(command);
+        } else {
+            checkResponse((CurlExample) example);
+        }
+    }
+
+    private void checkOutput(CommandExample command) {
+        String[] rest = command.arguments().stream()
+                .skip(1)
+                .map(word -> word.replace(EXAMPLE_BACKUP_TIME, backupTime))
+                .toArray(String[]::new);
+        String output = new Cli("admin").run(command.arguments().get(0), rest).ok();
+        if (command.arguments().contains("--json")) {
+            assertContains(json(output), json(command.expected()), command.line() + " printed " + output);
+        } else if (!command.expected().isEmpty()) {
+            new ShownOutput(command.expected()).assertMatches(output, command.line());
+            // An ellipsis must not hide a row.
+            assertThat(output.lines())
+                    .as(command.line())
+                    .hasSameSizeAs(command.expected().lines().toList());
+        }
+    }
+
+    private void checkResponse(CurlExample example) throws Exception {
         Result result = call(example);
         String exchange = example.line() + " returned " + result.body();
         assertThat(result.status()).as(exchange).isBetween(200, 299);
@@ -161,11 +247,9 @@ class PageExamplesIT extends ManagementSuite {
         if (!example.expected().isEmpty()) {
             assertContains(json(result.body()), json(example.expected()), exchange);
         }
-        if (example.creates() && example.address().endsWith("/replayLogs")) {
-            backupTime = Instant.now().toString();
-        }
         if (!example.capturedField().isEmpty()) {
-            captured.put(example.capturedField(), json(result.body()).getString(example.capturedField()));
+            captured.put(
+                    example.capturedField(), json(result.body()).asJsonObject().getString(example.capturedField()));
         }
     }
 
@@ -183,15 +267,15 @@ class PageExamplesIT extends ManagementSuite {
         }
     }
 
-    private static JsonObject json(String text) {
-        return Json.createReader(new StringReader(text)).readObject();
+    private static JsonValue json(String text) {
+        return Json.createReader(new StringReader(text)).readValue();
     }
 
     /** A response. The body of an event stream is not read. */
     private record Result(int status, String body) {}
 
     private Result call(CurlExample example) throws IOException, InterruptedException {
-        String content = example.body().replace("\"app\"", "\"client\"").replace(EXAMPLE_BACKUP_TIME, backupTime);
+        String content = example.body().replace("\"app\"", "\"client\"");
         String address = example.address(captured)
                 .replaceFirst("http://localhost:8080/reprise/", Api.root().toString())
                 .replace(EXAMPLE_ACTIVATION, activation);

@@ -77,9 +77,9 @@ class ApplicationRecoveryIT {
 
     @Test
     void theManualsProceduresRecoverTheTables() throws Exception {
-        // The requests to the management API follow the procedures.
+        // PageExamplesIT runs the rest, which needs no application.
         List<String> blocks = ManualPage.named("recovery.md").code("sh").stream()
-                .takeWhile(block -> !block.contains("curl"))
+                .takeWhile(block -> !block.contains("queue create"))
                 .toList();
         PageShell shell = new PageShell(folder).with(bookings.environment);
         assertThat(blocks).hasSize(5);

@@ -7,6 +7,7 @@ import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.manual.ManualPage;
 import io.reprise.broker.it.manual.ManualPage.Block;
 import io.reprise.broker.it.manual.PageShell;
+import io.reprise.broker.it.manual.ShownOutput;
 import io.reprise.broker.it.process.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,8 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -110,14 +109,7 @@ class TutorialIT {
     private void assertOutput(PageShell shell, String commands, String expected) throws InterruptedException {
         String output = shell.run(exports + commands).replaceAll("(?m)^(NOTE: )?Picked up \\w+_OPTIONS.*", "");
         if (!expected.isEmpty()) {
-            String pattern = Stream.of(oneLine(expected).split(" ?… ?", -1))
-                    .map(Pattern::quote)
-                    .collect(Collectors.joining(".*"));
-            assertThat(oneLine(output)).as(commands).matches(pattern);
+            new ShownOutput(expected).assertMatches(output, commands);
         }
-    }
-
-    private static String oneLine(String text) {
-        return text.strip().replaceAll("\\s+", " ");
     }
 }
