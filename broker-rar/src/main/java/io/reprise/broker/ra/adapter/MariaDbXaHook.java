@@ -10,7 +10,7 @@ import java.util.WeakHashMap;
 import javax.transaction.xa.XAResource;
 
 /**
- * Puts a {@link RetriableXaResource} into each pooled MariaDB connection that takes part in a transaction with the broker [WILDFLY.md 61].
+ * Puts a {@link RetriableXaResource} into each pooled MariaDB connection that takes part in a transaction with the broker [WILDFLY.md 59].
  * Thread-safe.
  */
 final class MariaDbXaHook {

@@ -6,7 +6,7 @@ import javax.transaction.xa.Xid;
 
 /**
  * Reports a driver's failure that has no error code as {@code XAER_RMFAIL}, so that recovery completes the branch. Narayana would otherwise
- * record a heuristic outcome, and leave the branch's rows locked [WILDFLY.md 61].
+ * record a heuristic outcome, and leave the branch's rows locked [WILDFLY.md 59].
  */
 record RetriableXaResource(XAResource driver) implements XAResource {
     @Override

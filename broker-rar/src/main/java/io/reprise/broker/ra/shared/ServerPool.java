@@ -7,7 +7,7 @@ import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** The pool behind a datasource of WildFly or Agroal, reached by reflection [WILDFLY.md 60]. Thread-safe. */
+/** The pool behind a datasource of WildFly or Agroal, reached by reflection [WILDFLY.md 58]. Thread-safe. */
 record ServerPool(DataSource dataSource) {
     private static final System.Logger LOG = SafeLogger.of(SharedDataSource.class);
 
