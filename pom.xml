@@ -611,7 +611,6 @@
           <configuration>
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
-            <fork>false</fork>
           </configuration>
         </plugin>
         <plugin>
