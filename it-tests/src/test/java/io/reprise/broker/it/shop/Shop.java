@@ -7,8 +7,10 @@ import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.process.JavaProcess;
 import io.reprise.broker.it.server.ApplicationDatasource;
 import io.reprise.broker.it.server.ApplicationUser;
+import io.reprise.broker.it.server.ClusterNode;
 import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.ServerSettings;
+import io.reprise.broker.it.server.WildFlyCluster;
 import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.shop.app.MailBean;
 import io.reprise.broker.it.shop.app.OrderBean;
@@ -29,6 +31,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,9 +41,10 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.EmptyAsset;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The application in {@code shop.app}, as its owner runs and sees it. Its server has WildFly's stock pools for 16 processors, and only the
+ * The application in {@code shop.app}, as its owner runs and sees it. Its servers have WildFly's stock pools for 16 processors, and only the
  * configuration that the manual gives.
  */
 public final class Shop implements AutoCloseable {
@@ -61,17 +65,37 @@ public final class Shop implements AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final TestSchema tables;
-    private final WildFlyServer server;
+    private final @Nullable WildFlyCluster cluster;
+    private final List<WildFlyServer> servers;
 
-    /** Creates the tables and configures the server, with further system properties. */
+    /** The server that takes the requests. */
+    private volatile WildFlyServer server;
+
+    /** Creates the tables and configures a single server, with further system properties. */
     public Shop(EmbeddedMariaDb database, MailService mail, Transactions transactions, Map<String, String> properties)
+            throws SQLException {
+        this(database, mail, transactions, properties, 1, List.of());
+    }
+
+    /**
+     * @param nodes 1 for a single server, or the size of a cluster
+     * @param additions further CLI commands for each server
+     */
+    public Shop(
+            EmbeddedMariaDb database,
+            MailService mail,
+            Transactions transactions,
+            Map<String, String> properties,
+            int nodes,
+            List<String> additions)
             throws SQLException {
         new TestSchema(database.jdbcUrl(), database.user(), database.password()).execute("CREATE DATABASE shop");
         tables = new TestSchema(database.jdbcUrl("shop"), database.user(), database.password());
         tables.execute("""
                 CREATE TABLE shop_order (id INT PRIMARY KEY, invoice INT UNIQUE, customer VARCHAR(20), state VARCHAR(10),
                     reservations INT, timeouts INT, mails INT)""");
-        ServerSettings settings = ServerSettings.in(Path.of("target", "it", "shop-" + transactions))
+        ServerSettings settings = ServerSettings.in(
+                        Path.of("target", "it", "shop-" + transactions + "-" + database.port()))
                 .withConfiguration(ServerConfiguration.reprise().withAllSubsystems())
                 .withJavaOptions(
                         Stream.concat(Stream.of(JavaProcess.serverOptions()), Stream.of("-XX:ActiveProcessorCount=16"))
@@ -79,14 +103,37 @@ public final class Shop implements AutoCloseable {
                 .withDatabase(database)
                 .withUser(OWNER)
                 .withProperty(MailBean.SERVICE_PROPERTY, mail.url());
-        server = WildFlyServer.create(
-                withDataSource(settings, transactions).withProperties(properties), commands(transactions));
+        ServerSettings complete = withDataSource(settings, transactions).withProperties(properties);
+        List<String> commands = Stream.concat(commands(transactions).stream(), additions.stream())
+                .toList();
+        cluster = nodes == 1 ? null : WildFlyCluster.create(complete, nodes, commands);
+        servers = cluster == null
+                ? List.of(WildFlyServer.create(complete, commands))
+                : cluster.nodes().stream().map(ClusterNode::server).toList();
+        server = servers.get(0);
     }
 
-    /** Starts the server, and deploys the broker and the application. */
+    /** Returns the system properties with which the broker and the application reach their database through another port. */
+    public static Map<String, String> databaseAt(int port) {
+        String address = "jdbc:mariadb://127.0.0.1:" + port + "/";
+        return Map.of(
+                "reprise.db.url", address + EmbeddedMariaDb.DATABASE + "?" + ServerSettings.JDBC_OPTIONS,
+                "reprise.datasource.shop.url", address + "shop");
+    }
+
+    /** Starts the servers, and deploys the broker and the application. */
     public void start() {
-        server.start();
-        server.management().deploy(BrokerEar.file());
+        start(BrokerEar.file());
+    }
+
+    /** As {@link #start()}, with another build of the broker. */
+    public void start(Path ear) {
+        if (cluster == null) {
+            server.start();
+            server.management().deploy(ear);
+        } else {
+            cluster.start(ear);
+        }
         RepriseClient broker = broker();
         broker.awaitReady(TIMEOUT);
         QUEUES.forEach(queue -> broker.createQueue(
@@ -98,8 +145,17 @@ public final class Shop implements AutoCloseable {
                         MAX_ATTEMPTS,
                         "respectMsgPriorityEnabled",
                         true)));
-        server.management().deploy(archive());
-        QUEUES.forEach(queue -> broker.awaitConsumers(queue, 1, TIMEOUT));
+        servers.forEach(each -> each.management().deploy(archive()));
+        QUEUES.forEach(queue -> broker.awaitConsumers(queue, servers.size(), TIMEOUT));
+    }
+
+    public WildFlyCluster cluster() {
+        return Objects.requireNonNull(cluster, "The shop runs on a single server");
+    }
+
+    /** Sends all further requests to the node with this index, as a load balancer would. At first they go to node 0. */
+    public void useNode(int index) {
+        server = servers.get(index);
     }
 
     public RepriseClient broker() {
@@ -131,8 +187,14 @@ public final class Shop implements AutoCloseable {
                 .getValuesAs(JsonObject.class);
     }
 
-    /** Returns the ids of the records in WildFly's transaction log. */
+    /** Returns the ids of the records in the transaction logs of all servers. */
     public List<ModelNode> transactionRecords() {
+        return servers.stream()
+                .flatMap(each -> transactionRecords(each).stream())
+                .toList();
+    }
+
+    private static List<ModelNode> transactionRecords(WildFlyServer server) {
         ModelNode store = Operations.createAddress("subsystem", "transactions", "log-store", "log-store");
         server.management().call(Operations.createOperation("probe", store));
         ModelNode list = Operations.createOperation("read-children-names", store);
@@ -155,7 +217,11 @@ public final class Shop implements AutoCloseable {
 
     @Override
     public void close() {
-        server.close();
+        if (cluster == null) {
+            server.close();
+        } else {
+            cluster.close();
+        }
     }
 
     private ServerSettings withDataSource(ServerSettings settings, Transactions transactions) {

@@ -19,7 +19,7 @@ public final class ClusterNode {
     private final NodeNetwork network;
     private final WildFlyServer server;
 
-    ClusterNode(String name, ServerSettings settings, NodeNetwork network) {
+    ClusterNode(String name, ServerSettings settings, NodeNetwork network, List<String> additions) {
         this.name = name;
         this.users = settings.users();
         this.network = network;
@@ -28,14 +28,14 @@ public final class ClusterNode {
                         settings.properties().getOrDefault(ServerSettings.NODE_IDENTIFIER, name))
                 .withJavaOptions(Stream.concat(settings.javaOptions().stream(), Stream.of("-Djboss.node.name=" + name))
                         .toArray(String[]::new));
-        this.server = WildFlyServer.create(network.attach(named), commands(settings));
+        this.server = WildFlyServer.create(network.attach(named), commands(settings, additions));
     }
 
     /**
      * Returns the CLI commands that make a server a node. They store unresolved expressions, so all nodes share one
      * cached configuration. The script's conditions need values, so the system properties are set while it runs.
      */
-    private static List<String> commands(ServerSettings settings) {
+    private static List<String> commands(ServerSettings settings, List<String> additions) {
         Map<String, String> inputs = new TreeMap<>(settings.properties());
         inputs.keySet().removeIf(key -> !key.startsWith("reprise.cluster."));
         inputs.put("reprise.cluster.members", "127.0.0.1[7900]");
@@ -44,6 +44,7 @@ public final class ClusterNode {
         commands.add(ServerConfiguration.resource("reprise-cluster.cli"));
         commands.add(NodeNetwork.ADVERTISE);
         inputs.keySet().forEach(key -> commands.add("/system-property=" + key + ":remove"));
+        commands.addAll(additions);
         return commands;
     }
 

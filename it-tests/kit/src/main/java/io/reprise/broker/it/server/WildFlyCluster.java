@@ -17,10 +17,10 @@ import org.jboss.shrinkwrap.api.Archive;
 public final class WildFlyCluster implements AutoCloseable {
     private final List<ClusterNode> nodes = new ArrayList<>();
 
-    private WildFlyCluster(List<ServerSettings> settings, boolean switched) {
+    private WildFlyCluster(List<ServerSettings> settings, boolean switched, List<String> commands) {
         List<NodeNetwork> networks = NodeNetwork.connect(settings.size(), switched);
         for (int i = 0; i < settings.size(); i++) {
-            nodes.add(new ClusterNode(name(i), settings.get(i), networks.get(i)));
+            nodes.add(new ClusterNode(name(i), settings.get(i), networks.get(i), commands));
         }
     }
 
@@ -29,14 +29,19 @@ public final class WildFlyCluster implements AutoCloseable {
         return create(copies(common, size));
     }
 
+    /** As {@link #create(ServerSettings, int)}, with further CLI commands applied to each node's configuration. */
+    public static WildFlyCluster create(ServerSettings common, int size, List<String> commands) {
+        return new WildFlyCluster(copies(common, size), false, commands);
+    }
+
     /** Creates one node for each of the settings. Does not start them. */
     public static WildFlyCluster create(List<ServerSettings> nodes) {
-        return new WildFlyCluster(nodes, false);
+        return new WildFlyCluster(nodes, false, List.of());
     }
 
     /** As {@link #create(ServerSettings, int)}, with TCP proxies that can cut a node off from its peers or its database. */
     public static WildFlyCluster createWithSwitches(ServerSettings common, int size) {
-        return new WildFlyCluster(copies(common, size), true);
+        return new WildFlyCluster(copies(common, size), true, List.of());
     }
 
     /** Starts all nodes and waits until their brokers are ready. The first node owns the VPNs that exist. */
