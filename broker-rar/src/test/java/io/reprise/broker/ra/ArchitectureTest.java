@@ -88,9 +88,9 @@ class ArchitectureTest {
             .resideInAPackage("org.apache.activemq..");
 
     @ArchTest
-    static final ArchRule jbossClassesAreUsedOnlyInXa = noClasses()
+    static final ArchRule jbossClassesAreUsedOnlyInServer = noClasses()
             .that()
-            .resideOutsideOfPackage("io.reprise.broker.ra.xa..")
+            .resideOutsideOfPackage("io.reprise.broker.ra.server..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.jboss..");

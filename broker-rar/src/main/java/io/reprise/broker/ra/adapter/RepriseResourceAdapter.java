@@ -6,10 +6,8 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.ra.artemis.ArtemisAdapter;
 import io.reprise.broker.ra.artemis.ArtemisServer;
 import io.reprise.broker.ra.artemis.DeclarationWatch;
-import io.reprise.broker.ra.artemis.ServerController;
 import io.reprise.broker.ra.core.drain.DrainWatch;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterEnvironmentProvider;
@@ -17,12 +15,16 @@ import io.reprise.broker.ra.environment.CachedThreads;
 import io.reprise.broker.ra.environment.DeliveryThreads;
 import io.reprise.broker.ra.environment.EngineAccess;
 import io.reprise.broker.ra.environment.PendingSubscriptions;
-import io.reprise.broker.ra.environment.ServerNaming;
 import io.reprise.broker.ra.environment.ServerTransactions;
 import io.reprise.broker.ra.environment.WorkManagerExecutor;
 import io.reprise.broker.ra.inbound.ActivationWatch;
 import io.reprise.broker.ra.inbound.InboundDelivery;
 import io.reprise.broker.ra.inbound.RepriseActivationSpec;
+import io.reprise.broker.ra.server.ApplicationDataSources;
+import io.reprise.broker.ra.server.ArtemisAdapter;
+import io.reprise.broker.ra.server.NarayanaLog;
+import io.reprise.broker.ra.server.ServerController;
+import io.reprise.broker.ra.server.ServerNaming;
 import io.reprise.broker.ra.shared.SharedDataSource;
 import io.reprise.broker.ra.shared.SharingSettings;
 import io.reprise.broker.ra.wire.WireSettings;
@@ -93,7 +95,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             SharedDataSource forSenders = sharing.map(settings -> SharedDataSource.ofSenders(
                             settings, () -> ServerNaming.lookup(settings.jndiName()), environment))
                     .orElse(null);
-            ApplicationDataSources dataSources = new ApplicationDataSources(environment);
+            ApplicationDataSources dataSources = new ApplicationDataSources(transactions.manager(), executor::execute);
             engine.whenAvailable(shared -> shared.branches().setEndListenerIfAbsent(dataSources::inspect));
             running = new Running(
                     executor,

@@ -5,6 +5,7 @@ import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.ra.environment.AdapterExecutor;
+import io.reprise.broker.ra.server.NarayanaLog;
 import io.reprise.broker.ra.xa.TransactionHost;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.artemis;
 
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot.Destination;
+import io.reprise.broker.ra.server.ServerController;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.management.ManagementFactory;

@@ -13,6 +13,7 @@ import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.spi.declaration.Deviation;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterExecutor;
+import io.reprise.broker.ra.server.ServerController;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

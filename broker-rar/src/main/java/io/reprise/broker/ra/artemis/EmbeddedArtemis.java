@@ -3,6 +3,7 @@ package io.reprise.broker.ra.artemis;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.artemis.ArtemisConfiguration;
+import io.reprise.broker.ra.server.ServerObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,5 +1,7 @@
 package io.reprise.broker.ra.artemis;
 
+import io.reprise.broker.ra.server.ArtemisClasses;
+import io.reprise.broker.ra.server.ServerObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.artemis;
 
+import io.reprise.broker.ra.server.ServerObject;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;

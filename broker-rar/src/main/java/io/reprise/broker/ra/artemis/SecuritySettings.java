@@ -2,6 +2,7 @@ package io.reprise.broker.ra.artemis;
 
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.artemis.Rights.Right;
+import io.reprise.broker.ra.server.ServerController;
 import java.lang.management.ManagementFactory;
 import java.util.EnumSet;
 import java.util.HashMap;

@@ -1,6 +1,8 @@
 package io.reprise.broker.ra.artemis;
 
 import io.reprise.broker.model.message.SpecialProperties;
+import io.reprise.broker.ra.server.ArtemisClasses;
+import io.reprise.broker.ra.server.ServerObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,8 @@
 package io.reprise.broker.ra.environment;
 
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.ra.xa.NamedResource;
+import io.reprise.broker.ra.server.NamedResource;
+import io.reprise.broker.ra.server.ServerNaming;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;

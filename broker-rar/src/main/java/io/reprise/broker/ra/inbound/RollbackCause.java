@@ -2,7 +2,7 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.environment.ServerTransactions;
-import io.reprise.broker.ra.shared.EnlistedResources;
+import io.reprise.broker.ra.server.EnlistedResources;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.SystemException;
 import java.lang.reflect.Field;

@@ -1,5 +1,7 @@
 package io.reprise.broker.ra.shared;
 
+import io.reprise.broker.ra.server.ConnectionHook.State;
+import io.reprise.broker.ra.server.ServerPool;
 import io.reprise.broker.ra.shared.SlotStatements.UnusableException;
 import jakarta.resource.ResourceException;
 import java.sql.Connection;
@@ -29,12 +31,6 @@ final class ConnectionFailures {
 
     /** IronJacamar's codes for a connection that cannot be obtained, or enlisted. */
     private static final List<String> POOL_FAILURES = List.of("IJ000453", "IJ000457");
-
-    enum State {
-        WORKING,
-        BROKEN,
-        ABSENT
-    }
 
     interface Lookup {
         DataSource find() throws UnusableException;

@@ -8,6 +8,8 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.ra.environment.ServerTransactions;
+import io.reprise.broker.ra.server.EnlistedResources;
+import io.reprise.broker.ra.server.ServerPool;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.HeuristicRollbackException;
 import jakarta.transaction.NotSupportedException;

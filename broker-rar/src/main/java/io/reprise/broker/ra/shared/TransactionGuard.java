@@ -2,6 +2,8 @@ package io.reprise.broker.ra.shared;
 
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.environment.ServerTransactions;
+import io.reprise.broker.ra.server.ConnectionHook;
+import io.reprise.broker.ra.server.UserTransactionHook;
 import io.reprise.broker.ra.shared.SlotStatements.UnusableException;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.sql.Connection;

@@ -13,6 +13,7 @@ import io.reprise.broker.ra.fake.ForeignResource;
 import io.reprise.broker.ra.fake.ManualAdapterExecutor;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.TestTransactions;
+import io.reprise.broker.ra.server.NarayanaLog;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.TransactionManager;
 import java.time.InstantSource;

@@ -4,7 +4,7 @@ import io.reprise.broker.engine.store.InMemorySlots;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.ra.fake.ForeignResource;
 import io.reprise.broker.ra.fake.TestTransactions;
-import io.reprise.broker.ra.xa.NamedResource;
+import io.reprise.broker.ra.server.NamedResource;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

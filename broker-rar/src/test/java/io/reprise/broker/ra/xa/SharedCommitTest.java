@@ -19,7 +19,7 @@ import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.fake.FixedAccess;
 import io.reprise.broker.ra.fake.ForeignResource;
 import io.reprise.broker.ra.fake.TestTransactions;
-import io.reprise.broker.ra.shared.EnlistedResources;
+import io.reprise.broker.ra.server.EnlistedResources;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Synchronization;

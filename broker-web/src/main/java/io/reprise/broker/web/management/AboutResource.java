@@ -1,13 +1,13 @@
 package io.reprise.broker.web.management;
 
 import io.reprise.broker.model.build.BuildInfo;
-import io.reprise.broker.web.artemis.ArtemisAcceptors;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
 import io.reprise.broker.web.semp.Row;
+import io.reprise.broker.web.server.ArtemisAcceptors;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;

@@ -1,6 +1,6 @@
 package io.reprise.broker.web.security;
 
-import io.reprise.broker.web.broker.ServerServices;
+import io.reprise.broker.web.server.ServerServices;
 import java.security.GeneralSecurityException;
 import org.wildfly.security.credential.PasswordCredential;
 import org.wildfly.security.credential.store.CredentialStore;

@@ -1,6 +1,7 @@
 package io.reprise.broker.web.undertow;
 
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.web.server.UndertowHost;
 import io.reprise.broker.web.settings.WebSettings;
 import io.undertow.servlet.spec.ServletContextImpl;
 import jakarta.servlet.ServletContextEvent;

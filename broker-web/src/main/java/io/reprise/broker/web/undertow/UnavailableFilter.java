@@ -3,6 +3,7 @@ package io.reprise.broker.web.undertow;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.web.error.ErrorResponses;
+import io.reprise.broker.web.server.UndertowHost;
 import io.reprise.broker.web.settings.WebSettings;
 import io.undertow.server.DefaultResponseListener;
 import io.undertow.server.HttpHandler;

@@ -1,8 +1,6 @@
-package io.reprise.broker.ra.adapter;
+package io.reprise.broker.ra.server;
 
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.ra.shared.EnlistedResources;
-import io.reprise.broker.ra.xa.WrappedResources;
 import jakarta.transaction.Transaction;
 import java.lang.reflect.Field;
 import java.util.Map;

@@ -1,7 +1,6 @@
-package io.reprise.broker.ra.artemis;
+package io.reprise.broker.ra.server;
 
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.ra.environment.ServerServices;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.InvalidPropertyException;

@@ -1,4 +1,4 @@
-package io.reprise.broker.web.broker;
+package io.reprise.broker.web.server;
 
 import java.util.HashMap;
 import java.util.List;

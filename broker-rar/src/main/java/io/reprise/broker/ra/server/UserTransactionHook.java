@@ -1,13 +1,13 @@
-package io.reprise.broker.ra.shared;
+package io.reprise.broker.ra.server;
 
 import java.lang.reflect.Proxy;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** Runs an action in each {@code UserTransaction.begin()}, after WildFly has enlisted the thread's open connections [WILDFLY.md 52]. */
-record UserTransactionHook(Object registry, Class<?> listenerType, Object listener) {
+public record UserTransactionHook(Object registry, Class<?> listenerType, Object listener) {
     /** Returns null for a datasource with {@code jta=false}, and for Agroal, which enlists no connection that is already open. */
-    static @Nullable UserTransactionHook install(DataSource dataSource, Runnable action)
+    public static @Nullable UserTransactionHook install(DataSource dataSource, Runnable action)
             throws ReflectiveOperationException {
         Object connectionManager = ConnectionHook.partOf(dataSource, "cm");
         Object integration =
@@ -33,7 +33,7 @@ record UserTransactionHook(Object registry, Class<?> listenerType, Object listen
         return target.getClass().getMethod(getter).invoke(target);
     }
 
-    void remove() throws ReflectiveOperationException {
+    public void remove() throws ReflectiveOperationException {
         registry.getClass().getMethod("removeListener", listenerType).invoke(registry, listener);
     }
 }

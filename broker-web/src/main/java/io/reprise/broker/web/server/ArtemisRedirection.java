@@ -1,4 +1,4 @@
-package io.reprise.broker.web.artemis;
+package io.reprise.broker.web.server;
 
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,6 @@
-package io.reprise.broker.web.artemis;
+package io.reprise.broker.web.server;
 
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.web.broker.ServerServices;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.reprise.broker.ra.xa;
+package io.reprise.broker.ra.server;
 
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;

@@ -1,4 +1,4 @@
-package io.reprise.broker.web.artemis;
+package io.reprise.broker.web.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.reprise.broker.ra.artemis;
+package io.reprise.broker.ra.server;
 
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Executable;
@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An object of WildFly or Artemis, used by reflection so that the adapter links against neither. Failures are {@code IllegalStateException}s. */
-record ServerObject(@Nullable Object value) {
+public record ServerObject(@Nullable Object value) {
 
-    /** Bounded by the members that this package names. */
+    /** Bounded by the members that the adapter names. */
     private static final Map<Member, List<Method>> METHODS = new ConcurrentHashMap<>();
 
     private static final Map<Member, Field> FIELDS = new ConcurrentHashMap<>();
@@ -43,7 +43,7 @@ record ServerObject(@Nullable Object value) {
     }
 
     /** Calls the public method of this name that accepts the arguments. */
-    ServerObject call(String name, @Nullable Object... arguments) {
+    public ServerObject call(String name, @Nullable Object... arguments) {
         Object target = as(Object.class);
         for (Method method : METHODS.computeIfAbsent(new Member(target.getClass(), name), Member::methods)) {
             if (method.getParameterCount() == arguments.length
@@ -75,7 +75,7 @@ record ServerObject(@Nullable Object value) {
         }
     }
 
-    ServerObject field(String name) {
+    public ServerObject field(String name) {
         try {
             Field field = FIELDS.computeIfAbsent(new Member(as(Object.class).getClass(), name), Member::field);
             return new ServerObject(field.get(value));
@@ -87,29 +87,29 @@ record ServerObject(@Nullable Object value) {
         }
     }
 
-    <T> T as(Class<T> type) {
+    public <T> T as(Class<T> type) {
         if (!type.isInstance(value)) {
             throw new IllegalStateException("Expected a " + type.getName() + ", found " + value);
         }
         return Objects.requireNonNull(type.cast(value));
     }
 
-    boolean isTrue() {
+    public boolean isTrue() {
         return Boolean.TRUE.equals(value);
     }
 
     /** Returns the elements of a collection or stream. */
-    List<ServerObject> elements() {
+    public List<ServerObject> elements() {
         return values().stream().map(ServerObject::new).toList();
     }
 
     /** Like {@link #elements}, without wrapping them. */
-    Collection<?> values() {
+    public Collection<?> values() {
         return value instanceof Stream<?> stream ? stream.toList() : (Collection<?>) as(Collection.class);
     }
 
     /** Returns the value as text, which is empty for null. */
-    String text() {
+    public String text() {
         return value == null ? "" : value.toString();
     }
 }

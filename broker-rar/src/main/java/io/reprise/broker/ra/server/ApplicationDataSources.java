@@ -1,16 +1,15 @@
-package io.reprise.broker.ra.adapter;
+package io.reprise.broker.ra.server;
 
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.ra.environment.AdapterEnvironment;
-import io.reprise.broker.ra.shared.ValidationWarnings;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares the datasources that take part in transactions with the broker for a restart of their database. Thread-safe. */
-final class ApplicationDataSources {
+public final class ApplicationDataSources {
     private static final System.Logger LOG = SafeLogger.of(ApplicationDataSources.class);
 
     private final @Nullable TransactionManager manager;
@@ -18,13 +17,13 @@ final class ApplicationDataSources {
     private final MariaDbXaHook xaHook = new MariaDbXaHook();
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    ApplicationDataSources(AdapterEnvironment environment) {
-        this.manager = environment.transactions().manager();
-        this.validation = new ValidationWarnings(environment.executor());
+    public ApplicationDataSources(@Nullable TransactionManager manager, Executor executor) {
+        this.manager = manager;
+        this.validation = new ValidationWarnings(executor);
     }
 
     /** Inspects this thread's transaction, if it has one. A failure does not affect the transaction. */
-    void inspect() {
+    public void inspect() {
         try {
             Transaction transaction = manager == null ? null : manager.getTransaction();
             if (transaction != null) {
@@ -41,7 +40,7 @@ final class ApplicationDataSources {
         }
     }
 
-    void stop() {
+    public void stop() {
         xaHook.remove();
     }
 }

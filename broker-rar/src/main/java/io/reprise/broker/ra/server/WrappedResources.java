@@ -1,4 +1,4 @@
-package io.reprise.broker.ra.xa;
+package io.reprise.broker.ra.server;
 
 import io.reprise.broker.model.logging.SafeLogger;
 import java.lang.System.Logger;

@@ -1,6 +1,5 @@
-package io.reprise.broker.web.undertow;
+package io.reprise.broker.web.server;
 
-import io.reprise.broker.web.broker.ServerServices;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.handlers.error.SimpleErrorPageHandler;
 import io.undertow.servlet.api.Deployment;
@@ -12,7 +11,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** WildFly's default HTTP host. Its classes are in a private module, so all access is by reflection. */
-final class UndertowHost {
+public final class UndertowHost {
     private static final String SERVICE = "org.wildfly.undertow.default-server.default-host";
     private static final String EVENT_LISTENER = "org.wildfly.extension.undertow.UndertowEventListener";
 
@@ -23,35 +22,35 @@ final class UndertowHost {
     }
 
     /** Returns null if the server has no default host. */
-    static @Nullable UndertowHost find() {
+    public static @Nullable UndertowHost find() {
         Object host = ServerServices.find(SERVICE);
         return host == null ? null : new UndertowHost(host);
     }
 
-    void registerHandler(String path, HttpHandler handler) throws ReflectiveOperationException {
+    public void registerHandler(String path, HttpHandler handler) throws ReflectiveOperationException {
         host.getClass()
                 .getMethod("registerHandler", String.class, HttpHandler.class)
                 .invoke(host, path, handler);
     }
 
-    void unregisterHandler(String path) throws ReflectiveOperationException {
+    public void unregisterHandler(String path) throws ReflectiveOperationException {
         host.getClass().getMethod("unregisterHandler", String.class).invoke(host, path);
     }
 
-    Class<?> filterType() throws ClassNotFoundException {
+    public Class<?> filterType() throws ClassNotFoundException {
         return host.getClass().getClassLoader().loadClass("org.wildfly.extension.undertow.UndertowFilter");
     }
 
-    void addFilter(Object filter) throws ReflectiveOperationException {
+    public void addFilter(Object filter) throws ReflectiveOperationException {
         host.getClass().getMethod("addFilter", filterType()).invoke(host, filter);
     }
 
-    void removeFilter(Object filter) throws ReflectiveOperationException {
+    public void removeFilter(Object filter) throws ReflectiveOperationException {
         host.getClass().getMethod("removeFilter", filterType()).invoke(host, filter);
     }
 
     /** Runs an action just before a deployment leaves the host and stops its servlets. Close the result to cancel it. */
-    AutoCloseable beforeStopOf(Deployment deployment, Runnable action) throws ReflectiveOperationException {
+    public AutoCloseable beforeStopOf(Deployment deployment, Runnable action) throws ReflectiveOperationException {
         Method getService = get(host, "getServer").getClass().getDeclaredMethod("getUndertowService");
         getService.setAccessible(true);
         Object service = getService.invoke(get(host, "getServer"));
@@ -67,7 +66,7 @@ final class UndertowHost {
     }
 
     /** Implements one of WildFly's private interfaces with a function of the method's name and arguments. */
-    static Object proxy(Class<?> type, String name, BiFunction<String, Object[], @Nullable Object> methods) {
+    public static Object proxy(Class<?> type, String name, BiFunction<String, Object[], @Nullable Object> methods) {
         return Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> switch (method.getName()) {
                     case "equals" -> proxy == arguments[0];
@@ -78,21 +77,21 @@ final class UndertowHost {
     }
 
     /** Returns a live view of the host's deployments. */
-    Set<?> deployments() throws ReflectiveOperationException {
+    public Set<?> deployments() throws ReflectiveOperationException {
         return (Set<?>) get(host, "getDeployments");
     }
 
     /** Returns a live view of the server's running hosts, for {@link #isIn}. */
-    Set<?> runningHosts() throws ReflectiveOperationException {
+    public Set<?> runningHosts() throws ReflectiveOperationException {
         return (Set<?>) get(get(host, "getServer"), "getHosts");
     }
 
-    boolean isIn(Set<?> hosts) {
+    public boolean isIn(Set<?> hosts) {
         return hosts.contains(host);
     }
 
     /** Returns the server's last handler before a host is chosen. It gives an empty 404 its page. */
-    SimpleErrorPageHandler frontHandler() throws ReflectiveOperationException {
+    public SimpleErrorPageHandler frontHandler() throws ReflectiveOperationException {
         return (SimpleErrorPageHandler) field(field(field(get(host, "getServer"), "root"), "next"), "next");
     }
 

@@ -1,7 +1,6 @@
-package io.reprise.broker.ra.artemis;
+package io.reprise.broker.ra.server;
 
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.ra.environment.ServerServices;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +29,7 @@ public final class ServerController {
     }
 
     /** Returns the sources for a {@link CachedRead} of the management model. They differ at each call while the server boots, or if they are unknown. */
-    static List<Object> modelVersion() {
+    public static List<Object> modelVersion() {
         try {
             ServerObject controller = service().call("getValue");
             if (!controller.field("bootingFlag").call("get").isTrue()) {

@@ -1,4 +1,4 @@
-package io.reprise.broker.web.broker;
+package io.reprise.broker.web.server;
 
 import io.reprise.broker.model.logging.SafeLogger;
 import jakarta.servlet.ServletContextEvent;

@@ -1,4 +1,4 @@
-package io.reprise.broker.ra.artemis;
+package io.reprise.broker.ra.server;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Proxy;
@@ -6,9 +6,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Creates objects of the server's Artemis. Class names are relative to its root package. Failures are {@code IllegalStateException}s. */
-record ArtemisClasses(ClassLoader loader) {
+public record ArtemisClasses(ClassLoader loader) {
 
-    Class<?> load(String name) {
+    public Class<?> load(String name) {
         try {
             return Class.forName("org.apache.activemq.artemis." + name, true, loader);
         } catch (ClassNotFoundException e) {
@@ -16,7 +16,7 @@ record ArtemisClasses(ClassLoader loader) {
         }
     }
 
-    ServerObject create(String name, @Nullable Object... arguments) {
+    public ServerObject create(String name, @Nullable Object... arguments) {
         try {
             for (Constructor<?> constructor : load(name).getConstructors()) {
                 if (ServerObject.accepts(constructor, arguments)) {
@@ -29,12 +29,12 @@ record ArtemisClasses(ClassLoader loader) {
         throw new IllegalStateException("Artemis's " + name + " has no suitable constructor");
     }
 
-    ServerObject simpleString(String text) {
+    public ServerObject simpleString(String text) {
         return create("api.core.SimpleString", text);
     }
 
     /** Returns a filter that can also select messages by their numbers, which no expression can. */
-    Object filterOf(Predicate<ServerObject> message) {
+    public Object filterOf(Predicate<ServerObject> message) {
         return Proxy.newProxyInstance(
                 loader,
                 new Class<?>[] {load("core.filter.Filter")},

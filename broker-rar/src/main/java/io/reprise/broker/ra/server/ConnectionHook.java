@@ -1,6 +1,5 @@
-package io.reprise.broker.ra.shared;
+package io.reprise.broker.ra.server;
 
-import io.reprise.broker.ra.shared.ConnectionFailures.State;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * connection listener, and passes every call on to a configured one. In Agroal it is one more interceptor. A datasource has at most one
  * hook, which leaves with its last subscriber. Thread-safe.
  */
-final class ConnectionHook implements InvocationHandler {
+public final class ConnectionHook implements InvocationHandler {
     private static final String FACTORY = "org.jboss.jca.adapters.jdbc.BaseWrapperManagedConnectionFactory";
     private static final String XA_PACKAGE = "org.jboss.jca.adapters.jdbc.xa";
     private static final String AGROAL_POOL = "io.agroal.pool.ConnectionPool";
@@ -38,7 +37,13 @@ final class ConnectionHook implements InvocationHandler {
     @SuppressWarnings("ThreadLocalUsage") // one for each datasource
     private final ThreadLocal<WeakReference<Connection>> lastHandedOut = new ThreadLocal<>();
 
-    interface Subscriber {
+    public enum State {
+        WORKING,
+        BROKEN,
+        ABSENT
+    }
+
+    public interface Subscriber {
         /** Called on the application's thread, after the connection has joined that thread's transaction. */
         void handedOut(Connection connection) throws SQLException;
     }
@@ -54,7 +59,7 @@ final class ConnectionHook implements InvocationHandler {
     }
 
     /** Returns null for any other kind of datasource. Subscribing twice has no effect. */
-    static @Nullable ConnectionHook subscribe(DataSource dataSource, Subscriber subscriber)
+    public static @Nullable ConnectionHook subscribe(DataSource dataSource, Subscriber subscriber)
             throws ReflectiveOperationException {
         Object pool = unwrap(dataSource, "connectionPool");
         if (pool.getClass().getName().equals(AGROAL_POOL)) {
@@ -135,16 +140,16 @@ final class ConnectionHook implements InvocationHandler {
     }
 
     /** False for Agroal, which does not tell. */
-    boolean isXa() {
+    public boolean isXa() {
         return lock.getClass().getPackageName().equals(XA_PACKAGE);
     }
 
-    void forgetConnection() {
+    public void forgetConnection() {
         lastHandedOut.remove();
     }
 
     /** Returns the state of the calling thread's last connection, without using it. The driver closes one that it finds broken. */
-    State lastConnection() {
+    public State lastConnection() {
         WeakReference<Connection> last = lastHandedOut.get();
         if (last == null) {
             return State.ABSENT;
@@ -157,7 +162,7 @@ final class ConnectionHook implements InvocationHandler {
         }
     }
 
-    void unsubscribe(Subscriber subscriber) throws ReflectiveOperationException {
+    public void unsubscribe(Subscriber subscriber) throws ReflectiveOperationException {
         synchronized (lock) {
             if (subscribers.remove(subscriber) && subscribers.isEmpty()) {
                 removal.run();

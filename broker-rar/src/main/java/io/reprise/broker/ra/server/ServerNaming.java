@@ -1,4 +1,4 @@
-package io.reprise.broker.ra.environment;
+package io.reprise.broker.ra.server;
 
 import jakarta.transaction.TransactionManager;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class ServerNaming {
         }
     }
 
-    static @Nullable TransactionManager transactionManager() {
+    public static @Nullable TransactionManager transactionManager() {
         for (String name : TRANSACTION_MANAGER_NAMES) {
             try {
                 if (lookup(name) instanceof TransactionManager manager) {

@@ -1,15 +1,14 @@
-package io.reprise.broker.ra.adapter;
+package io.reprise.broker.ra.server;
 
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.ra.environment.ServerServices;
 import java.util.concurrent.Callable;
 
 /**
  * Looks records up in Narayana's object store, by reflection because the server does not export Narayana to deployments. The management
  * model's {@code probe} would disturb an operator [WILDFLY.md 51]. Thread-safe.
  */
-record NarayanaLog(Callable<ClassLoader> narayana) {
-    static final NarayanaLog OF_SERVER = new NarayanaLog(() -> ServerServices.classLoader("org.jboss.jts"));
+public record NarayanaLog(Callable<ClassLoader> narayana) {
+    public static final NarayanaLog OF_SERVER = new NarayanaLog(() -> ServerServices.classLoader("org.jboss.jts"));
 
     private static final System.Logger LOG = SafeLogger.of(NarayanaLog.class);
     private static final String PACKAGE = "com.arjuna.ats.arjuna.";
@@ -19,7 +18,7 @@ record NarayanaLog(Callable<ClassLoader> narayana) {
     private static final Integer ABSENT = -1;
 
     /** If the log cannot be read, the record is assumed to exist. */
-    boolean contains(String record) {
+    public boolean contains(String record) {
         try {
             ClassLoader classes = narayana.call();
             Class<?> uid = classes.loadClass(PACKAGE + "common.Uid");

@@ -1,11 +1,10 @@
-package io.reprise.broker.ra.shared;
+package io.reprise.broker.ra.server;
 
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.ra.environment.AdapterExecutor;
-import io.reprise.broker.ra.environment.ServerNaming;
 import jakarta.transaction.Transaction;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
 
@@ -13,20 +12,20 @@ import javax.sql.DataSource;
  * Warns once of each datasource that takes part in a transaction with the broker, and would keep broken connections. It is no alarm, because
  * an in-memory database needs no validation. Thread-safe.
  */
-public final class ValidationWarnings {
+final class ValidationWarnings {
     private static final System.Logger LOG = SafeLogger.of(ValidationWarnings.class);
 
-    private final AdapterExecutor executor;
+    private final Executor executor;
 
     /** At most one name for each datasource and connection factory of the server. */
     private final Set<String> checked = ConcurrentHashMap.newKeySet();
 
-    public ValidationWarnings(AdapterExecutor executor) {
+    ValidationWarnings(Executor executor) {
         this.executor = executor;
     }
 
     /** Checks the transaction's datasources in the background. */
-    public void check(Transaction transaction) {
+    void check(Transaction transaction) {
         for (String jndiName : EnlistedResources.names(transaction)) {
             if (checked.add(jndiName)) {
                 executor.execute(() -> warnIfUnvalidated(jndiName));

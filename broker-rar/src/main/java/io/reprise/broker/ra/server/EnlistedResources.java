@@ -1,6 +1,5 @@
-package io.reprise.broker.ra.shared;
+package io.reprise.broker.ra.server;
 
-import io.reprise.broker.ra.xa.NamedResource;
 import jakarta.transaction.Transaction;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -33,7 +32,7 @@ public final class EnlistedResources {
     }
 
     /** Returns the JNDI names under which the server recovers the resources; none if it does not reveal them. */
-    static List<String> names(Transaction transaction) {
+    public static List<String> names(Transaction transaction) {
         List<String> names = new ArrayList<>(2);
         for (XAResource resource : of(transaction)) {
             if (call(JNDI_NAME, resource) instanceof String name) {
@@ -44,7 +43,7 @@ public final class EnlistedResources {
     }
 
     /** Returns whether a transaction has a non-XA datasource of this name. */
-    static boolean isNonXa(Transaction transaction, String jndiName) {
+    public static boolean isNonXa(Transaction transaction, String jndiName) {
         return Stream.of(of(transaction))
                 .anyMatch(resource -> jndiName.equals(call(JNDI_NAME, resource)) && NamedResource.isNonXa(resource));
     }

@@ -1,4 +1,4 @@
-package io.reprise.broker.ra.environment;
+package io.reprise.broker.ra.server;
 
 import java.util.Objects;
 

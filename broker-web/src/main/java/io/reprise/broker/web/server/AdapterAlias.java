@@ -1,4 +1,4 @@
-package io.reprise.broker.web.artemis;
+package io.reprise.broker.web.server;
 
 import io.reprise.broker.model.logging.SafeLogger;
 import java.lang.System.Logger;

@@ -1,4 +1,4 @@
-package io.reprise.broker.ra.shared;
+package io.reprise.broker.ra.server;
 
 import io.reprise.broker.model.logging.SafeLogger;
 import java.lang.reflect.Method;
@@ -8,11 +8,11 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** The pool behind a datasource of WildFly or Agroal, reached by reflection [WILDFLY.md 58]. Thread-safe. */
-record ServerPool(DataSource dataSource) {
-    private static final System.Logger LOG = SafeLogger.of(SharedDataSource.class);
+public record ServerPool(DataSource dataSource) {
+    private static final System.Logger LOG = SafeLogger.of(ServerPool.class);
 
     /** Returns the settings without which the pool keeps broken connections; empty if it has them, or is of an unknown kind. */
-    String missingValidation() {
+    public String missingValidation() {
         try {
             if (isAgroal()) {
                 Object configuration = require(require(dataSource, "getConfiguration"), "connectionPoolConfiguration");
@@ -47,7 +47,7 @@ record ServerPool(DataSource dataSource) {
     }
 
     /** Closes the idle connections, which have usually all broken together. Running transactions keep theirs. */
-    void closeIdleConnections() {
+    public void closeIdleConnections() {
         try {
             if (isAgroal()) {
                 flush(dataSource, "io.agroal.api.AgroalDataSource$FlushMode", "GRACEFUL");
