@@ -174,5 +174,26 @@
         <reprise.layer>reprise-cluster</reprise.layer>
       </properties>
     </profile>
+    <profile>
+      <!-- WildFly Glow finds the application's layers, and Reprise is an add-on -->
+      <id>glow</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.wildfly.plugins</groupId>
+            <artifactId>wildfly-maven-plugin</artifactId>
+            <configuration>
+              <layers combine.self="override"/>
+              <discover-provisioning-info>
+                <version>${wildfly.version}</version>
+                <addOns>
+                  <addOn>${reprise.layer}</addOn>
+                </addOns>
+              </discover-provisioning-info>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

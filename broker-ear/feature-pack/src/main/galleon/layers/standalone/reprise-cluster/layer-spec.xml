@@ -1,6 +1,12 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- This equals reprise-cluster.cli with TLS, which gives the reasons. LayersMatchScriptsIT compares the two. -->
 <layer-spec xmlns="urn:jboss:galleon:layer-spec:2.0" name="reprise-cluster">
+  <!-- Offers the layer to WildFly Glow as an add-on -->
+  <props>
+    <prop name="org.wildfly.rule.add-on" value="reprise,reprise-cluster"/>
+    <prop name="org.wildfly.rule.add-on-depends-on" value="none"/>
+    <prop name="org.wildfly.rule.add-on-description" value="The Reprise message broker, as a node of a cluster"/>
+  </props>
   <dependencies>
     <layer name="reprise"/>
   </dependencies>

@@ -1,6 +1,12 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- With finalize.cli, this equals reprise-setup.cli in replace mode, which gives the reasons. LayersMatchScriptsIT compares the two. -->
 <layer-spec xmlns="urn:jboss:galleon:layer-spec:2.0" name="reprise">
+  <!-- Offers the layer to WildFly Glow as an add-on -->
+  <props>
+    <prop name="org.wildfly.rule.add-on" value="reprise,reprise"/>
+    <prop name="org.wildfly.rule.add-on-depends-on" value="none"/>
+    <prop name="org.wildfly.rule.add-on-description" value="The Reprise message broker"/>
+  </props>
   <dependencies>
     <layer name="datasources-web-server"/>
     <layer name="core-tools"/>
