@@ -102,6 +102,7 @@ public final class Shop implements AutoCloseable {
                                 .toArray(String[]::new))
                 .withDatabase(database)
                 .withUser(OWNER)
+                .withProperty("jboss.https.port", "0")
                 .withProperty(MailBean.SERVICE_PROPERTY, mail.url());
         ServerSettings complete = withDataSource(settings, transactions).withProperties(properties);
         List<String> commands = Stream.concat(commands(transactions).stream(), additions.stream())
