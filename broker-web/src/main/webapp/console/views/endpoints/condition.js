@@ -40,7 +40,7 @@ function Cause({ path }) {
 
 /** @param {string} vpn its path */
 async function loadTroubled(vpn) {
-  const select = "condition,conditionSeverity,conditionReason,spooledMsgCount";
+  const select = "condition,conditionSeverity,conditionReason,totalMsgCount";
   const lists = [QUEUES, TOPIC_ENDPOINTS].map(async ({ collection, key }) => {
     /** @param {string} where */
     const load = (where) => list(`${vpn}/${collection}`, { where, select: `${key},${select}`, count: MAX_LISTED + 1 });
@@ -63,7 +63,7 @@ async function loadTroubled(vpn) {
 const COLUMNS = [
   { title: "Name", cell: ({ name, href }) => h("a", { href }, name) },
   { title: "Condition", cell: conditionBadge },
-  numberColumn("Messages", "spooledMsgCount"),
+  numberColumn("Messages", "totalMsgCount"),
   { title: "Reason", class: "prose", cell: (row) => withLocalTimes(row.conditionReason) },
 ];
 

@@ -36,7 +36,7 @@ export function Endpoint({ kind, name }) {
       h(Condition, { kind, endpoint }),
       endpoint.inFlightMsgCount > 0 && h(SlowDeliveries, { where: onEndpoint(kind, name) }),
       stats({
-        Messages: number(endpoint.spooledMsgCount),
+        Messages: number(endpoint.totalMsgCount),
         Oldest: age(endpoint.oldestSpooledTime),
         Size: [bytes(endpoint.spooledBytes), quota(endpoint)],
         "In flight": number(endpoint.inFlightMsgCount),

@@ -11,14 +11,14 @@ import { quota, statusBadges } from "./status.js";
 
 /** What the columns and the status need. */
 const FIELDS =
-  "spooledMsgCount,spooledBytes,oldestSpooledTime,rxMsgRate,txMsgRate,bindCount,redeliveredMsgs," +
+  "totalMsgCount,spooledBytes,oldestSpooledTime,rxMsgRate,txMsgRate,bindCount,redeliveredMsgs," +
   "condition,conditionSeverity,replayState,quotaBytes,quotaUsedPercent";
 
 /** @type {(kind: Kind) => Column[]} */
 export const endpointColumns = ({ collection, key }) => [
   { title: "Name", sort: "name", cell: (row) => h("a", { href: link([collection, row[key]]) }, row[key]) },
   { title: "Condition", cell: statusBadges },
-  { ...numberColumn("Messages", "spooledMsgCount"), sort: "depth" },
+  { ...numberColumn("Messages", "totalMsgCount"), sort: "depth" },
   { ...numberColumn("Oldest", "oldestSpooledTime", age), sort: "age" },
   { title: "Size", class: "nowrap", cell: (row) => [bytes(row.spooledBytes), quota(row)] },
   numberColumn("In/s", "rxMsgRate"),

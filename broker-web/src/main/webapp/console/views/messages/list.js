@@ -26,14 +26,14 @@ export function Messages({ path, name, endpoint }) {
   const purge = () =>
     confirmChange({
       title: `Purge ${name}?`,
-      body: `It holds ${plural(endpoint.spooledMsgCount, "message")}. They are deleted permanently, except those that a consumer is processing for the first time.`,
+      body: `It holds ${plural(endpoint.totalMsgCount, "message")}. They are deleted permanently, except those that a consumer is processing for the first time, or that wait for a replay or a prepared transaction.`,
       submit: "Purge",
       danger: true,
       run: async () => `Deleted ${plural((await act(path, "deleteMsgs")).deletedMsgCount, "message")}.`,
     });
   const actions = can("operate") && [
     endpoint.delayedMsgCount > 0 && button("Deliver delayed messages now", () => perform(release)),
-    endpoint.spooledMsgCount > 0 && button("Purge", purge, { class: "danger" }),
+    endpoint.totalMsgCount > 0 && button("Purge", purge, { class: "danger" }),
   ];
   const send = endpoint.queueName && can("message") && button("Send a message", () => openSendDialog(endpoint));
   return h(

@@ -48,9 +48,9 @@ export const lossesOfDeletion = async (kind, path) => {
   return STORING_KINDS.includes(kind) ? read(path).then(storedMessages, uncounted) : [];
 };
 
-/** @param {Row} object */
-function storedMessages({ spooledMsgCount, replayHeldBackMsgCount = 0, replaySetAsideMsgCount = 0 }) {
-  const count = spooledMsgCount + replayHeldBackMsgCount + replaySetAsideMsgCount;
+/** @param {Row} object an endpoint, or a replay log, which has no total */
+function storedMessages(object) {
+  const count = object.totalMsgCount ?? object.spooledMsgCount;
   return count > 0 ? [`This deletes ${plural(count, "message")}.`] : [];
 }
 

@@ -9,6 +9,7 @@ import io.reprise.broker.engine.endpoint.VpnConfig;
 import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.object.ObjectReferences;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.state.Holdings;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
@@ -163,6 +164,10 @@ public final class ConfigurationDraft {
     @Nullable
     EndpointState endpointState(EndpointConfig endpoint) {
         return state.endpoint(endpoint.id());
+    }
+
+    Holdings holdings(EndpointConfig endpoint) {
+        return Holdings.of(endpoint, directory, state::ownHoldings);
     }
 
     long newEndpointId() {

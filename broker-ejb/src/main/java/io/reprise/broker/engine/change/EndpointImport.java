@@ -3,7 +3,6 @@ package io.reprise.broker.engine.change;
 import io.reprise.broker.engine.change.ImportPlanBuilder.ChangeTarget;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.SettingSources;
-import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.definition.AttributeChange;
 import io.reprise.broker.model.definition.DefinitionNames;
 import io.reprise.broker.model.definition.EndpointDefinition;
@@ -56,23 +55,9 @@ record EndpointImport(
     }
 
     private void delete(EndpointConfig removed) {
-        long messages = 0;
-        for (EndpointConfig each : steps().withStagingQueue(removed)) {
-            EndpointState state = draft.endpointState(each);
-            messages += state == null ? 0 : countMessages(state);
-        }
+        long messages = draft.holdings(removed).total();
         planBuilder.addDeletion(changeTarget(removed.kind(), removed.name()), messages, "on it");
         planBuilder.tryStep(() -> steps().delete(removed.kind(), removed.name(), -1));
-    }
-
-    /** Includes the messages that a replay has set aside or postpones. A message and its replayed copy count as one. */
-    private static long countMessages(EndpointState state) {
-        long[] count = {state.publishedMessages() + state.reservedMessages()};
-        if (state.replay().state().isRunning()) {
-            state.forEach(
-                    state.replay().generation(), (lane, msgId) -> count[0] += state.holdsPublished(msgId) ? 0 : 1);
-        }
-        return count[0];
     }
 
     private void importEndpoint(EndpointDefinition endpoint) {

@@ -4,6 +4,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.SettingSources;
 import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.state.Holdings;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -16,7 +17,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,7 +135,7 @@ public record EndpointSteps(ConfigurationDraft draft) {
         if (settings.isLastValueQueue() && !before.settings().isLastValueQueue()) {
             rejectLastValueQueueWithBacklog(before);
         }
-        PartitionedQueues.rejectChangeWithMessages(before, settings, draft.endpointState(before));
+        PartitionedQueues.rejectChangeWithMessages(before, settings, draft.holdings(before));
         draft.deferCheck(() -> DeadMessageQueues.check(this::queue, kind, before.name(), before.settings(), settings));
         return put(before.withSettings(settings).withSources(sources));
     }
@@ -156,18 +156,12 @@ public record EndpointSteps(ConfigurationDraft draft) {
 
     /** A last-value queue holds one message. A queue with several cannot become one: the broker does not choose which to keep. */
     private void rejectLastValueQueueWithBacklog(EndpointConfig queue) {
-        List<EndpointState> contents = withStagingQueue(queue).stream()
-                .flatMap(each -> Stream.ofNullable(draft.endpointState(each)))
-                .toList();
-        long messages = contents.stream().mapToLong(EndpointState::messages).sum();
-        long prepared =
-                contents.stream().mapToLong(EndpointState::reservedMessages).sum();
-        if (messages + prepared > 1) {
+        Holdings holdings = draft.holdings(queue);
+        if (holdings.total() > 1) {
             throw BrokerException.refused(
                     ErrorCode.NOT_ALLOWED,
                     queue.label() + " to become a last-value queue",
-                    messages + " messages on it" + (contents.size() == 1 ? "" : " and its holding queue")
-                            + (prepared == 0 ? "" : ", and " + prepared + " in prepared transactions"),
+                    holdings.describe(),
                     "at most 1: purge it first");
         }
     }
@@ -179,7 +173,7 @@ public record EndpointSteps(ConfigurationDraft draft) {
     }
 
     /** Returns the queues that have an endpoint's messages. They are deleted together, or the staged ones could never be released. */
-    List<EndpointConfig> withStagingQueue(EndpointConfig endpoint) {
+    private List<EndpointConfig> withStagingQueue(EndpointConfig endpoint) {
         EndpointConfig staging = new StagingSteps(draft).stagingQueue(endpoint);
         return staging == null ? List.of(endpoint) : List.of(endpoint, staging);
     }

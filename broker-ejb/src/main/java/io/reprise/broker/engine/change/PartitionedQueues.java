@@ -1,12 +1,11 @@
 package io.reprise.broker.engine.change;
 
 import io.reprise.broker.engine.endpoint.EndpointConfig;
-import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.state.Holdings;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import org.jspecify.annotations.Nullable;
 
 /** Validates the settings of partitioned queues. */
 final class PartitionedQueues {
@@ -31,16 +30,12 @@ final class PartitionedQueues {
     }
 
     /** Stored messages keep their partitions, so a new count could split one key's messages between two. */
-    static void rejectChangeWithMessages(EndpointConfig before, EndpointSettings after, @Nullable EndpointState state) {
-        if (after.partitionCount() == before.settings().partitionCount() || state == null) {
-            return;
-        }
-        long messages = state.messages() + state.reservedMessages();
-        if (messages > 0) {
+    static void rejectChangeWithMessages(EndpointConfig before, EndpointSettings after, Holdings holdings) {
+        if (after.partitionCount() != before.settings().partitionCount() && holdings.total() > 0) {
             throw BrokerException.refused(
                     ErrorCode.NOT_ALLOWED,
                     "partitionCount of " + before.label(),
-                    messages + " messages on it",
+                    holdings.describe(),
                     "none: drain or purge it first");
         }
     }

@@ -16,6 +16,7 @@ import io.reprise.broker.engine.log.Effect.Quiesced;
 import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.state.EntryIndex;
 import io.reprise.broker.engine.state.HistoryChanges;
+import io.reprise.broker.engine.state.Holdings;
 import io.reprise.broker.engine.state.UnusedUploads;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.state.VpnSummary;
@@ -254,6 +255,19 @@ public final class VpnCore {
             throw new BrokerException(ErrorCode.NOT_FOUND, endpoint.label() + " has been deleted");
         }
         return found;
+    }
+
+    /** Returns what an endpoint holds as of the last entry, without waiting for the committer. */
+    public Holdings holdings(EndpointConfig endpoint) {
+        return dispatch.betweenEntries(() -> Holdings.of(endpoint, directory, id -> {
+            EndpointDispatch found = dispatch.endpoint(id);
+            return found == null ? Holdings.NONE : found.storedSummary().own();
+        }));
+    }
+
+    /** Like {@link #holdings(EndpointConfig)}, on the committer thread. It includes the sends of slots that were leased since the last entry. */
+    public Holdings holdings(EndpointConfig endpoint, VpnState current) {
+        return Holdings.of(endpoint, directory, current::ownHoldings);
     }
 
     /** Returns a summary of the VPN as of the last entry, without waiting for the committer. */

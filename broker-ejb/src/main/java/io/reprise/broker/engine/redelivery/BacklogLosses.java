@@ -1,10 +1,12 @@
 package io.reprise.broker.engine.redelivery;
 
+import io.reprise.broker.engine.commit.OverflowControl;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.statistics.MessageStatus;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.state.Holdings;
 import io.reprise.broker.model.definition.DataLoss;
 import io.reprise.broker.model.definition.EndpointDefinition;
 import io.reprise.broker.model.delivery.DeathReason;
@@ -25,6 +27,7 @@ public final class BacklogLosses {
     private final VpnCore core;
     private final EndpointDispatch dispatch;
     private final EndpointConfig after;
+    private final Holdings holdings;
 
     /** The reasons for which the change can remove messages, with the number found so far. */
     private final Map<DeathReason, Long> counts = new EnumMap<>(DeathReason.class);
@@ -35,7 +38,16 @@ public final class BacklogLosses {
         this.core = core;
         this.dispatch = dispatch;
         this.after = dispatch.config().withSettings(settings);
-        this.excessBytes = OverflowEvictor.excessBytes(dispatch, settings);
+        this.holdings = core.holdings(after);
+        this.excessBytes = evictsSooner(dispatch.config().settings(), settings)
+                ? holdings.sizeBytes() - settings.maxSpoolBytes()
+                : OverflowEvictor.excessBytes(dispatch, settings);
+    }
+
+    /** If so, the change is also the cause of what is evicted when the other messages join the backlog. */
+    private static boolean evictsSooner(EndpointSettings old, EndpointSettings next) {
+        return OverflowControl.discardsOld(next)
+                && (!OverflowControl.discardsOld(old) || next.maxSpoolBytes() < old.maxSpoolBytes());
     }
 
     public static List<DataLoss> of(VpnCore core, EndpointDefinition wanted) {
@@ -48,10 +60,14 @@ public final class BacklogLosses {
         long unexamined = counts.isEmpty() ? 0 : examineOldest();
         List<DataLoss> losses = new ArrayList<>();
         counts.forEach((reason, count) -> {
-            long possible = reason == DeathReason.OVERFLOW && excessBytes <= 0 ? 0 : unexamined;
+            long possible = switch (reason) {
+                case OVERFLOW -> excessBytes <= 0 ? 0 : unexamined + holdings.outsideBacklog();
+                case TTL -> unexamined + holdings.outsideBacklog();
+                default -> unexamined + holdings.setAside(); // The other parts have never been delivered.
+            };
             losses.add(DataLoss.of(
                     core.store().vpn(),
-                    cause(reason) + (possible > 0 ? " up to" : ""),
+                    cause(reason) + (possible > 0 || holdings.outsideBacklog() > 0 ? " up to" : ""),
                     count + possible,
                     DataLoss.Kind.MESSAGES));
         });
@@ -99,7 +115,7 @@ public final class BacklogLosses {
             }
             lastMsgId = page.get(PAGE_SIZE - 1);
         }
-        return Math.max(0, dispatch.storedSummary().messages() - MAX_EXAMINED);
+        return Math.max(0, holdings.live() - MAX_EXAMINED);
     }
 
     private void examine(long msgId) {

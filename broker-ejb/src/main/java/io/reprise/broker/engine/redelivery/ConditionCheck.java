@@ -49,6 +49,7 @@ public final class ConditionCheck {
     private final ConsumerTrouble trouble;
     private final EffectiveSettings.Limit limit;
     private final long waiting;
+    private final long staged;
     private final IngressCheck ingress;
     private final Optional<String> leftovers;
 
@@ -61,6 +62,7 @@ public final class ConditionCheck {
         this.trouble = endpoint.trouble();
         this.limit = EffectiveSettings.deliveryLimit(endpoint);
         this.waiting = metrics.waiting(stored.messages());
+        this.staged = core.holdings(endpoint.config()).staged();
         this.ingress = new IngressCheck(core, endpoint, stored, metrics.counters());
         this.leftovers = LeftoverSubscriptions.describe(core.store().vpn(), endpoint.config(), trouble.namedFilters());
     }
@@ -91,6 +93,7 @@ public final class ConditionCheck {
     private Optional<EndpointHealth> notConsumed() {
         return disabled()
                 .or(() -> when(waitsFor(WaitReason.RESTORE_POINT), EndpointCondition.DISABLED, ""))
+                .or(this::awaitingDrain)
                 .or(this::noConsumer)
                 .or(this::fallingBehind);
     }
@@ -299,6 +302,14 @@ public final class ConditionCheck {
         String reason = settings.ingressEnabled() ? "Delivery is disabled." : "Publishing and delivery are disabled.";
         return when(waitsFor(WaitReason.EGRESS_DISABLED), EndpointCondition.DISABLED, reason)
                 .or(() -> when(!settings.ingressEnabled(), EndpointCondition.DISABLED, "Publishing is disabled."));
+    }
+
+    private Optional<EndpointHealth> awaitingDrain() {
+        return when(
+                staged > 0,
+                EndpointCondition.AWAITING_DRAIN,
+                count(staged, "message waits", "messages wait")
+                        + " until 'reprise migrate drain' has moved the older ones from Artemis.");
     }
 
     private Optional<EndpointHealth> noConsumer() {

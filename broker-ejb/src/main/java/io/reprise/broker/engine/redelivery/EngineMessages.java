@@ -119,7 +119,7 @@ record EngineMessages(CallScope scope, EndpointKind kind, String name) implement
     @Override
     public long delete(String selector) {
         Selector compiled = compile(selector);
-        return withActions(actions -> compiled == null ? actions.deleteAll() : actions.delete(compiled));
+        return withActions(actions -> actions.purge(compiled));
     }
 
     @Override

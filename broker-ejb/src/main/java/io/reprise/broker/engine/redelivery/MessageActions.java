@@ -149,8 +149,16 @@ final class MessageActions {
 
     // ---- delete ----
 
-    /** Deletes all available messages without reading their bodies. */
-    long deleteAll() {
+    /** Deletes the available messages that match, or all. Staged ones go first, so that none escapes through a concurrent release. */
+    long purge(@Nullable Selector selector) {
+        EndpointConfig staging = core.directory().stagingQueues().of(endpoint);
+        EndpointDispatch staged = staging == null ? null : core.dispatch().endpoint(staging.id());
+        long deleted = staged == null ? 0 : new MessageActions(core, staged.config(), staged).purge(selector);
+        return deleted + (selector == null ? deleteAll() : delete(selector));
+    }
+
+    /** Reads no bodies. */
+    private long deleteAll() {
         long lastMsgId = core.callOnCommitter(VpnState::lastMsgId);
         long deleted = 0;
         while (true) {
@@ -163,7 +171,7 @@ final class MessageActions {
         }
     }
 
-    long delete(Selector selector) {
+    private long delete(Selector selector) {
         long[] deleted = {0};
         forEachBatch(selector, batch -> {
             List<Long> reserved = batch.stream()

@@ -54,7 +54,7 @@ record SingleMessageActions(VpnCore core, EndpointDispatch dispatch, Executor ba
         if (action instanceof MessageAction.DeadLetter) {
             return bulk().deadLetter(selector);
         }
-        return selector == null ? bulk().deleteAll() : bulk().delete(selector);
+        return bulk().purge(selector);
     }
 
     /** A bulk action skips a message that has left or cannot be moved. */

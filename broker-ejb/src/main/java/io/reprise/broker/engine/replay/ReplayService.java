@@ -227,7 +227,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
                 replay.throughMsgId(),
                 remaining,
                 estimatedEndMillis(replayAccess, replay, remaining),
-                committed.postponedMessages(),
+                committed.own().postponed(),
                 committed.setAsideMessages(),
                 committed.replaySkippedMessages(),
                 committed.unconsumed().deadLettered(),

@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.CallScope;
-import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.delivery.DurableSubscription.Sharing;
@@ -119,13 +119,10 @@ record DurableSubscriptions(EndpointAdministration endpoints, CallScope scope) {
         }
     }
 
-    /** Includes the messages that a replay has set aside or postpones, and those that prepared transactions will add. */
     private boolean hasMessages(EndpointView view) {
         VpnCore core = scope.core();
-        EndpointSummary stored = core.dispatchOf(core.endpoint(EndpointKind.TOPIC_ENDPOINT, view.name()))
-                .storedSummary();
-        return stored.messages() + stored.setAsideMessages() + stored.postponedMessages() + stored.reservedMessages()
-                > 0;
+        EndpointConfig endpoint = core.endpoint(view.kind(), view.name());
+        return core.callOnCommitter(state -> core.holdings(endpoint, state)).total() > 0;
     }
 
     private static String withoutPrefix(TopicFilter topic) {

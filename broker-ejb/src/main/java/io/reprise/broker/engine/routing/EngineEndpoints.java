@@ -12,6 +12,7 @@ import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.redelivery.ConditionCheck;
 import io.reprise.broker.engine.state.EndpointSummary;
+import io.reprise.broker.engine.state.Holdings;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
@@ -159,7 +160,7 @@ record EngineEndpoints(CallScope scope) implements EndpointsSpi {
         VpnCore core = scope.core();
         EndpointConfig endpoint = scope.requirePermissionOnly(kind, name, Permission.READ_ONLY);
         EndpointDispatch dispatch = core.dispatchOf(endpoint);
-        return core.dispatch().betweenEntries(() -> statistics(dispatch));
+        return core.dispatch().betweenEntries(() -> statistics(dispatch, core.holdings(endpoint)));
     }
 
     @Override
@@ -169,17 +170,17 @@ record EngineEndpoints(CallScope scope) implements EndpointsSpi {
         return ConditionCheck.of(epoch, epoch.core().dispatchOf(endpoint));
     }
 
-    private static EndpointStatistics statistics(EndpointDispatch dispatch) {
+    private static EndpointStatistics statistics(EndpointDispatch dispatch, Holdings holdings) {
         DispatchMetrics stats = dispatch.metrics();
         DispatchCounters counters = stats.counters();
         EndpointSummary durable = dispatch.storedSummary();
         return new EndpointStatistics(
-                durable.messages(),
+                holdings.live(),
                 durable.sizeBytes(),
                 stats.buffered(),
                 stats.inFlight(),
                 stats.inDoubt(),
-                durable.reservedMessages(),
+                holdings.reserved(),
                 stats.delayed(),
                 stats.held(),
                 stats.flows(),
@@ -195,7 +196,9 @@ record EngineEndpoints(CallScope scope) implements EndpointsSpi {
                 counters.discarded(),
                 counters.rejected(),
                 durable.oldestMsgId(),
-                durable.newestMsgId());
+                durable.newestMsgId(),
+                holdings.staged(),
+                holdings.total());
     }
 
     private EndpointConfig requireDurable(EndpointKind kind, String name, Permission permission, String action) {

@@ -9,9 +9,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.redelivery.ExportedMessages;
 import io.reprise.broker.engine.redelivery.StagingRelease;
-import io.reprise.broker.engine.state.EndpointState;
-import io.reprise.broker.engine.state.EndpointSummary;
-import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.engine.state.Holdings;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.Idempotent;
@@ -24,7 +22,6 @@ import io.reprise.broker.model.spi.transfer.ImportedMessage;
 import io.reprise.broker.model.spi.transfer.Transfers;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Imports, exports and holds for a move between brokers. Stateless and thread-safe. */
 record EngineTransfers(CallScope scope) implements Transfers {
@@ -40,24 +37,17 @@ record EngineTransfers(CallScope scope) implements Transfers {
         core.requireDatabase();
         return core.callOnCommitter(state -> core.directory().all().stream()
                 .filter(endpoint -> !endpoint.isTemporary() && !endpoint.isStagingQueue())
-                .map(endpoint ->
-                        backlog(endpoint, core.directory().stagingQueues().of(endpoint), state))
+                .map(endpoint -> backlog(core, endpoint, core.holdings(endpoint, state)))
                 .toList());
     }
 
-    private static EndpointBacklog backlog(EndpointConfig endpoint, @Nullable EndpointConfig staging, VpnState state) {
-        EndpointSummary own = summary(endpoint, state);
-        EndpointSummary staged = summary(staging, state);
+    private static EndpointBacklog backlog(VpnCore core, EndpointConfig endpoint, Holdings holdings) {
+        long movable = holdings.live() + holdings.staged();
         return new EndpointBacklog(
                 endpoint.view(),
-                own.messages() + staged.messages(),
-                own.hiddenMessages() + staged.reservedMessages(),
-                staging != null);
-    }
-
-    private static EndpointSummary summary(@Nullable EndpointConfig endpoint, VpnState state) {
-        EndpointState content = endpoint == null ? null : state.endpoint(endpoint.id());
-        return content == null ? EndpointSummary.NONE : EndpointSummary.of(content);
+                movable,
+                holdings.total() - movable,
+                core.directory().stagingQueues().of(endpoint) != null);
     }
 
     @Override
@@ -118,8 +108,7 @@ record EngineTransfers(CallScope scope) implements Transfers {
 
     /** A releasing queue that is empty, and that no prepared transaction will fill, stays empty for this ownership epoch. */
     private static boolean deleteIfEmpty(VpnCore core, EndpointConfig staging) {
-        EndpointSummary left = core.callOnCommitter(state -> summary(staging, state));
-        if (left.messages() + left.reservedMessages() > 0) {
+        if (core.callOnCommitter(state -> core.holdings(staging, state)).total() > 0) {
             return false;
         }
         ConfigurationDraft.commit(

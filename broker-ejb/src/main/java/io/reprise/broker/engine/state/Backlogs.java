@@ -22,6 +22,7 @@ final class Backlogs {
     private final TreeMap<Integer, Backlog> backlogs = new TreeMap<>();
     private final BacklogRoles roles = new BacklogRoles();
     private final RowMarker dirty;
+    private long copiedOriginals;
 
     Backlogs(long endpointId, RowMarker dirty) {
         this.endpointId = endpointId;
@@ -51,6 +52,35 @@ final class Backlogs {
 
     Collection<Backlog> all() {
         return backlogs.values();
+    }
+
+    boolean remove(int number, long msgId, long commitNo) {
+        Backlog backlog = existing(number);
+        boolean wasCopied = copiedOriginals > 0 && isCopiedOriginal(msgId);
+        boolean removed = backlog != null && backlog.remove(msgId, commitNo);
+        copiedOriginals -= removed && wasCopied ? 1 : 0;
+        return removed;
+    }
+
+    /** Adds a replay's copy, and returns the number of messages added. */
+    long addCopy(Backlog copies, int lane, long msgId, long commitNo) {
+        long added = copies.add(lane, msgId, commitNo);
+        copiedOriginals += isCopiedOriginal(msgId) ? added : 0;
+        return added;
+    }
+
+    /** Returns the number of set-aside messages whose copy is on the endpoint too. */
+    long copiedOriginals() {
+        return copiedOriginals;
+    }
+
+    void recountCopiedOriginals() {
+        copiedOriginals = 0;
+        forEach(roles.replayed(), (lane, msgId) -> copiedOriginals += isCopiedOriginal(msgId) ? 1 : 0);
+    }
+
+    private boolean isCopiedOriginal(long msgId) {
+        return contains(Role.SET_ASIDE, roles.backlogFor(msgId), msgId) && isCopy(msgId);
     }
 
     Backlog drop(int number) {

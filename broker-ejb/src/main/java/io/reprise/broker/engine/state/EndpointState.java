@@ -80,6 +80,16 @@ public final class EndpointState {
         return backlogs.messages(Role.POSTPONED);
     }
 
+    Holdings holdings() {
+        return new Holdings(
+                messages(),
+                setAsideMessages() - backlogs.copiedOriginals(),
+                postponedMessages(),
+                0,
+                reservedMessages,
+                sizeBytes() + setAsideBytes() + postponedBytes() + reservedBytes);
+    }
+
     /** Returns the number of live and postponed messages, which count towards the VPN's total. */
     long spooledMessages() {
         return messages() + postponedMessages();
@@ -356,9 +366,10 @@ public final class EndpointState {
         return backlogs.getOrCreate(number);
     }
 
-    /** Drops the backlogs that were loaded from stale rows, which the checkpoint had not yet deleted. */
-    void dropUnknownBacklogs() {
+    /** Drops the backlogs that were loaded from stale rows, and derives the counts that are not stored. */
+    void endRecovery() {
         backlogs.dropUnknown();
+        backlogs.recountCopiedOriginals();
     }
 
     // ---- applying effects ----
@@ -395,8 +406,7 @@ public final class EndpointState {
     }
 
     boolean remove(int generation, long msgId, long commitNo) {
-        Backlog backlog = existing(generation);
-        if (backlog == null || !backlog.remove(msgId, commitNo)) {
+        if (!backlogs.remove(generation, msgId, commitNo)) {
             return false;
         }
         markChanged();
@@ -527,7 +537,7 @@ public final class EndpointState {
         }
         long[] ids = fed.msgIds();
         for (int i = 0; i < ids.length; i++) {
-            totals.addMessages(backlog.add(fed.lanes()[i], ids[i], commitNo));
+            totals.addMessages(backlogs.addCopy(backlog, fed.lanes()[i], ids[i], commitNo));
             long expirationMillis = fed.expirationMillis()[i];
             if (expirationMillis != 0 && backlog.contains(ids[i])) {
                 backlog.notes().change(ids[i], commitNo, note -> note.withExpiration(expirationMillis));
@@ -574,6 +584,7 @@ public final class EndpointState {
             totals.addMessages(setAside - copies.messages());
             totals.addBytes(bytes.fail());
         }
+        backlogs.recountCopiedOriginals();
         setReplay(replay.ended(end));
         dirty.mark(new TotalKey(id));
         return dropped;

@@ -284,7 +284,7 @@ public final class VpnState {
         references.beginRecount(log);
         dropped.clear();
         for (EndpointState endpoint : endpoints.values()) {
-            endpoint.dropUnknownBacklogs();
+            endpoint.endRecovery();
             endpoint.backlogs().forEach(references::recount);
         }
         for (BranchState branch : branches.all()) {
@@ -299,6 +299,12 @@ public final class VpnState {
     /** Returns an endpoint's state, or null. For {@link #SNAPSHOTS}, it returns {@link #snapshots}. */
     public @Nullable EndpointState endpoint(long endpointId) {
         return endpoints.get(endpointId);
+    }
+
+    /** Returns what an endpoint holds itself, without its staging queue; nothing if it does not exist. */
+    public Holdings ownHoldings(long endpointId) {
+        EndpointState endpoint = endpoints.get(endpointId);
+        return endpoint == null ? Holdings.NONE : endpoint.holdings();
     }
 
     /** Passes the summary of each endpoint that has changed since the last call to the listener. */

@@ -1,9 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
-import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.management.BacklogFile;
 import java.io.IOException;
@@ -61,11 +59,8 @@ final class BacklogRecorder {
     private static Map<String, Long> deepest(VpnCore core) {
         List<Map.Entry<String, Long>> all = new ArrayList<>();
         for (EndpointConfig endpoint : core.directory().all()) {
-            EndpointDispatch dispatch = core.dispatch().endpoint(endpoint.id());
-            EndpointSummary stored =
-                    dispatch == null || endpoint.isTemporary() ? EndpointSummary.NONE : dispatch.storedSummary();
-            long count = stored.messages() + stored.hiddenMessages();
-            if (count > 0) {
+            long count = core.holdings(endpoint).total();
+            if (count > 0 && !endpoint.isTemporary() && !endpoint.isStagingQueue()) {
                 all.add(Map.entry(endpoint.label(), count));
             }
         }

@@ -11,7 +11,6 @@ import io.reprise.broker.engine.maintenance.SnapshotSweeper;
 import io.reprise.broker.engine.redelivery.BacklogLosses;
 import io.reprise.broker.engine.redelivery.OldMessages;
 import io.reprise.broker.engine.replay.RestorePointCatalog;
-import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.state.LoggedIndex.Cut;
 import io.reprise.broker.engine.state.StoredKeys;
 import io.reprise.broker.engine.store.StoreUnavailableException;
@@ -186,14 +185,14 @@ final class SettingLosses {
         EndpointConfig current = core.endpoint(wanted.kind(), wanted.name());
         Duration limit = wanted.settings().maxMsgAge();
         if (isShorter(limit, current.settings().maxMsgAge())) {
-            // The messages that a replay hides are deleted after it, if they are old enough.
-            EndpointSummary summary = core.dispatchOf(current).storedSummary();
-            long hidden = summary.setAsideMessages() + summary.postponedMessages();
+            // The messages that a replay hides are deleted after it, if they are old enough. Staged ones age from their
+            // release.
+            boolean replaying =
+                    core.dispatchOf(current).storedSummary().replay().state().isRunning();
             long tooOld = new OldMessages(core, current.id(), nowMillis - limit.toMillis()).count();
             add(
-                    "maxMsgAge of " + current.label()
-                            + (summary.replay().state().isRunning() ? " deletes up to" : " deletes"),
-                    tooOld + hidden,
+                    "maxMsgAge of " + current.label() + (replaying ? " deletes up to" : " deletes"),
+                    tooOld + core.holdings(current).behindReplay(),
                     Kind.MESSAGES);
         }
     }

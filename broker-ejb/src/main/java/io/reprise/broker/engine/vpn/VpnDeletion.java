@@ -13,7 +13,6 @@ import io.reprise.broker.engine.history.HistoryWriter;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.EndpointDeleted;
 import io.reprise.broker.engine.repair.DamagedVpn;
-import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.definition.DataLoss;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -96,11 +95,11 @@ final class VpnDeletion {
     private void requireEmpty(VpnState state) {
         List<String> remaining = new ArrayList<>();
         for (EndpointConfig endpoint : directory.all()) {
-            EndpointState messages = state.endpoint(endpoint.id());
+            long messages = core.holdings(endpoint, state).total();
             if (endpoint.kind() != EndpointKind.QUEUE || !endpoint.name().equals(DeadMessageQueues.DEFAULT)) {
                 remaining.add(endpoint.label());
-            } else if (messages != null && messages.messages() > 0) {
-                remaining.add(messages.messages() + " messages on " + endpoint.label());
+            } else if (messages > 0) {
+                remaining.add(messages + " messages on " + endpoint.label());
             } else if (!endpoint.subscriptions().isEmpty()) {
                 remaining.add("subscriptions of " + endpoint.label());
             }

@@ -14,6 +14,8 @@ import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.transfer.EndpointKey;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -113,6 +115,7 @@ final class Audit implements Invariant {
     public void checkIdle(World world) {
         for (AuditedEndpoint endpoint : endpoints()) {
             endpoint.compareWith(world.monitor());
+            checkTotal(world, endpoint);
             consumers.checkProgress(world, endpoint);
             Violation.check(
                     !endpoint.config.isStagingQueue()
@@ -124,6 +127,20 @@ final class Audit implements Invariant {
                     endpoint,
                     endpoint.messages);
         }
+    }
+
+    private void checkTotal(World world, AuditedEndpoint endpoint) {
+        long expected = Stream.concat(Stream.of(endpoint), stagingQueue(endpoint.config).stream())
+                .mapToLong(part ->
+                        part.countMessages() + reservedOn(part.config.id()).count())
+                .sum();
+        long total = world.deployment
+                .spi(world.deployment.ownerNode())
+                .routing()
+                .endpoints(Caller.management(Broker.DEFAULT_VPN))
+                .endpointStatistics(endpoint.config.kind(), endpoint.config.name())
+                .totalMsgCount();
+        Violation.check(total == expected, "total", "%s reports %d messages instead of %d", endpoint, total, expected);
     }
 
     void catchUp() {
@@ -279,17 +296,14 @@ final class Audit implements Invariant {
 
     private void noteOverflows() {
         endpoints.forEach((id, endpoint) -> {
-            if (endpoint.overflows(reservedBytes(id) + leasedBytes)) {
+            if (endpoint.overflows(
+                    reservedOn(id).mapToLong(MessageSlot::sizeBytes).sum() + leasedBytes)) {
                 endpoint.overflowStep = ledger.step();
             }
         });
     }
 
-    private long reservedBytes(long endpointId) {
-        return reserved.values().stream()
-                .flatMap(List::stream)
-                .filter(slot -> slot.isPlacedOn(endpointId))
-                .mapToLong(MessageSlot::sizeBytes)
-                .sum();
+    private Stream<MessageSlot> reservedOn(long endpointId) {
+        return reserved.values().stream().flatMap(List::stream).filter(slot -> slot.isPlacedOn(endpointId));
     }
 }

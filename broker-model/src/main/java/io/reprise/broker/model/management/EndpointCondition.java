@@ -31,6 +31,9 @@ public enum EndpointCondition {
     DEAD_LETTERS(Severity.WARNING),
     /** Ingress or egress is disabled, or delivery is paused for a restore point. */
     DISABLED(Severity.INFO),
+    /** New messages are staged until a drain has moved the older ones from Artemis. */
+    @SinceLevel(value = 3, fallback = "DISABLED")
+    AWAITING_DRAIN(Severity.WARNING),
     /** Messages wait, and no consumer is bound. */
     NO_CONSUMER(Severity.WARNING),
     /** Messages wait and consumers are bound, but no active consumer's selector matches any of them. */

@@ -1,9 +1,11 @@
 package io.reprise.broker.model.management;
 
+import io.reprise.broker.model.forwarding.SinceLevel;
+
 /**
  * The current statistics of an endpoint. Gauges are exact, and counters start when the broker starts.
  *
- * @param spooledMsgCount messages on the endpoint, including those in flight
+ * @param spooledMsgCount messages in the backlog, including those in flight
  * @param spooledBytes quota used, in bytes
  * @param bufferedMsgCount prefetched messages
  * @param inFlightMsgCount messages passed to a consumer but not settled
@@ -25,6 +27,9 @@ package io.reprise.broker.model.management;
  * @param rejectedMsgs messages that the endpoint did not accept, failing the publish
  * @param oldestMsgId 0 if the endpoint is empty
  * @param newestMsgId 0 if the endpoint is empty
+ * @param stagedMsgCount new messages that wait for a drain from Artemis
+ * @param totalMsgCount all messages that deleting the endpoint would destroy: its backlog, and those that wait for a replay, a drain or a prepared
+ *     transaction
  */
 public record EndpointStatistics(
         long spooledMsgCount,
@@ -48,4 +53,63 @@ public record EndpointStatistics(
         long discardedMsgs,
         long rejectedMsgs,
         long oldestMsgId,
-        long newestMsgId) {}
+        long newestMsgId,
+        @SinceLevel(value = 3, optional = true) long stagedMsgCount,
+        @SinceLevel(value = 3, optional = true) long totalMsgCount) {
+
+    /** Below format level 3, another node sends no total. */
+    public EndpointStatistics {
+        totalMsgCount = totalMsgCount == 0 ? spooledMsgCount + reservedMsgCount : totalMsgCount;
+    }
+
+    /** The statistics of an endpoint without a replay or a drain. */
+    public EndpointStatistics(
+            long spooledMsgCount,
+            long spooledBytes,
+            long bufferedMsgCount,
+            long inFlightMsgCount,
+            long inDoubtMsgCount,
+            long reservedMsgCount,
+            long delayedMsgCount,
+            long heldMsgCount,
+            int bindCount,
+            int activeFlows,
+            long acceptedMsgs,
+            long acknowledgedMsgs,
+            long redeliveredMsgs,
+            long expiredMsgs,
+            long maxRedeliveryExceededMsgs,
+            long consumerRejectedMsgs,
+            long overflowedMsgs,
+            long retriedMsgs,
+            long discardedMsgs,
+            long rejectedMsgs,
+            long oldestMsgId,
+            long newestMsgId) {
+        this(
+                spooledMsgCount,
+                spooledBytes,
+                bufferedMsgCount,
+                inFlightMsgCount,
+                inDoubtMsgCount,
+                reservedMsgCount,
+                delayedMsgCount,
+                heldMsgCount,
+                bindCount,
+                activeFlows,
+                acceptedMsgs,
+                acknowledgedMsgs,
+                redeliveredMsgs,
+                expiredMsgs,
+                maxRedeliveryExceededMsgs,
+                consumerRejectedMsgs,
+                overflowedMsgs,
+                retriedMsgs,
+                discardedMsgs,
+                rejectedMsgs,
+                oldestMsgId,
+                newestMsgId,
+                0,
+                0);
+    }
+}

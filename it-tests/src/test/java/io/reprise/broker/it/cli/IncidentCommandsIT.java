@@ -153,6 +153,20 @@ class IncidentCommandsIT {
     }
 
     @Test
+    void commandsCountAndPurgeStagedMessages() {
+        createVpn("incident-staged", "");
+        cli.run("queue create #HOLD/queue/q").ok();
+        cli.pipe("a\nb\nc", "publish -q q").ok();
+
+        assertThat(cli.run("queue show q").ok())
+                .containsPattern("Messages:? +3")
+                .contains("awaiting-drain");
+        assertThat(cli.run("queue delete q").failed(2)).contains("and its 3 messages.");
+        assertThat(cli.run("queue purge q").failed(2)).contains("up to 3 messages");
+        assertThat(cli.run("queue purge q --yes").ok()).contains("Deleted 3 messages.");
+    }
+
+    @Test
     void aReplayReportsItsDeadLettersAndCommandsCountWhatTheyDestroy() {
         createVpn("incident-replay", "");
         cli.run("log create").ok();
@@ -162,7 +176,7 @@ class IncidentCommandsIT {
         cli.run(deadLetter).ok();
 
         cli.run("replay start q --wait --yes").ok();
-        assertThat(cli.run("queue delete q").failed(2)).contains("2 messages, and 1 more behind its replay");
+        assertThat(cli.run("queue delete q").failed(2)).contains("and its 2 messages.");
         cli.run(deadLetter).ok();
 
         assertThat(cli.run("consume q -n 1 --json").ok())

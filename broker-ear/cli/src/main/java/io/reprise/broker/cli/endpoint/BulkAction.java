@@ -3,7 +3,6 @@ package io.reprise.broker.cli.endpoint;
 import io.reprise.broker.cli.connection.Semp;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.terminal.CommandFailure;
-import io.reprise.broker.cli.terminal.Fields;
 import jakarta.json.JsonObject;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +46,6 @@ final class BulkAction {
     }
 
     private static long backlog(Semp semp, Endpoint endpoint) {
-        return Fields.number(semp.monitor(endpoint.path()), "spooledMsgCount");
+        return Endpoint.messagesIn(semp.monitor(endpoint.path()));
     }
 }

@@ -74,6 +74,19 @@ public record Endpoint(Kind kind, String name) {
         return Fields.object(fields);
     }
 
+    /** Returns all that an endpoint holds, given its monitor row. A broker before 1.1 reports only the parts. */
+    public static long messagesIn(JsonObject row) {
+        return row.containsKey("totalMsgCount")
+                ? Fields.number(row, "totalMsgCount")
+                : Fields.number(row, "spooledMsgCount")
+                        + Fields.number(row, "replayHeldBackMsgCount")
+                        + Fields.number(row, "replaySetAsideMsgCount");
+    }
+
+    static String messagesCell(JsonObject row) {
+        return Long.toString(messagesIn(row));
+    }
+
     /** Returns the name that {@link #label} added. */
     public static String nameIn(JsonObject result) {
         return result.getString(Kind.QUEUE.nameField, Fields.text(result, Kind.TOPIC_ENDPOINT.nameField));

@@ -17,12 +17,11 @@ record EndpointActions(Session session, Endpoint endpoint) {
 
     void delete() {
         JsonObject state = session.semp().monitor(endpoint.path());
-        long hidden = Fields.number(state, "replayHeldBackMsgCount") + Fields.number(state, "replaySetAsideMsgCount");
         BrokenPoints.describe(restorePointsFor(new Endpoint(endpoint.kind(), Endpoint.nameIn(state))))
                 .ifPresent(broken -> session.terminal()
                         .note("Warning: " + broken + " for " + endpoint.describe() + ", even if you create it again."));
-        session.confirm("This deletes " + endpoint.describe() + " and its " + Fields.messages(state, "spooledMsgCount")
-                + (hidden == 0 ? "." : ", and " + hidden + " more behind its replay."));
+        session.confirm("This deletes " + endpoint.describe() + " and its "
+                + Fields.messages(Endpoint.messagesIn(state)) + ".");
         session.semp().delete(endpoint.path());
         session.print(endpoint.label(Fields.object(Map.of("deleted", true))), "Deleted " + endpoint.describe() + ".");
     }
@@ -61,21 +60,33 @@ record EndpointActions(Session session, Endpoint endpoint) {
             throw ExitCode.USAGE.failure("The selector is empty. Omit it to delete all messages.");
         }
         JsonObject state = session.semp().monitor(endpoint.path());
-        session.confirm(() -> "This deletes " + (selector == null ? "" : countMatches(selector) + " of ")
-                + Fields.messages(state, "spooledMsgCount") + " from " + endpoint.describe() + ".");
+        long total = Endpoint.messagesIn(state);
+        boolean allListed = total == Fields.number(state, "spooledMsgCount");
+        session.confirm(() -> "This deletes " + (allListed ? "" : "up to ")
+                + (selector == null ? "" : countMatches(selector, Fields.number(state, "stagedMsgCount")) + " of ")
+                + Fields.messages(total) + " from " + endpoint.describe() + ".");
         JsonObject result = BulkAction.run(session, endpoint, "deleteMsgs", BulkAction.selecting(selector));
         session.print(result, "Deleted " + Fields.messages(result, "deletedMsgCount") + ".");
         if (Fields.number(result, "pendingMsgCount") > 0) {
             session.terminal()
                     .note(Fields.messages(result, "pendingMsgCount") + " will follow when the running attempt ends.");
         }
+        long left = allListed || selector != null
+                ? 0
+                : Endpoint.messagesIn(session.semp().monitor(endpoint.path()));
+        if (left > 0) {
+            session.terminal()
+                    .note("It still holds " + Fields.messages(left)
+                            + ". A purge leaves those that wait for a replay or a prepared transaction.");
+        }
     }
 
-    /** A user who may delete messages but not read them cannot search either. */
-    private String countMatches(String selector) {
+    /** Staged messages are not searched, and may all match. A user who may delete messages but not read them cannot search either. */
+    private String countMatches(String selector, long staged) {
         try {
-            return Long.toString(session.semp()
-                    .count(endpoint.path() + "/msgs?select=msgId&selector=" + BrokerHttp.encode(selector)));
+            return Long.toString(staged
+                    + session.semp()
+                            .count(endpoint.path() + "/msgs?select=msgId&selector=" + BrokerHttp.encode(selector)));
         } catch (CommandFailure failure) {
             if (failure.exitCode() != ExitCode.DENIED) {
                 throw failure;

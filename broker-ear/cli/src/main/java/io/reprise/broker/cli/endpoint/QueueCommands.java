@@ -39,12 +39,12 @@ public record QueueCommands(Session session) {
                     @Nullable
                     String where) {
         List<JsonObject> queues = session.semp().list("/queues", where, Long.MAX_VALUE);
-        queues.sort(Comparator.comparingLong(queue -> -Fields.number(queue, "spooledMsgCount")));
+        queues.sort(Comparator.comparingLong(queue -> -Endpoint.messagesIn(queue)));
         session.print(
                 queues,
                 new Table()
                         .column("QUEUE", "queueName")
-                        .column("MESSAGES", "spooledMsgCount")
+                        .column("MESSAGES", Endpoint::messagesCell)
                         .column("IN FLIGHT", "inFlightMsgCount")
                         .column("CONSUMERS", "bindCount")
                         .column("REDELIVERED", "redeliveredMsgs")
@@ -75,7 +75,7 @@ public record QueueCommands(Session session) {
         session.print(Fields.with(Fields.with(queue, "subscriptions", subscriptions), "txFlows", flows), () -> {
             new Table()
                     .column("Queue", "queueName")
-                    .column("Messages", "spooledMsgCount")
+                    .column("Messages", Endpoint::messagesCell)
                     .column("In flight", "inFlightMsgCount")
                     .column("Delayed", "delayedMsgCount")
                     .column("Bytes", "spooledBytes")

@@ -18,7 +18,7 @@ public record TopicEndpointCommands(Session session) {
                 new Table()
                         .column("TOPIC ENDPOINT", "topicEndpointName")
                         .column("DURABLE", "durable")
-                        .column("MESSAGES", "spooledMsgCount")
+                        .column("MESSAGES", Endpoint::messagesCell)
                         .column("CONSUMERS", "bindCount")
                         .column("CONDITION", "condition"));
     }

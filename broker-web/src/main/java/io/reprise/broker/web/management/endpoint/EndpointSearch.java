@@ -39,7 +39,7 @@ record EndpointSearch(EndpointListing all, NavigableMap<String, EndpointView> by
                         search,
                         view -> Long.MAX_VALUE
                                 - vpn.endpointStatistics(view.kind(), view.name())
-                                        .spooledMsgCount());
+                                        .totalMsgCount());
             case "age" ->
                 ranked(
                         all,

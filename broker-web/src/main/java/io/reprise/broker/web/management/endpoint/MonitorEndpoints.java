@@ -6,6 +6,7 @@ import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.management.VpnTraffic;
+import io.reprise.broker.model.replay.ReplayStatus;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.StatisticsAttributes;
 import io.reprise.broker.web.security.Roles;
@@ -72,9 +73,14 @@ public final class MonitorEndpoints extends EngineResource {
         EndpointStatistics statistics = vpn.endpointStatistics(view.kind(), view.name());
         StatisticsAttributes.addTo(attributes, statistics);
         StatisticsAttributes.addTo(attributes, ConditionFields.of(view, vpn.endpointHealth(view.kind(), view.name())));
-        StatisticsAttributes.addTo(
-                attributes,
-                EndpointReplayStatistics.of(replay.status(call.managementCaller(), view.kind(), view.name())));
+        ReplayStatus replayed = replay.status(call.managementCaller(), view.kind(), view.name());
+        StatisticsAttributes.addTo(attributes, EndpointReplayStatistics.of(replayed));
+        // Below format level 3, another node's total lacks the messages behind a replay.
+        attributes.put(
+                "totalMsgCount",
+                Math.max(
+                        statistics.totalMsgCount(),
+                        replayed.heldBackMsgs() + Math.max(replayed.setAsideMsgs(), statistics.spooledMsgCount())));
         Map<Statistic, Long> traffic = vpnTraffic.ofEndpoint(view.kind(), view.name());
         StatisticsAttributes.addTo(attributes, traffic);
         if (call.semp().isAtRoot()) {
