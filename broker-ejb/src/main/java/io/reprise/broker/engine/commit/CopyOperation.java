@@ -113,7 +113,6 @@ public final class CopyOperation extends Operation {
             settle(rejection.rejected());
             return true;
         }
-        overflow.admitted(endpoint, endpointState, addedBytes + original.sizeBytes(), draft);
         MessageSlot placed = MessagePlacer.place(template(endpoint, draft), state, directory, draft);
         if (movedFrom != null) {
             draft.remove(movedFrom.ref(original.msgId(), original.sizeBytes()), Removal.PURGED);

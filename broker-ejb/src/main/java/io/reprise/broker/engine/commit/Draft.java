@@ -245,7 +245,7 @@ public final class Draft {
     }
 
     /** Records that this draft takes an endpoint over its quota, so that its oldest messages must be discarded. */
-    public void markOverflowing(long endpointId) {
+    void markOverflowing(long endpointId) {
         overflowing.add(endpointId);
     }
 

@@ -27,6 +27,8 @@ public final class MessagePlacer {
             EndpointConfig endpoint = directory.byId(placement.endpointId());
             if (endpoint != null && endpoint.settings().isLastValueQueue()) {
                 replace(endpoint.id(), slot, state, draft);
+            } else if (endpoint != null) {
+                OverflowControl.placed(endpoint, draft);
             }
         }
         if (!keys.isEmpty()) {

@@ -20,7 +20,8 @@ public final class OverflowControl {
 
     /**
      * Returns the size up to which one work unit may fill an endpoint. If the endpoint discards its oldest messages, a
-     * unit within the quota is accepted unless the backlog already exceeds the tolerated excess.
+     * unit within the quota is accepted unless the backlog already exceeds the tolerated excess. Reservations evict nothing, so they have that
+     * bound to themselves.
      *
      * @param draftBytes the bytes that the commit being built has added so far, without this unit
      */
@@ -30,15 +31,18 @@ public final class OverflowControl {
             return quotaBytes;
         }
         long usedBytes = Math.max(0, usedBytes(state, draftBytes));
-        boolean discardingLags = usedBytes > quotaBytes + quotaBytes / 10 + Committer.MAX_ENTRY_BYTES;
+        boolean discardingLags = Math.max(state.sizeBytes(), state.reservedBytes()) + draftBytes
+                > quotaBytes + quotaBytes / 10 + Committer.MAX_ENTRY_BYTES;
         return discardingLags ? quotaBytes : usedBytes + quotaBytes;
     }
 
-    /** Requests the discarding of the oldest messages if an admitted message takes the endpoint over its quota. */
-    public void admitted(EndpointConfig endpoint, EndpointState state, long addedBytes, Draft draft) {
-        if (!state.replay().state().holdsBack()
-                && discardsOld(endpoint.settings())
-                && usedBytes(state, addedBytes) > endpoint.settings().maxSpoolBytes()) {
+    /** Requests the discarding of the oldest messages if a message that was just placed may have taken the endpoint over its quota. */
+    static void placed(EndpointConfig endpoint, Draft draft) {
+        EndpointState state = discardsOld(endpoint.settings()) ? draft.state().endpoint(endpoint.id()) : null;
+        if (state != null
+                && !state.replay().state().holdsBack()
+                && usedBytes(state, draft.added(endpoint.id()).bytes)
+                        > endpoint.settings().maxSpoolBytes()) {
             draft.markOverflowing(endpoint.id());
         }
     }

@@ -246,7 +246,6 @@ final class DeadLetters {
         if (refusal != null) {
             return refusal.text();
         }
-        overflow.admitted(target, targetState, addedBytes + slot.sizeBytes(), draft);
         return null;
     }
 

@@ -143,11 +143,11 @@ public final class OverflowEvictor implements BackgroundTask {
         return excessBytes(dispatch, dispatch.config().settings());
     }
 
-    /** Returns how much is to be evicted under these settings; zero or less if nothing is. */
+    /** Returns how much is to be evicted under these settings; zero or less if nothing is. A prepared send counts only once it commits. */
     static long excessBytes(EndpointDispatch dispatch, EndpointSettings settings) {
         EndpointSummary stored = dispatch.storedSummary();
         return OverflowControl.discardsOld(settings) && !stored.replay().state().holdsBack()
-                ? stored.usedBytes() - settings.maxSpoolBytes()
+                ? stored.sizeBytes() - settings.maxSpoolBytes()
                 : 0;
     }
 

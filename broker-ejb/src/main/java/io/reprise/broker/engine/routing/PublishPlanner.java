@@ -329,7 +329,6 @@ final class PublishPlanner {
             boolean isDirect = !encoded.message().deliveryMode().isGuaranteed();
             return recordRejection(target, isDirect ? refusal.silent() : refusal, encoded.sizeBytes(), totals);
         }
-        overflow.admitted(endpoint, endpointState, addedBytes + encoded.sizeBytes(), draft);
         if (lastValue != null) {
             lastValues.put(target, lastValue);
         }

@@ -2,13 +2,11 @@ package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.slot.SlotDecisions;
 import io.reprise.broker.engine.slot.SlotUnit;
-import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.publish.CommitOutcome;
 import java.util.Arrays;
 import java.util.List;
@@ -26,17 +24,13 @@ record SlotDecider(VpnCore core, BranchDecider branches, BranchNotes notes) impl
                 .filter(draft::isAcknowledgeable)
                 .toList();
         core.counters().voidAcks.add(work.acknowledgements().size() - acks.size());
-        CommitOutcome outcome = branches.commitWork(
+        return branches.commitWork(
                 new PreparedWork(acks, work.messages(), work.publishers()),
                 work.messages().stream()
                         .map(message -> body(unit, message.body()))
                         .toList(),
                 notes,
                 draft);
-        work.messages()
-                .forEach(message ->
-                        message.placements().forEach(placement -> checkOverflow(placement.endpointId(), draft)));
-        return outcome;
     }
 
     private static BranchBody body(SlotUnit unit, BodyLocation location) {
@@ -45,15 +39,6 @@ record SlotDecider(VpnCore core, BranchDecider branches, BranchNotes notes) impl
                 : new BranchBody(
                         Arrays.copyOfRange(unit.body(), location.offset(), location.offset() + location.length()),
                         BodyLocation.NOT_STORED);
-    }
-
-    /** The admission wrote no entry, so an endpoint that discards its oldest messages has not done so yet. */
-    private void checkOverflow(long endpointId, Draft draft) {
-        EndpointConfig endpoint = core.directory().byId(endpointId);
-        EndpointState state = draft.state().endpoint(endpointId);
-        if (endpoint != null && state != null) {
-            core.overflow().admitted(endpoint, state, draft.added(endpointId).bytes, draft);
-        }
     }
 
     @Override

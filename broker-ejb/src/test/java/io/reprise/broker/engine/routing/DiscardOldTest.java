@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -238,14 +239,46 @@ class DiscardOldTest {
     }
 
     @Test
-    void preparedMessageTriggersEvictionBeforeItsCommit() {
+    void aPreparedSendThatIsRolledBackEvictsNothingAndBlocksNoSender() throws InterruptedException {
+        BranchId branch = BranchId.parse("1:01:01");
+        broker.createQueue("q", discarding().with(EndpointAttributes.MAX_SPOOL_USAGE, 2L), "q");
+        fill();
+        fill();
+
+        broker.vpn
+                .prepare(branch, WorkUnit.publishing(message("q", "x".repeat(1_500_000))))
+                .orThrow();
+        broker.backgroundTasks.awaitIdle();
+        broker = broker.restarted();
+        broker.backgroundTasks.runAll();
+        assertThat(broker.spooled(DMQ)).isZero();
+
+        broker.publish(thousandBytes("n")).orThrow();
+        awaitOverflowed(1);
+        broker.vpn.rollbackPrepared(branch).orThrow();
+        assertThat(broker.spooled("q")).isEqualTo(2_000);
+    }
+
+    @Test
+    void preparedSendsCannotReserveWithoutBound() {
+        broker.createQueue("q", discarding(), "q");
+
+        assertThat(IntStream.range(0, 5)
+                        .mapToObj(i -> broker.vpn.prepare(
+                                BranchId.parse("1:01:0" + i), WorkUnit.publishing(message("q", "x".repeat(900_000))))))
+                .last()
+                .isInstanceOf(Rejected.class);
+    }
+
+    @Test
+    void aPreparedSendEvictsAtItsCommit() {
         BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {2});
         broker.createQueue("q", discarding(), "q");
         fill();
         broker.vpn.prepare(branch, WorkUnit.publishing(thousandBytes("n"))).orThrow();
 
-        awaitOverflowed(1);
         broker.vpn.commitPrepared(branch).orThrow();
+        awaitOverflowed(1);
 
         assertThat(broker.spooled("q")).isEqualTo(1_000);
         assertThat(drainNames(DMQ)).containsExactly("m0");

@@ -41,9 +41,6 @@ final class Audit implements Invariant {
     final AuditedPauses pauses = new AuditedPauses();
     final Map<Integer, AuditedWork> branches = new TreeMap<>();
 
-    /** An upper bound on the quota that a slot has reserved in this step. Its lease is in no commit. */
-    long leasedBytes;
-
     boolean hadOldestLevel;
 
     private final Ledger ledger;
@@ -108,7 +105,6 @@ final class Audit implements Invariant {
         pauses.observe(world);
         consumers.receive(world);
         erasures.observe(world);
-        leasedBytes = 0;
     }
 
     @Override
@@ -295,9 +291,8 @@ final class Audit implements Invariant {
     }
 
     private void noteOverflows() {
-        endpoints.forEach((id, endpoint) -> {
-            if (endpoint.overflows(
-                    reservedOn(id).mapToLong(MessageSlot::sizeBytes).sum() + leasedBytes)) {
+        endpoints.values().forEach(endpoint -> {
+            if (endpoint.overflows()) {
                 endpoint.overflowStep = ledger.step();
             }
         });

@@ -150,7 +150,6 @@ final class AuditedClientSteps {
                 SlotLease lease =
                         world.deployment.spi(node).vpn(Broker.DEFAULT_VPN).leaseSlot(work.unit);
                 Violation.check(table.write(lease), "fence", "%s could not write its slot", this);
-                world.audit.leasedBytes = Send.totalBytes(content.sends.stream());
                 change.apply(world);
                 table.commit(lease);
                 work.decided(SlotCommit.complete(world, node, lease));

@@ -96,11 +96,11 @@ final class AuditedEndpoint {
     }
 
     /** Whether it must discard its oldest messages. */
-    boolean overflows(long reservedBytes) {
+    boolean overflows() {
         EndpointSettings settings = config.settings();
         return settings.overflowPolicy() == OverflowPolicy.DISCARD_OLD
                 && !settings.isLastValueQueue()
-                && usedBytes() + reservedBytes > settings.maxSpoolBytes();
+                && usedBytes() > settings.maxSpoolBytes();
     }
 
     EndpointMessages on(VpnAdministration vpn) {

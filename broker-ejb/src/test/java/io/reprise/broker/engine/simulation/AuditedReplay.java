@@ -63,7 +63,7 @@ final class AuditedReplay {
         joined = true;
         EndpointSettings settings = endpoint.config.settings();
         Violation.check(
-                !endpoint.overflows(0) || endpoint.messages.stream().noneMatch(AuditedMessage::isCopy),
+                !endpoint.overflows() || endpoint.messages.stream().noneMatch(AuditedMessage::isCopy),
                 "replay did not wait for room",
                 "%s holds %d B of %d B",
                 endpoint,
