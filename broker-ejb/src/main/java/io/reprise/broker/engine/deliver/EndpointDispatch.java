@@ -48,6 +48,7 @@ public final class EndpointDispatch {
     private final RecentFailures failures = new RecentFailures();
     private final BacklogTrend trend = new BacklogTrend();
     private volatile boolean receivesDeadLetters;
+    private final OverlongDelays overlongDelays = new OverlongDelays(this);
     private volatile Optional<Discard> lastDiscard = Optional.empty();
     private volatile @Nullable Refusals refusals;
     private volatile EndpointSummary storedSummary = EndpointSummary.NONE;
@@ -388,6 +389,10 @@ public final class EndpointDispatch {
     private Refusals.Moment moment(int messageBytes) {
         return new Refusals.Moment(
                 context().clock().millis(), messageBytes, monitor.counters().accepted, config().settings());
+    }
+
+    public OverlongDelays overlongDelays() {
+        return overlongDelays;
     }
 
     public Optional<Refusals> refusals() {

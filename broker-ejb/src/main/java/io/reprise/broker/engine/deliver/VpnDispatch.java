@@ -328,6 +328,20 @@ public final class VpnDispatch {
             committed(effect, state);
             applyReplayEffect(effect, state, delays);
         }
+        if (!delays.isEmpty()) {
+            head.messages().forEach(slot -> checkDelays(slot, state, nowMillis));
+        }
+    }
+
+    private void checkDelays(MessageSlot slot, VpnState state, long nowMillis) {
+        for (Placement placement : slot.placements()) {
+            EndpointDispatch dispatch = endpoints.get(placement.endpointId());
+            EndpointState endpoint = state.endpoint(placement.endpointId());
+            long dueMillis = endpoint == null ? 0 : endpoint.delayedUntilMillis(slot.msgId());
+            if (dispatch != null && dueMillis != 0) {
+                dispatch.overlongDelays().arrived(slot, placement.expirationMillis(), dueMillis, nowMillis);
+            }
+        }
     }
 
     private static boolean replacesAny(EntryHead head) {

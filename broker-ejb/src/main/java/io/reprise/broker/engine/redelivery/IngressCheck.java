@@ -34,7 +34,8 @@ record IngressCheck(VpnCore core, EndpointDispatch endpoint, EndpointSummary sto
         return endpoint.lastDiscard()
                 .filter(last -> lasts(last.cause(), last.moment()))
                 .map(last -> "Published messages are discarded (" + explain(last.cause(), last.moment()) + "); "
-                        + counters.discarded() + " so far.");
+                        + counters.discarded() + " so far.")
+                .or(() -> endpoint.overlongDelays().describe(core.clock().millis()));
     }
 
     private boolean lasts(Refusals refusals) {

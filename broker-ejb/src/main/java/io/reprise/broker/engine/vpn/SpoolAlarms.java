@@ -32,6 +32,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
         Map<String, String> held = new TreeMap<>();
         Map<String, String> consumersLost = new TreeMap<>();
         Map<String, String> skipped = new TreeMap<>();
+        Map<String, String> overlong = new TreeMap<>();
         Map<String, String> atLimit = new TreeMap<>();
         Map<String, String> stalled = new TreeMap<>();
         long nowMillis = core.clock().millis();
@@ -49,6 +50,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
                 held.put(endpoint.label(), count + " messages are held");
             }
             dispatch.describeStrikeAlarm().ifPresent(detail -> consumersLost.put(endpoint.label(), detail));
+            dispatch.overlongDelays().describe(nowMillis).ifPresent(detail -> overlong.put(endpoint.label(), detail));
             ConsumerAlarms consumers = new ConsumerAlarms(dispatch);
             consumers.describeSkipped().ifPresent(detail -> skipped.put(endpoint.label(), detail));
             consumers.describeStalledFlow(nowMillis).ifPresent(detail -> atLimit.put(endpoint.label(), detail));
@@ -74,6 +76,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
         setAlarms(AlarmCode.REDELIVERY_UNBOUNDED, failing);
         setAlarms(AlarmCode.CONSUMERS_LOST, consumersLost);
         setAlarms(AlarmCode.MESSAGE_SKIPPED, skipped);
+        setAlarms(AlarmCode.DELAY_TOO_LONG, overlong);
         setAlarms(AlarmCode.CONSUMER_AT_LIMIT, atLimit);
         setAlarms(AlarmCode.REPLAY_STALLED, stalled);
         setAlarms(AlarmCode.ENDPOINT_FILLING, filling);

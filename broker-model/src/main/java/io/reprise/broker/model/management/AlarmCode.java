@@ -197,6 +197,11 @@ public enum AlarmCode {
             "replay log",
             "The replay log's quota has trimmed messages that were younger than its `maxMsgAge`.",
             "Raise `maxSpoolUsage`, narrow the topic filter or lower `maxMsgAge`. `reprise retention` shows how far back the log will reach at the present rate."),
+    @SinceLevel(3)
+    DELAY_TOO_LONG(
+            "endpoint",
+            "A message's delivery delay is longer than its time to live or its queue's `maxMsgAge`, so it is removed before it is due.",
+            "Raise the limit that the detail names, or shorten the delay. A higher `maxMsgAge` saves the waiting messages. A time to live is fixed at the send, so send those messages again."),
     /** Reported in the default VPN, because the threads belong to the server. */
     @SinceLevel(3)
     DELIVERY_THREADS_EXHAUSTED(
