@@ -183,7 +183,7 @@ public final class MessageDocument {
             case "contentType" -> message.contentType(text(field, value));
             case "closure" -> message.closure(text(field, value));
             case "qos" -> message.qos((int) number(field, value, 0, Message.MAX_QOS));
-            case "properties" -> message.properties(properties(field, TypedJson.object(field, value)));
+            case "properties" -> message.properties(readProperties(field, TypedJson.object(field, value)));
             case DESTINATION,
                     EnvelopeField.NAME,
                     PUBLISHER_ID,
@@ -220,7 +220,13 @@ public final class MessageDocument {
         throw invalid(field, "'" + text + "'", "Persistent, Non-Persistent, Direct");
     }
 
-    private static Map<String, Object> properties(String field, JsonObject json) {
+    /** Returns the value of the field {@code properties}. */
+    public static JsonObject writeProperties(Map<String, Object> properties) {
+        return TypedJson.writeMap(properties);
+    }
+
+    /** Reads the value of the field {@code properties}, which errors call {@code field}. */
+    public static Map<String, Object> readProperties(String field, JsonObject json) {
         Map<String, Object> properties = new LinkedHashMap<>();
         TypedJson.readMap(field, json).forEach((name, value) -> {
             if (value == null || name.isEmpty()) {

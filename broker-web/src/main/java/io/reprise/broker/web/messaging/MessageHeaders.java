@@ -25,6 +25,7 @@ final class MessageHeaders {
 
     private final Problems problems;
     private final List<UserProperty> properties = new ArrayList<>();
+    private List<UserProperty> jsonProperties = List.of();
     private DeliveryMode deliveryMode = DeliveryMode.PERSISTENT;
     private @Nullable Long ttlMillis;
     private @Nullable Long deliveryTimeMillis;
@@ -45,6 +46,7 @@ final class MessageHeaders {
     static MessageHeaders read(MultivaluedMap<String, String> headers, Problems problems) {
         MessageHeaders result = new MessageHeaders(problems);
         headers.forEach(result::readHeader);
+        result.addJsonProperties();
         result.requirePublisherIdWithSequence();
         result.requireGuaranteedForSequence();
         return result;
@@ -80,9 +82,18 @@ final class MessageHeaders {
         for (UserProperty property : properties) {
             if (property.name().startsWith(CloudEvent.PROPERTY_PREFIX)) {
                 problems.addInvalid(
-                        "user property '" + property.name() + "'", "beside a CloudEvent", "the event's attributes");
+                        UserProperty.describe(property.name()), "beside a CloudEvent", "the event's attributes");
             }
         }
+    }
+
+    private void addJsonProperties() {
+        for (UserProperty property : jsonProperties) {
+            if (properties.stream().anyMatch(other -> other.name().equals(property.name()))) {
+                problems.addInvalid(UserProperty.describe(property.name()), "in two headers", "once");
+            }
+        }
+        properties.addAll(jsonProperties);
     }
 
     private void readHeader(String name, List<String> values) {
@@ -114,6 +125,7 @@ final class MessageHeaders {
             case "reprise-publisher-id" -> readPublisherId(name, value);
             case "reprise-publisher-sequence" -> publisherSequence = parseLong(name, value, Long.MAX_VALUE);
             case "reprise-delivery-time" -> deliveryTimeMillis = parseLong(name, value, Long.MAX_VALUE);
+            case "reprise-properties" -> jsonProperties = UserProperty.readAll(name, value, problems);
             case "reprise-duplicate-id" -> properties.add(new UserProperty(KeyProperties.DUPLICATE_ID, value));
             case "reprise-schedule-key" -> properties.add(new UserProperty(KeyProperties.SCHEDULE_KEY, value));
             case "reprise-cancel-scheduled" -> properties.add(new UserProperty(KeyProperties.CANCEL_SCHEDULED, value));

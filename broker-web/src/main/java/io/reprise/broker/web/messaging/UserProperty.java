@@ -1,8 +1,12 @@
 package io.reprise.broker.web.messaging;
 
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.json.MessageDocument;
+import io.reprise.broker.model.json.StrictJson;
 import io.reprise.broker.web.request.Problems;
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +29,30 @@ record UserProperty(String name, Object value) {
 
     /** Parses a property. If it is invalid, adds an error to {@code problems} and returns empty. */
     static Optional<UserProperty> read(String sentName, String headerValue, Problems problems) {
+        Matcher typed = TYPED.matcher(headerValue);
+        boolean hasType = typed.matches();
+        String text = hasType ? typed.group(1) : headerValue;
+        String type = hasType ? typed.group(2).toLowerCase(Locale.ROOT) : "string";
+        return name(sentName, problems)
+                .flatMap(name ->
+                        value(describe(name), text, type, problems).map(value -> new UserProperty(name, value)));
+    }
+
+    /** Parses a header whose value is a JSON object of properties, and adds any errors to {@code problems}. */
+    static List<UserProperty> readAll(String header, String json, Problems problems) {
+        String source = "header " + header;
+        List<UserProperty> all = new ArrayList<>();
+        problems.check(() -> MessageDocument.readProperties(source, StrictJson.parse(json, source))
+                .forEach((sentName, value) ->
+                        name(sentName, problems).ifPresent(name -> all.add(new UserProperty(name, value)))));
+        return all;
+    }
+
+    static String describe(String name) {
+        return "user property '" + name + "'";
+    }
+
+    private static Optional<String> name(String sentName, Problems problems) {
         // HTTP/2 lower-cases header names.
         String name = switch (sentName) {
             case "jmsxgroupid" -> "JMSXGroupID";
@@ -33,23 +61,18 @@ record UserProperty(String name, Object value) {
                 sentName.toUpperCase(Locale.ROOT);
             default -> sentName;
         };
-        String description = "user property '" + name + "'";
         if (name.isEmpty()) {
             problems.addInvalid("user property", "no name", "Solace-User-Property- and a name");
             return Optional.empty();
         }
         if (isReserved(name)) {
             problems.addInvalid(
-                    description,
+                    describe(name),
                     "a name reserved by Jakarta Messaging",
                     String.join(", ", SETTABLE_JMS_NAMES) + " and names that don't start with JMS");
             return Optional.empty();
         }
-        Matcher typed = TYPED.matcher(headerValue);
-        boolean hasType = typed.matches();
-        String text = hasType ? typed.group(1) : headerValue;
-        String type = hasType ? typed.group(2).toLowerCase(Locale.ROOT) : "string";
-        return value(description, text, type, problems).map(value -> new UserProperty(name, value));
+        return Optional.of(name);
     }
 
     static boolean isReserved(String name) {

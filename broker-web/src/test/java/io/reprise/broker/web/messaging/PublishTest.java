@@ -33,6 +33,32 @@ class PublishTest {
     final HttpServer server = new HttpServer();
 
     @Test
+    void refusesJsonPropertiesThatAreMalformedReservedOrRepeated() {
+        Map.of(
+                        "a=1",
+                        "Reprise-Properties",
+                        "{\"a\":null}",
+                        "null",
+                        "{\"JMSType\":1}",
+                        "reserved",
+                        "{\"k\":1}",
+                        "in two headers")
+                .forEach((json, cause) -> {
+                    TestResponse answer = server.as("client")
+                            .post(
+                                    "rest/v1/default/TOPIC/t",
+                                    "",
+                                    "Reprise-Properties",
+                                    json,
+                                    "Solace-User-Property-k",
+                                    "2");
+
+                    assertThat(answer.status()).isEqualTo(400);
+                    assertThat(answer.text()).contains(cause);
+                });
+    }
+
+    @Test
     void sendsTextToATopicAndAnswersWithItsId() {
         server.engine().publish(Message.to(TopicName.of("earlier")).build());
 

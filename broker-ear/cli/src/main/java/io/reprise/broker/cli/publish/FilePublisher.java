@@ -105,12 +105,7 @@ final class FilePublisher {
 
     private void sendAlone(MessageBatch.Entry entry) {
         pendingLine = entry.line();
-        try {
-            count(MessageBatch.send(session, List.of(entry)), entry.line());
-        } catch (CommandFailure failure) {
-            throw failure.exitCode()
-                    .failure(String.valueOf(failure.getMessage()).replaceFirst("^messages\\[0]: ", ""));
-        }
+        count(MessageBatch.sendAlone(session, entry.message()), entry.line());
     }
 
     private void count(JsonObject result, long lastLine) {

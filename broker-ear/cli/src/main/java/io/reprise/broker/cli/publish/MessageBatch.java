@@ -61,7 +61,18 @@ final class MessageBatch {
         }
     }
 
-    static JsonObject send(Session session, List<Entry> batch) {
+    static JsonObject sendAlone(Session session, Message message) {
+        MessageBatch single = new MessageBatch();
+        single.add(1, message);
+        try {
+            return send(session, single.take());
+        } catch (CommandFailure failure) {
+            throw failure.exitCode()
+                    .failure(String.valueOf(failure.getMessage()).replaceFirst("^messages\\[0]: ", ""));
+        }
+    }
+
+    private static JsonObject send(Session session, List<Entry> batch) {
         String request = batch.stream().map(Entry::document).collect(Collectors.joining(",", "{\"messages\":[", "]}"));
         Response response = session.http()
                 .send(

@@ -8,6 +8,7 @@ import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.json.MessageDocument;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
@@ -80,7 +81,6 @@ public final class PublishCommand implements Runnable {
     private final Session session;
     private final MessageBatch batch = new MessageBatch();
     private final Map<String, Object> propertyValues = new LinkedHashMap<>();
-    private final Map<String, String> propertyHeaders = new LinkedHashMap<>();
     private long published;
     private long currentLine;
 
@@ -135,7 +135,6 @@ public final class PublishCommand implements Runnable {
         if (propertyValues.put(property.name(), property.value()) != null) {
             throw ExitCode.USAGE.failure("Property '" + property.name() + "' is given twice.");
         }
-        propertyHeaders.put("Solace-User-Property-" + property.name(), property.headerValue());
     }
 
     /** Lines that have already arrived share a request. A line never waits for the next. */
@@ -144,7 +143,7 @@ public final class PublishCommand implements Runnable {
         var lines = new InputLines(session.terminal().input());
         try {
             for (byte[] line = nextLine(lines); line != null; line = nextLine(lines)) {
-                Optional<Message> message = forBatch(line);
+                Optional<Message> message = forBatch(line, "text/plain");
                 message.ifPresent(batched -> batch.add(lines.number(), batched));
                 if (message.isEmpty() || batch.isFull() || !lines.hasWaitingLine()) {
                     flush();
@@ -172,14 +171,14 @@ public final class PublishCommand implements Runnable {
         }
     }
 
-    /** Returns empty for a line that only the request for a single message can interpret, or report as invalid. */
-    private Optional<Message> forBatch(byte[] line) {
-        String type = contentType == null ? "text/plain" : contentType;
+    /** Returns empty for a body that only the request for a single message can interpret, or report as invalid. */
+    private Optional<Message> forBatch(byte[] body, String defaultType) {
+        String type = contentType == null ? defaultType : contentType;
         if (retain
                 || properties.keySet().stream().anyMatch(name -> name.matches("(?i)(jms|_amq).*"))
-                || line.length > LargeBody.CHUNK_BYTES
+                || body.length > LargeBody.CHUNK_BYTES
                 || !type.matches("text/plain|application/json")
-                || Utf8Text.tryDecode(line).isEmpty()) {
+                || Utf8Text.tryDecode(body).isEmpty()) {
             return Optional.empty();
         }
         try {
@@ -187,7 +186,7 @@ public final class PublishCommand implements Runnable {
                     .contentType(type)
                     .ttlMillis(timeToLive == null ? 0 : timeToLive.toMillis())
                     .properties(new LinkedHashMap<>(propertyValues))
-                    .body(BodyKind.TEXT, line)
+                    .body(BodyKind.TEXT, body)
                     .build());
         } catch (BrokerException invalidDestination) {
             return Optional.empty();
@@ -223,10 +222,21 @@ public final class PublishCommand implements Runnable {
         }
     }
 
+    /** A property's name never becomes a header's name, which a proxy may change or drop. */
     private void publish(byte[] body, String defaultType) {
+        Optional<Message> document = properties.isEmpty() ? Optional.empty() : forBatch(body, defaultType);
+        document.ifPresentOrElse(message -> MessageBatch.sendAlone(session, message), () -> post(body, defaultType));
+        published++;
+    }
+
+    private void post(byte[] body, String defaultType) {
         Map<String, String> headers =
                 new LinkedHashMap<>(Map.of("Content-Type", contentType == null ? defaultType : contentType));
-        headers.putAll(propertyHeaders);
+        if (!properties.isEmpty()) {
+            headers.put(
+                    "Reprise-Properties",
+                    MessageDocument.writeProperties(propertyValues).toString());
+        }
         if (timeToLive != null) {
             headers.put("Solace-Time-To-Live-In-ms", String.valueOf(timeToLive.toMillis()));
         }
@@ -237,6 +247,5 @@ public final class PublishCommand implements Runnable {
         session.http()
                 .send("POST", prefix + BrokerHttp.encode(destination), headers, body)
                 .json();
-        published++;
     }
 }

@@ -4,12 +4,8 @@ import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Terminal;
 import java.util.Locale;
 
-/**
- * A message property from {@code NAME=VALUE} or {@code NAME:TYPE=VALUE}.
- *
- * @param headerType the type's name in the HTTP API
- */
-record TypedProperty(String name, Object value, String headerType) {
+/** A message property from {@code NAME=VALUE} or {@code NAME:TYPE=VALUE}. */
+record TypedProperty(String name, Object value) {
     static final String TYPES = "string, boolean, byte, short, int, long, float or double";
 
     static TypedProperty parse(String key, String text) {
@@ -18,19 +14,19 @@ record TypedProperty(String name, Object value, String headerType) {
         if (!name.matches("[\\w.$-]+") || !Terminal.escape(text).strip().equals(text)) {
             throw ExitCode.USAGE.failure(
                     "Property '" + name
-                            + "' does not fit in an HTTP header. A name may contain A-Z, a-z, 0-9 and _.$-, and a value no control characters or surrounding spaces.");
+                            + "' is invalid. A name may contain A-Z, a-z, 0-9 and _.$-, and a value no control characters or surrounding spaces.");
         }
         String type = parts.length == 1 ? "string" : parts[1].toLowerCase(Locale.ROOT);
         try {
             return switch (type) {
-                case "string" -> new TypedProperty(name, text, "string");
-                case "boolean", "bool" -> new TypedProperty(name, flag(text), "bool");
-                case "byte", "int8" -> new TypedProperty(name, Byte.valueOf(text), "int8");
-                case "short", "int16" -> new TypedProperty(name, Short.valueOf(text), "int16");
-                case "int", "integer", "int32" -> new TypedProperty(name, Integer.valueOf(text), "int32");
-                case "long", "int64" -> new TypedProperty(name, Long.valueOf(text), "int64");
-                case "float" -> new TypedProperty(name, finite(Float.valueOf(text)), "float");
-                case "double" -> new TypedProperty(name, finite(Double.valueOf(text)), "double");
+                case "string" -> new TypedProperty(name, text);
+                case "boolean", "bool" -> new TypedProperty(name, flag(text));
+                case "byte", "int8" -> new TypedProperty(name, Byte.valueOf(text));
+                case "short", "int16" -> new TypedProperty(name, Short.valueOf(text));
+                case "int", "integer", "int32" -> new TypedProperty(name, Integer.valueOf(text));
+                case "long", "int64" -> new TypedProperty(name, Long.valueOf(text));
+                case "float" -> new TypedProperty(name, finite(Float.valueOf(text)));
+                case "double" -> new TypedProperty(name, finite(Double.valueOf(text)));
                 default ->
                     throw ExitCode.USAGE.failure(
                             "Property '" + name + "' has the unknown type '" + type + "'. Use " + TYPES + ".");
@@ -52,9 +48,5 @@ record TypedProperty(String name, Object value, String headerType) {
             throw new IllegalArgumentException(number.toString());
         }
         return number;
-    }
-
-    String headerValue() {
-        return value + "; type=" + headerType;
     }
 }
