@@ -55,7 +55,13 @@ export async function request(method, path, { query = {}, body, headers, signal 
     method,
     body,
     signal: signal === undefined && method === "GET" ? AbortSignal.timeout(READ_TIMEOUT_MS) : signal,
-    headers: { "X-CSRF-Token": csrfToken, ...(body && { "Content-Type": "application/json" }), ...headers },
+    headers: {
+      "X-CSRF-Token": csrfToken,
+      // Gives the cookie its path, also behind a proxy that does not report its prefix.
+      "X-Forwarded-Prefix": ROOT.pathname,
+      ...(body && { "Content-Type": "application/json" }),
+      ...headers,
+    },
   }).catch(() => {
     throw new ApiError("The server does not respond.", 0);
   });

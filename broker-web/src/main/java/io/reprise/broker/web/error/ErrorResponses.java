@@ -3,6 +3,7 @@ package io.reprise.broker.web.error;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorText;
 import io.reprise.broker.web.json.JsonText;
+import io.reprise.broker.web.proxy.PublicAddress;
 import io.reprise.broker.web.semp.SempEnvelope;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
@@ -29,7 +30,7 @@ public final class ErrorResponses {
 
     public static Response of(ErrorCode code, int status, String text, String method, UriInfo uri) {
         boolean semp = isSemp(uri.getPath());
-        byte[] body = body(semp, code, status, text, method, uri.getRequestUri().toString());
+        byte[] body = body(semp, code, status, text, method, PublicAddress.of(uri.getRequestUri()));
         Response.ResponseBuilder response = Response.status(status).entity(body);
         setHeaders(semp, code, status, response::header);
         return response.build();

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.openapi;
 
+import io.reprise.broker.web.proxy.PublicAddress;
 import jakarta.annotation.security.PermitAll;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -7,6 +8,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /**
@@ -20,7 +22,18 @@ public final class OpenApiResource {
     public Response document() throws IOException {
         try (InputStream document = OpenApiResource.class.getResourceAsStream("openapi.json")) {
             byte[] bytes = Objects.requireNonNull(document, "not packaged").readAllBytes();
-            return Response.ok(bytes, MediaType.APPLICATION_JSON_TYPE).build();
+            return Response.ok(
+                            PublicAddress.prefix()
+                                    .map(prefix -> withServer(bytes, prefix))
+                                    .orElse(bytes),
+                            MediaType.APPLICATION_JSON_TYPE)
+                    .build();
         }
+    }
+
+    private static byte[] withServer(byte[] document, String path) {
+        return new String(document, StandardCharsets.UTF_8)
+                .replace("\"/reprise\"", "\"" + (path.isEmpty() ? "/" : path) + "\"")
+                .getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -5,6 +5,7 @@ import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
+import io.reprise.broker.web.proxy.PublicAddress;
 import io.reprise.broker.web.request.QueryParameters;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.Roles;
@@ -58,7 +59,7 @@ public final class ConsumerResource extends EngineResource {
         fields.put("consumerId", key.id());
         fields.put("active", consumer.isActive());
         fields.put("idleTimeout", options.idleTimeout().toString());
-        URI location = URI.create(call.uri().getRequestUri() + "/" + key.id());
+        URI location = URI.create(PublicAddress.of(call.uri().getRequestUri()) + "/" + key.id());
         return JsonText.uncachedResponse(201, JsonText.writeObject(fields))
                 .location(location)
                 .build();

@@ -2,6 +2,7 @@ package io.reprise.broker.web.semp;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.web.proxy.PublicAddress;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
 import jakarta.ws.rs.core.Response;
@@ -209,7 +210,7 @@ public final class ListQuery {
         }
         Map<String, Object> paging = new LinkedHashMap<>();
         paging.put("cursorQuery", query.toString());
-        paging.put("nextPageUri", call.uri().getAbsolutePath() + "?" + query);
+        paging.put("nextPageUri", PublicAddress.of(call.uri().getAbsolutePath()) + "?" + query);
         return paging;
     }
 }

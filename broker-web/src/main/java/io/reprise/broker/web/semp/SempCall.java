@@ -1,6 +1,7 @@
 package io.reprise.broker.web.semp;
 
 import io.reprise.broker.model.settings.SempDefaults;
+import io.reprise.broker.web.proxy.PublicAddress;
 import io.reprise.broker.web.request.QueryParameters;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.UriInfo;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
 /** The HTTP method and URI of a management request, for the response envelope and for building links. */
 public record SempCall(String method, UriInfo uri) {
     String requestUri() {
-        return uri.getRequestUri().toString();
+        return PublicAddress.of(uri.getRequestUri());
     }
 
     /** Returns whether the request went to {@code /SEMP/v2} at the server's root, where the API follows SEMP more strictly. */
@@ -42,7 +43,7 @@ public record SempCall(String method, UriInfo uri) {
 
     /** Returns the URL of an object. Each segment is percent-encoded, including any {@code /} in it. */
     public String link(String... segments) {
-        String base = uri.getBaseUri().toString();
+        String base = PublicAddress.of(uri.getBaseUri());
         return (base.endsWith("/") ? base : base + "/") + "SEMP/v2/"
                 + Arrays.stream(segments).map(SempCall::encode).collect(Collectors.joining("/"));
     }

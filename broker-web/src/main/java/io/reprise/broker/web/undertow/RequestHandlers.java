@@ -1,6 +1,7 @@
 package io.reprise.broker.web.undertow;
 
 import io.reprise.broker.model.spi.access.AllowedOrigins;
+import io.reprise.broker.web.proxy.PublicAddress;
 import io.undertow.servlet.ServletExtension;
 import io.undertow.servlet.api.DeploymentInfo;
 import jakarta.servlet.ServletContext;
@@ -10,6 +11,8 @@ public final class RequestHandlers implements ServletExtension {
     @Override
     public void handleDeployment(DeploymentInfo deployment, ServletContext context) {
         AllowedOrigins origins = AllowedOrigins.read(System.getProperties());
+        deployment.addInitialHandlerChainWrapper(
+                next -> PublicAddress.adaptingCookies(deployment.getContextPath(), next));
         deployment.addInitialHandlerChainWrapper(
                 next -> new OriginGuard(origins, new UrlEscaper(new HeaderNormalizer(new Http2KeepAlive(next)))));
     }

@@ -48,8 +48,13 @@ public record ManualPage(List<Block> blocks) {
 
     /** Returns the code of the only shell block with this text. */
     public String commands(String text) {
+        return code("sh", text);
+    }
+
+    /** Returns the code of the only block in a language with this text. */
+    public String code(String language, String text) {
         List<String> found =
-                code("sh").stream().filter(code -> code.contains(text)).toList();
+                code(language).stream().filter(code -> code.contains(text)).toList();
         assertThat(found).as("blocks with " + text).hasSize(1);
         return found.get(0);
     }

@@ -1,5 +1,6 @@
 package io.reprise.broker.model.spi.access;
 
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public record BrowserRequest(Function<String, @Nullable String> headers, boolean secure) {
     private static final Pattern FORWARDED_HOST = Pattern.compile("(?i)(?:^|;)\\s*host=\"?([^\";]+)");
     private static final Pattern FORWARDED_HTTPS = Pattern.compile("(?i)(?:^|;)\\s*proto=\"?https");
+    private static final Pattern AUTHORITY =
+            Pattern.compile("(?:[\\w.-]{1,255}|\\[[\\p{XDigit}:.]{2,45}])(?::\\d{1,5})?");
+    private static final Pattern PATH = Pattern.compile("/(?!/)(?:[\\w.~:@+=/-]|%\\p{XDigit}{2}){0,255}");
 
     /**
      * Returns whether the origin is the one to which the request was sent. A foreign page cannot forge these headers: it may
@@ -37,7 +41,33 @@ public record BrowserRequest(Function<String, @Nullable String> headers, boolean
                 .anyMatch(normalized::equals);
     }
 
-    private boolean isHttps() {
+    /** Returns the scheme, host and port that the client addressed; empty if no header names a valid host. */
+    public Optional<String> addressedOrigin() {
+        Matcher forwarded = FORWARDED_HOST.matcher(first("Forwarded"));
+        return Stream.of(first("X-Forwarded-Host"), forwarded.find() ? forwarded.group(1) : "", first("Host"))
+                .filter(AUTHORITY.asMatchPredicate())
+                .findFirst()
+                .map(host -> AllowedOrigins.normalize((isHttps() ? "https://" : "http://") + withPort(host)));
+    }
+
+    private String withPort(String host) {
+        if (first("Host").startsWith(host + ":")
+                && AUTHORITY.matcher(first("Host")).matches()) {
+            return first("Host");
+        }
+        String combined = host + ":" + first("X-Forwarded-Port");
+        return AUTHORITY.matcher(combined).matches() ? combined : host;
+    }
+
+    /** Returns the path under which a proxy serves the web module, without a final slash; empty if it names no valid one. */
+    public Optional<String> forwardedPrefix() {
+        return Optional.of(first("X-Forwarded-Prefix"))
+                .filter(PATH.asMatchPredicate())
+                .map(path -> path.replaceFirst("/$", ""));
+    }
+
+    /** Whether the client used TLS, to this server or to a proxy. */
+    public boolean isHttps() {
         return secure
                 || first("X-Forwarded-Proto").equalsIgnoreCase("https")
                 || FORWARDED_HTTPS.matcher(first("Forwarded")).find();
