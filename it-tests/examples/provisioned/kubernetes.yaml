@@ -41,9 +41,21 @@ spec:
       containers:
         - name: shop
           image: registry.example.com/shop:1.0
-          envFrom:
-            - secretRef: {name: shop-passwords}
+          # The name under which pods of any namespace reach this node. Core clients of the other node fail over to it.
+          args: ["-Dreprise.wire.core.advertisedHost=$(POD_NAME).shop-nodes.$(POD_NAMESPACE).svc"]
           env:
+            - name: POD_NAME
+              valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            - name: POD_NAMESPACE
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+            - name: REPRISE_DB_PASSWORD_FILE
+              value: /etc/passwords/REPRISE_DB_PASSWORD
+            - name: SHOP_DB_PASSWORD_FILE
+              value: /etc/passwords/SHOP_DB_PASSWORD
+            - name: REPRISE_ADMIN_PASSWORD_FILE
+              value: /etc/passwords/REPRISE_ADMIN_PASSWORD
+            - name: REPRISE_CLUSTER_KEYSTORE_PASSWORD_FILE
+              value: /etc/passwords/REPRISE_CLUSTER_KEYSTORE_PASSWORD
             - name: REPRISE_DB_URL
               value: jdbc:mariadb://mariadb/reprise?useServerPrepStmts=true&tcpKeepAlive=true&socketTimeout=30000&connectTimeout=10000
             - name: REPRISE_DB_USER
@@ -90,7 +102,10 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /opt/server/standalone/data}
             - {name: cluster-key, mountPath: /etc/reprise, readOnly: true}
+            - {name: passwords, mountPath: /etc/passwords, readOnly: true}
       volumes:
+        - name: passwords
+          secret: {secretName: shop-passwords}
         - name: cluster-key
           secret: {secretName: shop-cluster-key}
   volumeClaimTemplates:
@@ -123,6 +138,24 @@ spec:
   sessionAffinity: ClientIP
   ports:
     - {name: http, port: 8080}
+---
+# Closes all other ports, including the management port. Probes come from the pod's own host, which a policy never blocks.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: shop
+spec:
+  podSelector:
+    matchLabels: {app: shop}
+  policyTypes: [Ingress]
+  ingress:
+    - ports:
+        - {port: 8080}
+    - from:
+        - podSelector:
+            matchLabels: {app: shop}
+      ports:
+        - {port: 7900}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -44,6 +44,7 @@ for name in REPRISE_CLUSTER_KEYSTORE REPRISE_CLUSTER_TRUSTSTORE; do
     [ -f "$file" ] && [ -r "$file" ] || refuse "$name is '$file', which is not a readable file."
 done
 for name in $(env | grep -aEo '^REPRISE_(CLUSTER|DB|ENGINE|WEB|WIRE)_[A-Za-z0-9_]*'); do
+    case $name in *_PASSWORD_FILE) continue ;; esac
     reads "$name" || echo "Warning: $name has no effect, because standalone.xml does not read it." >&2
 done
 

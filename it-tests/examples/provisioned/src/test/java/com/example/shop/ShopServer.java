@@ -45,16 +45,25 @@ final class ShopServer implements AutoCloseable {
         if (ROOT) {
             run("chown", "-R", "185:0", home + "/standalone");
         }
-        variables.putAll(database.variables());
-        variables.put("REPRISE_ADMIN_PASSWORD", PASSWORD);
+        for (var variable : database.variables().entrySet()) {
+            set(variable.getKey(), variable.getValue());
+        }
+        set("REPRISE_ADMIN_PASSWORD", PASSWORD);
         variables.put("JBOSS_TX_NODE_ID", name);
         variables.put("LAUNCH_JBOSS_IN_BACKGROUND", "true");
         variables.put("JBOSS_HOME", home.toString());
         variables.put("JBOSS_JAVA_SIZING", "-Xms512m -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
     }
 
-    void set(String variable, String value) {
-        variables.put(variable, value);
+    /** A password goes into a file, as in kubernetes.yaml. */
+    void set(String variable, String value) throws IOException {
+        if (variable.endsWith("_PASSWORD")) {
+            Path file = Files.writeString(home.resolve(variable), value);
+            assertTrue(file.toFile().setReadable(true, false));
+            variables.put(variable + "_FILE", file.toString());
+        } else {
+            variables.put(variable, value);
+        }
     }
 
     /** Gives the server a copy of a file, and returns the copy's path. */

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,10 +59,29 @@ class ProvisionedEnvironmentTest {
         assertThat(file("roles")).hasContent("a.b=reprise-monitor");
     }
 
+    @Test
+    void readsThePasswordsOfTheBrokerAndOfTheConfigurationFromFiles() throws Exception {
+        String password = " -n %s $(x) '\" * ä ";
+        String secret =
+                Files.writeString(folder.resolve("a secret"), password + "\r\n").toString();
+        Files.writeString(folder.resolve("standalone.xml"), "${env.SHOP_DB_PASSWORD}", StandardOpenOption.APPEND);
+        variables.remove("REPRISE_DB_PASSWORD");
+        List.of("REPRISE_DB", "REPRISE_ADMIN", "SHOP_DB")
+                .forEach(name -> variables.put(name + "_PASSWORD_FILE", secret));
+        variables.put("UNRELATED_PASSWORD_FILE", "missing");
+
+        ProgramResult result = prepareAndRun("printenv REPRISE_DB_PASSWORD SHOP_DB_PASSWORD");
+
+        assertThat(result).isEqualTo(new ProgramResult(0, (password + "\n").repeat(2)));
+        assertThat(file("users")).content().contains(new ApplicationUser("admin", password, List.of()).userLine());
+    }
+
     @ParameterizedTest
     @CsvSource({
         "REPRISE_DB_URL, '', not set: REPRISE_DB_URL",
         "REPRISE_ADMIN_USER, alice, REPRISE_ADMIN_PASSWORD is empty",
+        "REPRISE_DB_PASSWORD_FILE, missing, not a readable file",
+        "REPRISE_DB_PASSWORD_FILE, pom.xml, different passwords",
         "REPRISE_ADMIN_USER, a=b, may contain only",
         "REPRISE_ADMIN_PASSWORD, 'two\nlines', line break",
         "REPRISE_CLUSTER_MEMBERS, a[7900], without the layer reprise-cluster",
@@ -93,7 +113,8 @@ class ProvisionedEnvironmentTest {
                     .results()
                     .forEach(name -> variables.put(name.group(), file("users").toString()));
         }
-        variables.putAll(Map.of("REPRISE_CLUSTER_KEYSTORE_PASSWORD", "secret", "REPRISE_WIRE_AMQP_ENABLE", "true"));
+        variables.keySet().removeIf(name -> name.endsWith("_PASSWORD"));
+        variables.put("REPRISE_WIRE_AMQP_ENABLE", "true");
 
         ProgramResult result = prepare();
 
@@ -129,8 +150,20 @@ class ProvisionedEnvironmentTest {
     }
 
     private ProgramResult prepare() throws IOException, InterruptedException {
-        Path script = FeaturePack.SOURCES.resolve("packages/reprise/content/bin/reprise-prepare.sh");
-        ProcessBuilder builder = new ProcessBuilder("sh", script.toString(), folder.toString());
+        return prepareAndRun("");
+    }
+
+    /** Runs the lines that the feature pack adds to {@code standalone.sh}, and then a command in place of the server. */
+    private ProgramResult prepareAndRun(String command) throws IOException, InterruptedException {
+        Path source = FeaturePack.SOURCES.resolve("packages/reprise");
+        String lines = Pattern.compile("<line>(.*)</line>")
+                .matcher(Files.readString(source.resolve("pm/wildfly/tasks.xml")))
+                .results()
+                .map(line -> line.group(1) + "\n")
+                .collect(Collectors.joining());
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", lines + command);
+        builder.environment().put("DIRNAME", source.resolve("content/bin").toString());
+        builder.environment().put("JBOSS_CONFIG_DIR", folder.toString());
         builder.environment().keySet().removeIf(name -> name.startsWith("REPRISE_"));
         builder.environment().putAll(variables);
         Process process = builder.redirectErrorStream(true).start();
