@@ -187,7 +187,6 @@ final class MessagingOperations {
                         "Reprise-Delivery-Time",
                         integer(0, Long.MAX_VALUE, 0),
                         "The earliest delivery time in Unix milliseconds; 0 means no delay."),
-                header("Reprise-Properties", text(), "Properties as a JSON object, whose names no proxy changes."),
                 header("Reprise-Duplicate-Id", text(), "A repeated id is confirmed but not stored again."),
                 header("Reprise-Schedule-Key", text(), "Replaces the scheduled message with this key."),
                 header(
