@@ -89,7 +89,7 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
         } else if (client == null
                 && Arrays.equals(header, AMQPHeader.getSASLHeader().toArray())) {
             Engine withSasl = EngineFactory.PROTON.createEngine();
-            withSasl.saslDriver().setMaxFrameSize(wire.context().settings().maxFrameBytes());
+            EngineFilter.setSaslFrameSize(withSasl, wire.context().settings().maxFrameBytes());
             withSasl.saslDriver().server().setListener(new SaslLogin(wire, reader, admitted -> client = admitted));
             start(withSasl);
             ingest(header);

@@ -11,6 +11,7 @@ import org.apache.qpid.protonj2.engine.IncomingAMQPEnvelope;
 import org.apache.qpid.protonj2.engine.Link;
 import org.apache.qpid.protonj2.engine.OutgoingAMQPEnvelope;
 import org.apache.qpid.protonj2.engine.impl.ProtonConstants;
+import org.apache.qpid.protonj2.engine.impl.ProtonEngineConfiguration;
 import org.apache.qpid.protonj2.engine.impl.ProtonLink;
 import org.apache.qpid.protonj2.engine.impl.ProtonSession;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
@@ -27,7 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Adjusts the behaviour of the protonj2 protocol engine at the level of decoded frames. */
 final class EngineFilter implements EngineHandler {
-    private static final Method WRITE_FLOW = findWriteFlow();
+    private static final Method WRITE_FLOW = find(ProtonSession.class, "writeFlow", ProtonLink.class);
+    private static final Method APPLY_FRAME_SIZE =
+            find(ProtonEngineConfiguration.class, "recomputeEffectiveFrameSizeLimits");
 
     private final AmqpTransport transport;
     private final AMQPPerformativeEnvelopePool<IncomingAMQPEnvelope> envelopes =
@@ -66,9 +69,19 @@ final class EngineFilter implements EngineHandler {
         }
     }
 
-    private static Method findWriteFlow() {
+    /** protonj2 does not apply this setting by itself, and its 512 bytes are too few for a token. */
+    static void setSaslFrameSize(Engine engine, int maxBytes) {
+        engine.saslDriver().setMaxFrameSize(maxBytes);
         try {
-            Method method = ProtonSession.class.getDeclaredMethod("writeFlow", ProtonLink.class);
+            APPLY_FRAME_SIZE.invoke(engine.configuration());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Cannot set the size of SASL frames", e);
+        }
+    }
+
+    private static Method find(Class<?> type, String name, Class<?>... parameters) {
+        try {
+            Method method = type.getDeclaredMethod(name, parameters);
             method.setAccessible(true);
             return method;
         } catch (NoSuchMethodException e) {
