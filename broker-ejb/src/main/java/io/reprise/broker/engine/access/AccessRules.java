@@ -12,6 +12,7 @@ import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.settings.AttributeValues;
+import io.reprise.broker.model.spi.access.SimilarNames;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Collection;
@@ -37,7 +38,28 @@ record AccessRules(
     static final AccessRules UNRESTRICTED =
             new AccessRules(true, true, true, new TopicRule(true, List.of()), new TopicRule(true, List.of()));
 
+    /** An inexact name may or may not stand for a similar client username, so it gets only what both may do. */
     static AccessRules of(ObjectDirectory objects, ClientIdentity client) {
+        AccessRules rules = ofSpelling(objects, client);
+        if (client.inexactName()
+                && objects.find(ObjectName.of(ObjectKind.CLIENT_USERNAME, client.username())) == null) {
+            for (String similar : objects.usernamesSimilarTo(client.username())) {
+                rules = rules.and(ofSpelling(objects, new ClientIdentity(similar, client.address(), false)));
+            }
+        }
+        return rules;
+    }
+
+    private AccessRules and(AccessRules other) {
+        return new AccessRules(
+                enabled && other.enabled,
+                mayConnect && other.mayConnect,
+                overridesPermissions && other.overridesPermissions,
+                publish.and(other.publish),
+                subscribe.and(other.subscribe));
+    }
+
+    private static AccessRules ofSpelling(ObjectDirectory objects, ClientIdentity client) {
         AttributeValues user = userSettings(objects, client.username());
         String profile = user.get(ClientUsernameAttributes.ACL_PROFILE);
         AttributeValues profileSettings = settingsOf(objects, ObjectName.of(ObjectKind.ACL_PROFILE, profile));
@@ -49,11 +71,11 @@ record AccessRules(
                 topicRule(
                         profileSettings.get(AclProfileAttributes.PUBLISH),
                         objects.list(ObjectKind.PUBLISH_TOPIC_EXCEPTION, profile),
-                        client.username()),
+                        client),
                 topicRule(
                         profileSettings.get(AclProfileAttributes.SUBSCRIBE),
                         objects.list(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, profile),
-                        client.username()));
+                        client));
     }
 
     private static AttributeValues userSettings(ObjectDirectory objects, String username) {
@@ -88,9 +110,15 @@ record AccessRules(
                                 AddressRange.of(exception.name().name()).contains(address));
     }
 
-    private static TopicRule topicRule(DefaultAction action, Collection<ObjectView> exceptions, String username) {
+    private static TopicRule topicRule(DefaultAction action, Collection<ObjectView> exceptions, ClientIdentity client) {
+        // Another spelling must not get around an exception that denies.
+        List<String> spellings = client.inexactName() && action == DefaultAction.ALLOW
+                ? List.of(client.username(), SimilarNames.key(client.username()))
+                : List.of(client.username());
         List<TopicFilter> filters = exceptions.stream()
-                .map(exception -> exceptionFilter(exception.name().name(), username))
+                .flatMap(exception -> spellings.stream()
+                        .distinct()
+                        .map(name -> exceptionFilter(exception.name().name(), name)))
                 .filter(Objects::nonNull)
                 .toList();
         return new TopicRule(action == DefaultAction.ALLOW, filters);

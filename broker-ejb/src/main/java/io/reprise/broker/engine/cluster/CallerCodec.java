@@ -3,6 +3,7 @@ package io.reprise.broker.engine.cluster;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.spi.access.IdentityKind;
 import io.reprise.broker.model.vpn.Caller;
 
 /** Encodes a caller's identity, by which the node that owns the VPN checks access. The VPN is omitted: each {@link Link} has one. */
@@ -17,13 +18,13 @@ public final class CallerCodec {
         return out.writeByte(1)
                 .writeString(client.username())
                 .writeString(client.address())
-                .writeByte(client.administrator() ? 1 : 0);
+                .writeByte(IdentityKind.of(client));
     }
 
     public static Caller read(WireReader in, Link link) {
         if (in.readByte() == 0) {
             return Caller.management(link.vpnName());
         }
-        return Caller.client(link.vpnName(), new ClientIdentity(in.readString(), in.readString(), in.readByte() == 1));
+        return Caller.client(link.vpnName(), IdentityKind.identity(in.readString(), in.readString(), in.readByte()));
     }
 }

@@ -11,6 +11,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.access.SimilarNames;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.store.Vpn;
 import io.reprise.broker.model.topic.TopicName;
@@ -215,13 +216,14 @@ public final class EndpointDirectory {
     private void addToOwner(@Nullable EndpointConfig endpoint, int change) {
         if (endpoint != null) {
             String owner = endpoint.settings().get(EndpointAttributes.OWNER);
-            countByOwner.merge(owner, change, Integer::sum);
-            countByOwner.remove(owner, 0);
+            String key = SimilarNames.key(owner);
+            countByOwner.merge(key, change, Integer::sum);
+            countByOwner.remove(key, 0);
         }
     }
 
     public int countOwnedBy(String user) {
-        return countByOwner.getOrDefault(user, 0);
+        return countByOwner.getOrDefault(SimilarNames.key(user), 0);
     }
 
     public Collection<EndpointConfig> all() {

@@ -3,10 +3,13 @@ package io.reprise.broker.engine.object;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.object.ObjectView;
+import io.reprise.broker.model.spi.access.SimilarNames;
 import java.util.Collection;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -19,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ObjectDirectory implements ObjectLookup {
     private final ConcurrentNavigableMap<ObjectName, ObjectView> byName = new ConcurrentSkipListMap<>();
+
+    /** Each client username, with its {@link SimilarNames#key} as the parent. */
+    private final NavigableSet<ObjectName> usernamesByKey = new ConcurrentSkipListSet<>();
+
     private final AtomicLong generation = new AtomicLong();
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
 
@@ -29,12 +36,34 @@ public final class ObjectDirectory implements ObjectLookup {
 
     public void put(ObjectView object) {
         byName.put(object.name(), object);
+        if (object.name().kind() == ObjectKind.CLIENT_USERNAME) {
+            usernamesByKey.add(keyed(object.name().name()));
+        }
         generation.incrementAndGet();
     }
 
     public void remove(ObjectName name) {
         byName.remove(name);
+        if (name.kind() == ObjectKind.CLIENT_USERNAME) {
+            usernamesByKey.remove(keyed(name.name()));
+        }
         generation.incrementAndGet();
+    }
+
+    /** Returns the client usernames that are similar to a name. */
+    public List<String> usernamesSimilarTo(String username) {
+        String key = SimilarNames.key(username);
+        return usernamesByKey
+                .subSet(
+                        new ObjectName(ObjectKind.CLIENT_USERNAME, key, ""),
+                        new ObjectName(ObjectKind.CLIENT_USERNAME, key + '\0', ""))
+                .stream()
+                .map(ObjectName::name)
+                .toList();
+    }
+
+    private static ObjectName keyed(String username) {
+        return new ObjectName(ObjectKind.CLIENT_USERNAME, SimilarNames.key(username), username);
     }
 
     /** Applies changes atomically with respect to {@link #readConsistently}. Called by the committer thread. */

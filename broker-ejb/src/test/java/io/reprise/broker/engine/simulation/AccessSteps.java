@@ -1,10 +1,15 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.engine.fixture.Acl;
+import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.DefaultAction;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.vpn.Broker;
+import java.util.Locale;
 import java.util.Map;
 
 /** Steps that change the permissions of {@link World#USER}. */
@@ -36,6 +41,18 @@ final class AccessSteps {
             world.administration().objects().change(PROFILE, Acl.rules(action(publish), action(subscribe)), -1);
             world.ledger.mayPublish = publish;
             world.ledger.maySubscribe = subscribe;
+            if (!publish) {
+                ClientIdentity respelled =
+                        new ClientIdentity(World.USER.toUpperCase(Locale.ROOT), World.IDENTITY.address(), false, true);
+                CommitOutcome outcome =
+                        Acl.publish(world.deployment.broker(0).vpn(Broker.DEFAULT_VPN, respelled), "respelled");
+                Violation.check(
+                        outcome instanceof CommitOutcome.Rejected rejected
+                                && rejected.code() == ErrorCode.ACCESS_DENIED,
+                        "access",
+                        "another spelling of a denied user got %s",
+                        outcome);
+            }
         }
 
         private static DefaultAction action(boolean allowed) {

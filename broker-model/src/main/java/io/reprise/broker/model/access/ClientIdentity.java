@@ -1,5 +1,7 @@
 package io.reprise.broker.model.access;
 
+import io.reprise.broker.model.forwarding.SinceLevel;
+
 /**
  * The identity of a VPN's client, used for access rules and endpoint ownership. The code that creates an identity must
  * have authenticated the client. Immutable.
@@ -7,8 +9,13 @@ package io.reprise.broker.model.access;
  * @param username a user of the server's security domain, or {@link #DEFAULT_USERNAME} for a client without credentials
  * @param address the client's IP address, as text
  * @param administrator whether the client is exempt from all access rules
+ * @param inexactName whether the user's realm also accepts other spellings of the name, as LDAP does
  */
-public record ClientIdentity(String username, String address, boolean administrator) {
+public record ClientIdentity(
+        String username,
+        String address,
+        boolean administrator,
+        @SinceLevel(value = 3, optional = true) boolean inexactName) {
     /** The maximum length of a client username, in characters. */
     public static final int LONGEST_USERNAME = 189;
 
@@ -20,6 +27,11 @@ public record ClientIdentity(String username, String address, boolean administra
 
     /** An application in this server without credentials. */
     public static final ClientIdentity DEFAULT = inServer(DEFAULT_USERNAME);
+
+    /** An identity whose name has only one spelling. */
+    public ClientIdentity(String username, String address, boolean administrator) {
+        this(username, address, administrator, false);
+    }
 
     /** Returns the identity of an application in this server that gave credentials. */
     public static ClientIdentity inServer(String username) {

@@ -117,7 +117,7 @@ public interface AdministrationSpi {
     @Forwarded(QUERY)
     boolean isQueued(String queueName, long msgId, int replay);
 
-    /** Returns the number of endpoints of both kinds that a user owns. */
+    /** Returns the number of endpoints of both kinds that a user owns, also under similar names. */
     @Forwarded(QUERY)
     int ownedEndpointCount(String user);
 

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.mqtt;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.spi.access.IdentityKind;
 
 /**
  * The main record of a session.
@@ -28,7 +29,7 @@ record SessionHeader(ClientIdentity owner, boolean version5, long expirySeconds,
         return new WireWriter(64)
                 .writeString(owner.username())
                 .writeString(owner.address())
-                .writeByte(owner.administrator() ? 1 : 0)
+                .writeByte(IdentityKind.of(owner))
                 .writeByte(version5 ? 5 : 4)
                 .writeVarLong(expirySeconds)
                 .writeVarLong(disconnectedMillis)
@@ -38,7 +39,7 @@ record SessionHeader(ClientIdentity owner, boolean version5, long expirySeconds,
     static SessionHeader decode(byte[] stored) {
         WireReader in = new WireReader(stored);
         return new SessionHeader(
-                new ClientIdentity(in.readString(), in.readString(), in.readByte() == 1),
+                IdentityKind.identity(in.readString(), in.readString(), in.readByte()),
                 in.readByte() == 5,
                 in.readVarLong(),
                 in.readVarLong());

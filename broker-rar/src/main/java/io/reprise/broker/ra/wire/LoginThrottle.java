@@ -3,6 +3,7 @@ package io.reprise.broker.ra.wire;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Sha256;
+import io.reprise.broker.model.spi.access.SimilarNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -46,7 +47,7 @@ final class LoginThrottle {
     /** Returns the result of {@code realm}, or throws {@code UNAUTHORIZED} without calling it. */
     <T> T check(String user, String password, String address, Supplier<T> realm) {
         String passwordKey = digest("password", user, password);
-        String addressKey = digest("address", user, address);
+        String addressKey = digest("address", SimilarNames.key(user), address);
         boolean counted = admit(user, passwordKey, addressKey);
         try {
             T identity = realm.get();

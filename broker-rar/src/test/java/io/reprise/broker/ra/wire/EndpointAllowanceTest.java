@@ -39,7 +39,7 @@ class EndpointAllowanceTest {
         changeOwner("a", "ann");
         context.requireEndpointAllowance(ann);
 
-        create(EndpointKind.TOPIC_ENDPOINT, "c", "ann");
+        create(EndpointKind.TOPIC_ENDPOINT, "c", "Ann ");
         assertRefused();
 
         changeOwner("a", "bob");

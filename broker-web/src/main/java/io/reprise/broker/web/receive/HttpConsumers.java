@@ -5,6 +5,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.settings.Attribute;
+import io.reprise.broker.model.spi.access.SimilarNames;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.DeliverySettler;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
@@ -91,9 +92,11 @@ final class HttpConsumers {
             throw new BrokerException(ErrorCode.VPN_DOWN, "the broker is stopping");
         }
         checkLimit(consumersById.size(), limits.maxConsumers(), WebSettings.MAX_CONSUMERS, "consumers over HTTP");
+        String user = SimilarNames.key(key.user());
         long userCount = consumersById.values().stream()
                 .map(HttpConsumer::key)
-                .filter(other -> other.user().equals(key.user()) && other.vpn().equals(key.vpn()))
+                .filter(other -> other.vpn().equals(key.vpn())
+                        && SimilarNames.key(other.user()).equals(user))
                 .count();
         checkLimit(
                 userCount,

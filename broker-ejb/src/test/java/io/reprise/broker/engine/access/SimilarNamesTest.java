@@ -1,0 +1,113 @@
+package io.reprise.broker.engine.access;
+
+import static io.reprise.broker.model.access.DefaultAction.ALLOW;
+import static io.reprise.broker.model.access.DefaultAction.DISALLOW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.fixture.Acl;
+import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.MessageVpn;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the rights of a user whose name is similar to a client username. */
+class SimilarNamesTest {
+    @AutoClose
+    private final TestVpn broker = TestVpn.start();
+
+    private final Acl acl = new Acl(broker);
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "till|Till",
+                "Roy, René|cn=Roy\\, Ren\\C3\\A9,ou=people",
+                "TILL|till",
+                "till|' till '",
+                "till|ｔｉｌｌ",
+                "till|ti\u00adll",
+                "till|tíll",
+                "a b|a  b",
+                "strasse|STRAẞE",
+                "οδος|ΟΔΟΣ",
+                "till|UID = t\\69ll, ou=people",
+                "till|uid=\"till\";ou=people",
+                "a=\"|A=\""
+            })
+    void rulesApplyToAnotherSpellingOnlyIfTheRealmAcceptsSpellings(String configured, String typed) {
+        MessageVpn connectedBefore = broker.connect(inexact(typed));
+        acl.createUser(configured, DISALLOW, ALLOW);
+
+        assertThat(mayPublish(connectedBefore, "a")).isFalse();
+        assertThat(mayPublish(acl.as(typed), "a")).isTrue();
+
+        broker.administration.objects().delete(ObjectName.of(ObjectKind.CLIENT_USERNAME, configured), -1);
+        assertThat(mayPublish(connectedBefore, "a")).isTrue();
+    }
+
+    @Test
+    void similarNameGainsNothing() {
+        acl.createUser("rene", ALLOW, ALLOW);
+        acl.change("default", DISALLOW, DISALLOW);
+        broker.createQueue("own", Acl.queueOwnedBy("rene", Permission.NO_ACCESS));
+        MessageVpn other = broker.connect(inexact("rené"));
+
+        assertThat(mayPublish(other, "a")).isFalse();
+        Acl.assertDenied(() -> Acl.bind(other, "own"));
+    }
+
+    @Test
+    void ownClientUsernameDecidesAlone() {
+        acl.createUser("rene", DISALLOW, ALLOW);
+        acl.createUser("rené", ALLOW, ALLOW);
+
+        assertThat(mayPublish(broker.connect(inexact("rené")), "a")).isTrue();
+        assertThat(mayPublish(broker.connect(inexact("RENÉ")), "a")).isFalse();
+    }
+
+    @Test
+    void deniedTopicWithTheUsersNameStaysDenied() {
+        acl.addException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "default", "approve/$client-username");
+
+        assertThat(mayPublish(broker.connect(inexact("Till")), "approve/till")).isFalse();
+        assertThat(mayPublish(broker.connect(inexact("Till")), "approve/ann")).isTrue();
+    }
+
+    @Test
+    void rulesApplyOnEveryNodeBeforeTheUpgradeIsFinalized() {
+        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.TWO, 2)) {
+            var objects = cluster.node(0).administration().objects();
+            objects.create(ObjectName.of(ObjectKind.ACL_PROFILE, "tills"), Acl.rules(DISALLOW, ALLOW));
+            objects.create(ObjectName.of(ObjectKind.CLIENT_USERNAME, "till"), Acl.withProfile("tills"));
+
+            for (int node = 0; node < 2; node++) {
+                Broker api = cluster.node(node).api();
+                assertThat(mayPublish(api.vpn(Broker.DEFAULT_VPN, inexact("Till")), "a"))
+                        .isFalse();
+                assertThat(mayPublish(api.vpn(Broker.DEFAULT_VPN, ClientIdentity.inServer("Till")), "a"))
+                        .isTrue();
+            }
+        }
+    }
+
+    private static ClientIdentity inexact(String name) {
+        return new ClientIdentity(name, ClientIdentity.IN_SERVER, false, true);
+    }
+
+    private static boolean mayPublish(MessageVpn vpn, String topic) {
+        return !(Acl.publish(vpn, topic) instanceof CommitOutcome.Rejected rejected
+                && rejected.code() == ErrorCode.ACCESS_DENIED);
+    }
+}

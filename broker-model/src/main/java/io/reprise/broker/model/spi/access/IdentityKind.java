@@ -1,0 +1,26 @@
+package io.reprise.broker.model.spi.access;
+
+import io.reprise.broker.model.access.ClientIdentity;
+
+/**
+ * The byte that follows an identity's name and address on a link and in a stored session. Every release reads a value other than 1 as an
+ * ordinary client, so all values may be written at every format level.
+ */
+public final class IdentityKind {
+    private static final int CLIENT = 0;
+    private static final int ADMINISTRATOR = 1;
+    private static final int INEXACT_CLIENT = 2;
+
+    private IdentityKind() {}
+
+    public static int of(ClientIdentity identity) {
+        if (identity.administrator()) {
+            return ADMINISTRATOR;
+        }
+        return identity.inexactName() ? INEXACT_CLIENT : CLIENT;
+    }
+
+    public static ClientIdentity identity(String username, String address, int kind) {
+        return new ClientIdentity(username, address, kind == ADMINISTRATOR, kind == INEXACT_CLIENT);
+    }
+}
