@@ -20,14 +20,8 @@ import java.util.stream.Stream;
 record Administrator(WildFly wildFly, String name, String password) {
     static final String DEFAULT_NAME = "admin";
     static final List<String> ROLES = List.of("reprise-admin", "reprise-client");
-    private static final String USERS_FILE = "application-users.properties";
+    static final String USERS_FILE = "application-users.properties";
     private static final String ROLES_FILE = "application-roles.properties";
-
-    Administrator {
-        if (!name.matches("[\\w.@-]+")) {
-            throw ExitCode.USAGE.failure("The user's name may contain only A-Z, a-z, 0-9 and _.@-");
-        }
-    }
 
     /** Returns the user for an upgrade that names none: the only administrator, so that it adds no second one, or else {@code admin}. */
     static String existingName(WildFly wildFly) throws IOException {
@@ -40,12 +34,19 @@ record Administrator(WildFly wildFly, String name, String password) {
 
     /** Returns whether the user exists with the roles. An existing user's password is never replaced. */
     boolean isComplete() throws IOException {
+        if (!name.matches("[\\w.@-]+")) {
+            throw ExitCode.USAGE.failure("The user's name may contain only A-Z, a-z, 0-9 and _.@-");
+        }
         String stored = read(USERS_FILE);
         if (!stored.isEmpty() && !stored.equals(digest())) {
             throw ExitCode.DENIED.failure("WildFly already has the user " + name
                     + ", with another password. Give that password, or choose another user with --user.");
         }
         return !stored.isEmpty() && roles().containsAll(ROLES);
+    }
+
+    boolean hasLocalPassword() throws IOException {
+        return !read(USERS_FILE).isEmpty();
     }
 
     void add() throws IOException {
@@ -76,7 +77,9 @@ record Administrator(WildFly wildFly, String name, String password) {
 
     private static Properties load(WildFly wildFly, String file) throws IOException {
         Properties values = new Properties();
-        values.load(new StringReader(Files.readString(wildFly.configuration(file))));
+        if (Files.exists(wildFly.configuration(file))) {
+            values.load(new StringReader(Files.readString(wildFly.configuration(file))));
+        }
         return values;
     }
 

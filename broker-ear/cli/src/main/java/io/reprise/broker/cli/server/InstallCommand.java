@@ -78,7 +78,12 @@ public final class InstallCommand implements Runnable {
         Path ear = Distribution.file(ServerState.EAR);
         boolean deployed = state.brokerDigest().equals(Distribution.digest(ear));
         String change = deployed ? "" : describeDeployment(state, ear);
-        boolean hasUser = administrator.isComplete();
+        boolean hasUser = !state.hasExternalUsers() && administrator.isComplete();
+        if (state.overridesOtherLogins()) {
+            target.report(
+                    "Warning",
+                    "an earlier reprise-bearer.cli replaced the login of other applications. Run this release's to restore it");
+        }
         if (database.isEmpty()) {
             target.report("Database", "is not checked, because only the server can resolve the datasource's values");
         }
@@ -92,7 +97,7 @@ public final class InstallCommand implements Runnable {
         try {
             new ArrivalFile(target).announce(state, holdUntilDrained, () -> {
                 configure(state, database, change, ear);
-                addUser(administrator, hasUser);
+                addUser(state, administrator, hasUser);
                 check(state, database, administrator);
             });
         } catch (CommandFailure failure) {
@@ -125,9 +130,20 @@ public final class InstallCommand implements Runnable {
                 : "deploy " + version;
     }
 
-    private void addUser(Administrator administrator, boolean hasUser) throws IOException {
+    private void addUser(ServerState state, Administrator administrator, boolean hasUser) throws IOException {
         String roles = " with the roles " + String.join(" and ", Administrator.ROLES);
-        if (hasUser) {
+        if (state.hasExternalUsers()) {
+            target.report(
+                    "User",
+                    administrator.name() + " must exist in the server's own realm, with the role "
+                            + Administrator.ROLES.get(0));
+            if (administrator.hasLocalPassword()) {
+                target.report(
+                        "Warning",
+                        Administrator.USERS_FILE + " has a password hash for " + administrator.name()
+                                + ". Remove it unless that is a local user");
+            }
+        } else if (hasUser) {
             target.report("User", administrator.name() + " exists" + roles);
         } else if (target.begin("User", "add " + administrator.name() + roles)) {
             administrator.add();

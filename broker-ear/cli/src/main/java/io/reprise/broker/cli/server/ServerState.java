@@ -109,6 +109,25 @@ record ServerState(WildFly wildFly, Document file, List<String> scannedDeploymen
         return has("//system-properties/property[@name='reprise.provisioned']");
     }
 
+    /** Whether the broker's users can come from anywhere but a properties realm with WildFly's own file. */
+    boolean hasExternalUsers() {
+        String chosen = "//system-properties/property[@name='reprise.login.securityDomain']/@value";
+        String web =
+                "//*[servlet-container]//application-security-domain[@name=" + (has(chosen) ? chosen : "'other'") + "]";
+        String factory = "//http-authentication-factory[@name=" + web + "/@http-authentication-factory]";
+        String domain = "//security-domain[@name='" + text(web + "/@security-domain")
+                + text(factory + "/@security-domain") + "']";
+        return !has("//properties-realm[@name=" + domain
+                + "[not(@realm-mapper)]/@default-realm]/users-properties[contains(@path, '" + Administrator.USERS_FILE
+                + "')]");
+    }
+
+    /** Whether {@code reprise-bearer.cli} of release 1.0.0 has replaced the login of other applications. */
+    boolean overridesOtherLogins() {
+        return has(
+                "//application-security-domain[@http-authentication-factory='reprise-http' and @override-deployment-config='true']");
+    }
+
     boolean hasHttpListener() {
         return has("//http-listener");
     }
