@@ -68,6 +68,7 @@
     <version.resteasy>6.2.15.Final</version.resteasy>
     <!-- The API by which a security domain is asked; the server has it. -->
     <version.elytron>2.8.2.Final</version.elytron>
+    <version.elytron.httpclient>4.5.14</version.elytron.httpclient>
     <version.msc>1.5.6.Final</version.msc>
     <version.jgroups>5.5.2.Final</version.jgroups>
     <!-- As in version.wildfly, where the subsystem is there. -->
@@ -98,6 +99,9 @@
     <version.jboss.logging>3.6.1.Final</version.jboss.logging>
     <version.arquillian.jakarta>10.0.0.Final</version.arquillian.jakarta>
     <version.wildfly.arquillian>5.1.0.Final</version.wildfly.arquillian>
+    <!-- The OpenID provider of OpenIdIT. Only the profiles that run system suites download it -->
+    <version.keycloak>26.4.7</version.keycloak>
+    <keycloak.phase>none</keycloak.phase>
     <!-- The transaction manager of WildFly 39 -->
     <version.narayana>7.3.3.Final</version.narayana>
     <version.jboss.ejb3.ext>2.4.0.Final</version.jboss.ejb3.ext>
@@ -443,6 +447,16 @@
       </dependency>
       <dependency>
         <groupId>org.wildfly.security</groupId>
+        <artifactId>wildfly-elytron-realm-token</artifactId>
+        <version>${version.elytron}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.wildfly.security</groupId>
+        <artifactId>wildfly-elytron-http-oidc</artifactId>
+        <version>${version.elytron}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.wildfly.security</groupId>
         <artifactId>wildfly-elytron-credential-store</artifactId>
         <version>${version.elytron}</version>
       </dependency>
@@ -767,6 +781,7 @@
       <!-- The suites that kill processes, install the broker or run the launcher -->
       <id>system</id>
       <properties>
+        <keycloak.phase>pre-integration-test</keycloak.phase>
         <test.tags>(${test.tags.system}) | slow</test.tags>
         <test.tags.ci>${test.tags.system}</test.tags.ci>
         <test.forks>2</test.forks>
@@ -796,6 +811,7 @@
       <!-- All stages in their long form, with random seeds: docs/campaigns.md -->
       <id>campaign</id>
       <properties>
+        <keycloak.phase>pre-integration-test</keycloak.phase>
         <test.tags>system | !bench</test.tags>
         <test.jit.args>-XX:+TieredCompilation</test.jit.args>
         <test.forks>1</test.forks>

@@ -328,6 +328,24 @@
             </configuration>
           </execution>
           <execution>
+            <id>keycloak</id>
+            <phase>${keycloak.phase}</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.keycloak</groupId>
+                  <artifactId>keycloak-quarkus-dist</artifactId>
+                  <version>${version.keycloak}</version>
+                  <type>tar.gz</type>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
             <id>old-client</id>
             <phase>package</phase>
             <goals>
@@ -366,6 +384,7 @@
             <reprise.wildfly.home>${reprise.wildfly.home}</reprise.wildfly.home>
             <reprise.ear>${reprise.ear}</reprise.ear>
             <version.wildfly>${version.wildfly}</version.wildfly>
+            <keycloak.home>${project.build.directory}/keycloak-${version.keycloak}</keycloak.home>
             <bench.assertTimes>${bench.assertTimes}</bench.assertTimes>
             <campaign.rounds>${campaign.rounds}</campaign.rounds>
             <campaign.messages>${campaign.messages}</campaign.messages>

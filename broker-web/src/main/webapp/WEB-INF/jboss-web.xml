@@ -1,8 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <jboss-web>
   <context-root>/reprise</context-root>
-  <!-- WildFly's default application security domain; the users' roles come from its realm. -->
-  <security-domain>other</security-domain>
+  <!-- Checks passwords and supplies the users' roles; see docs/logins.md. -->
+  <security-domain>${reprise.login.securityDomain:other}</security-domain>
   <enable-websockets>true</enable-websockets>
   <!--
     In replace mode, reprise-setup.cli sets these properties to WildFly's standard factory names; otherwise the references are private.

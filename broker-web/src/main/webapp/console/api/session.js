@@ -1,5 +1,6 @@
 import { Store } from "../state/store.js";
-import { authentication, requestJson } from "./http.js";
+import { ApiError, authentication, requestJson } from "./http.js";
+import { leaveForProvider, randomText, takeProviderAnswer } from "./single-sign-on.js";
 
 const PATH = "console/session";
 
@@ -14,14 +15,16 @@ const ROLES = {
 
 /** @typedef {keyof typeof ROLES} Permission */
 
-export const session = new Store(/** @type {{username?: string, roles?: string[], expired?: boolean}} */ ({}));
+export const session = new Store(
+  /** @type {{username?: string, roles?: string[], expired?: boolean, singleSignOn?: boolean, failure?: string}} */ ({}),
+);
 
 /** Tabs share the cookie, so each must learn of a sign-in or sign-out in another. */
 const otherTabs = new BroadcastChannel("reprise.session");
 otherTabs.onmessage = () => location.reload();
 
 authentication.onExpired = () => {
-  if (session.value.username) adopt({ expired: true });
+  if (session.value.username) adopt({ expired: true, singleSignOn: session.value.singleSignOn });
 };
 
 /** @param {Row} state */
@@ -37,7 +40,20 @@ export function can(permission) {
 }
 
 export async function restoreSession() {
-  return adopt(await requestJson("GET", PATH));
+  let failure;
+  try {
+    const credentials = takeProviderAnswer();
+    if (credentials) await signIn(credentials);
+  } catch (error) {
+    failure = ApiError.from(error).message;
+  }
+  return adopt({ ...(await requestJson("GET", PATH)), failure });
+}
+
+export async function startSingleSignOn() {
+  const codeVerifier = randomText();
+  const { authorizationUrl } = await requestJson("POST", PATH, { body: JSON.stringify({ codeVerifier }) });
+  leaveForProvider(authorizationUrl, codeVerifier);
 }
 
 /** @param {Row} credentials */

@@ -1,9 +1,15 @@
 import { h } from "preact";
-import { session, signIn } from "../api/session.js";
+import { session, signIn, startSingleSignOn } from "../api/session.js";
 import { Field, Form } from "../ui/controls.js";
 import { hint, notice, Page } from "../ui/layout.js";
 
 export function SignIn() {
+  const { singleSignOn, failure } = session.value;
+  const provider = h(
+    Form,
+    { submit: "Single sign-on", onSubmit: startSingleSignOn },
+    failure && notice("bad", failure),
+  );
   const form = h(
     Form,
     { submit: "Sign in", onSubmit: signIn },
@@ -28,7 +34,7 @@ export function SignIn() {
     "main",
     { class: "sign-in card" },
     h("img", { src: "icon.svg", alt: "", width: 44, height: 44 }),
-    h(Page, { title: "Sign in", about: "Reprise message broker" }, form),
-    hint("Use an application user of this WildFly server."),
+    h(Page, { title: "Sign in", about: "Reprise message broker" }, singleSignOn && provider, form),
+    !singleSignOn && hint("Use an application user of this WildFly server."),
   );
 }

@@ -4,9 +4,13 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.access.Credentials;
+import io.reprise.broker.model.spi.access.TokenCheck.Grant;
 import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.model.vpn.Broker;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -27,13 +31,15 @@ final class Logins {
     private final String anonymousUsername;
     private final BooleanSupplier serverSuspended;
     private final LoginThrottle throttle;
+    private final InstantSource clock;
     private volatile boolean suspended = true;
 
     Logins(BrokerSpi broker, WireSettings settings, WireHost host) {
         this.broker = broker;
         anonymousUsername = settings.anonymousUsername();
         serverSuspended = host.suspended();
-        throttle = new LoginThrottle(settings.loginBlockTime(), host.clock());
+        clock = host.clock();
+        throttle = new LoginThrottle(settings.loginBlockTime(), clock);
     }
 
     /** Authenticates before it looks up the VPN, so that unauthenticated clients cannot discover VPN names. */
@@ -44,33 +50,43 @@ final class Logins {
         requireRunning();
         Matcher parts = WITH_VPN.matcher(name);
         boolean withVpn = parts.matches();
-        ClientIdentity identity = authenticate(
-                withVpn ? parts.group(2) : name, password, roles -> !withVpn && otherRoles.test(roles), address);
-        return admit(withVpn ? parts.group(1) : Broker.DEFAULT_VPN, identity);
+        Grant grant = authenticate(
+                withVpn ? parts.group(2) : name,
+                password == null ? "" : password,
+                roles -> !withVpn && otherRoles.test(roles),
+                address);
+        ClientIdentity known = grant.identity();
+        ClientIdentity identity =
+                new ClientIdentity(known.username(), address, known.administrator(), known.inexactName());
+        String vpnName = withVpn ? parts.group(1) : Broker.DEFAULT_VPN;
+        return new WireClient(vpnName, identity, admit(vpnName, identity), grant.expiry());
     }
 
-    private ClientIdentity authenticate(
-            String user, @Nullable String password, Predicate<Set<String>> otherRoles, String address) {
-        if (!user.isEmpty()) {
-            Credentials credentials = broker.shared(Credentials.class, Credentials::new);
-            ClientIdentity known = throttle.check(
-                    user,
-                    password == null ? "" : password,
-                    address,
-                    () -> credentials.login(user, password, otherRoles));
-            return new ClientIdentity(known.username(), address, known.administrator());
-        }
+    /** Tokens are not throttled: they lock nobody out, and retries with an expired one must not block its successor. */
+    private Grant authenticate(String user, String password, Predicate<Set<String>> otherRoles, String address) {
+        Credentials credentials = broker.shared(Credentials.class, Credentials::new);
+        return credentials
+                .tokens()
+                .check(password)
+                .orElseGet(() -> Grant.unlimited(
+                        user.isEmpty()
+                                ? anonymous()
+                                : throttle.check(
+                                        user, password, address, () -> credentials.login(user, password, otherRoles))));
+    }
+
+    private ClientIdentity anonymous() {
         if (anonymousUsername.isEmpty()) {
             throw new BrokerException(ErrorCode.UNAUTHORIZED, "A user name and password are required");
         }
-        return new ClientIdentity(anonymousUsername, address, false);
+        return ClientIdentity.inServer(anonymousUsername);
     }
 
     /** Throws unless the client may be connected to the VPN now. */
-    WireClient admit(String vpnName, ClientIdentity identity) {
+    private VpnSpi admit(String vpnName, ClientIdentity identity) {
         requireRunning();
         broker.requireStarted(vpnName);
-        return new WireClient(vpnName, identity, broker.vpn(vpnName, identity));
+        return broker.vpn(vpnName, identity);
     }
 
     /** Disconnects the clients that would no longer be admitted, checking each user and address once. */
@@ -78,9 +94,12 @@ final class Logins {
         refreshServerState();
         record Admission(String vpnName, ClientIdentity identity) {}
         Map<Admission, List<WireConnection>> groups = new HashMap<>();
+        Instant now = clock.instant();
         for (WireConnection connection : connections) {
             WireClient client = connection.client();
-            if (client != null) {
+            if (client != null && now.isAfter(client.expiry())) {
+                connection.disconnect(CloseReason.LOGIN_REFUSED, "The token expired at " + client.expiry());
+            } else if (client != null) {
                 groups.computeIfAbsent(new Admission(client.vpnName(), client.identity()), first -> new ArrayList<>())
                         .add(connection);
             }

@@ -12,6 +12,8 @@ import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeValues;
+import io.reprise.broker.model.spi.access.Credentials;
+import io.reprise.broker.model.spi.access.TokenCheck;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.model.spi.wire.Protocol;
@@ -26,6 +28,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.time.Instant;
+import java.util.Optional;
 import org.apache.qpid.protonj2.types.security.SaslCode;
 import org.apache.qpid.protonj2.types.transport.AMQPHeader;
 import org.junit.jupiter.api.Test;
@@ -69,6 +73,19 @@ final class ListenerAccessTest extends AmqpFixture {
             connection.start();
             return registry.connections().findFirst().orElseThrow().identity();
         }
+    }
+
+    @Test
+    void longTokenLogsInAndItsExpiryClosesTheConnection() throws IOException {
+        String token = "t".repeat(20_000);
+        broker.broker()
+                .shared(Credentials.class, Credentials::new)
+                .setTokenCheck(
+                        password -> Optional.of(new TokenCheck.Grant(ClientIdentity.inServer("till"), Instant.EPOCH))
+                                .filter(grant -> password.equals(token)));
+
+        assertThat(socket().login("token", token)).isEqualTo(SaslCode.OK);
+        awaitClosed(CloseReason.LOGIN_REFUSED);
     }
 
     @Test

@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A console login, stored in the HTTP session beside the identity that the server caches there. */
@@ -35,9 +34,7 @@ record ConsoleSession(String username, List<String> roles, String csrfToken, Ins
 
     /** Starts a session for the user who has just logged in on this request. */
     static void begin(HttpServletRequest request, Instant now) {
-        List<String> roles = Stream.of(Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR, Roles.BROWSE, Roles.CLIENT)
-                .filter(request::isUserInRole)
-                .toList();
+        List<String> roles = Roles.ALL.stream().filter(request::isUserInRole).toList();
         String token = UUID.randomUUID().toString();
         request.getSession()
                 .setAttribute(ATTRIBUTE, new ConsoleSession(request.getRemoteUser(), roles, token, now.plus(LIFETIME)));

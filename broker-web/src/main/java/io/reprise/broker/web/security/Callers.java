@@ -21,6 +21,9 @@ public final class Callers {
     /** Returns the identity of an authenticated request. */
     public static ClientIdentity of(HttpServletRequest request) {
         Principal user = request.getUserPrincipal();
+        if (user instanceof User known) {
+            return known.identity(request.getRemoteAddr());
+        }
         return new ClientIdentity(
                 user == null ? "" : user.getName(), request.getRemoteAddr(), request.isUserInRole(Roles.ADMIN));
     }

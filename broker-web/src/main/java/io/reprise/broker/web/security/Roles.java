@@ -1,5 +1,7 @@
 package io.reprise.broker.web.security;
 
+import java.util.List;
+
 /** The security domain's roles for this API, also declared in {@code web.xml}; see docs/security.md. */
 public final class Roles {
     /** May change the configuration, and has all permissions of operators, monitors and clients. */
@@ -16,6 +18,8 @@ public final class Roles {
 
     /** May publish and consume, and start replays on endpoints from which it may consume. */
     public static final String CLIENT = "reprise-client";
+
+    public static final List<String> ALL = List.of(ADMIN, OPERATOR, MONITOR, BROWSE, CLIENT);
 
     private Roles() {}
 }

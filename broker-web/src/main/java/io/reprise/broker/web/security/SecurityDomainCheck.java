@@ -5,30 +5,28 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.access.AccountCheck;
-import java.util.HashSet;
+import java.time.InstantSource;
 import java.util.Optional;
-import java.util.Set;
 import org.wildfly.security.auth.server.RealmUnavailableException;
 import org.wildfly.security.auth.server.SecurityDomain;
-import org.wildfly.security.auth.server.SecurityIdentity;
 import org.wildfly.security.evidence.PasswordGuessEvidence;
 
 /** Checks credentials in an Elytron security domain, without changing the thread's identity. Thread-safe. */
-record SecurityDomainCheck(SecurityDomain domain) implements AccountCheck {
+record SecurityDomainCheck(SecurityDomain domain, RealmUsers users) implements AccountCheck {
     private static final System.Logger LOG = SafeLogger.of(SecurityDomainCheck.class);
+
+    SecurityDomainCheck(SecurityDomain domain) {
+        this(domain, new RealmUsers(domain, InstantSource.system()));
+    }
 
     @Override
     public Optional<Account> find(String username, String password) {
         PasswordGuessEvidence evidence = new PasswordGuessEvidence(password.toCharArray());
         try {
-            SecurityIdentity identity = domain.authenticate(username, evidence);
-            Set<String> roles = new HashSet<>();
-            identity.getRoles().forEach(roles::add);
-            boolean administrator = identity.getRoles().contains(Roles.ADMIN);
-            return Optional.of(new Account(
-                    new ClientIdentity(identity.getPrincipal().getName(), ClientIdentity.IN_SERVER, administrator),
-                    roles,
-                    administrator || identity.getRoles().contains(Roles.CLIENT)));
+            User user = users.of(domain.authenticate(username, evidence));
+            return Optional.of(new Account(user.identity(ClientIdentity.IN_SERVER), user.roles(), user.isClient()));
+        } catch (BrokerException refusal) {
+            throw refusal;
         } catch (SecurityException denied) {
             LOG.log(System.Logger.Level.DEBUG, "user '" + username + "' was denied access", denied);
             return Optional.empty();

@@ -14,7 +14,7 @@ import org.wildfly.security.auth.server.SecurityDomain;
 
 /**
  * Lets the broker verify the credentials of beans and applications in the server against the web module's security
- * domain, which also authenticates HTTP users. Registered in {@code web.xml}.
+ * domain, which also authenticates HTTP users. Registered in {@code web.xml}, before the other listeners that add filters.
  */
 public final class SecurityDomainCredentials implements ServletContextListener {
     private static final System.Logger LOG = SafeLogger.of(SecurityDomainCredentials.class);
@@ -31,21 +31,22 @@ public final class SecurityDomainCredentials implements ServletContextListener {
                     "the application has no Elytron security domain: users of beans and applications can't be checked");
             return;
         }
-        register(
-                new SecurityDomainCheck(domain),
-                WebThreads.of(event.getServletContext()).timer());
+        SecurityDomainCheck check = new SecurityDomainCheck(domain);
+        LoginService logins = LoginService.of(event.getServletContext());
+        logins.useDomain(check);
+        new UserNameFilter(logins).register(event.getServletContext());
+        register(check, logins, WebThreads.of(event.getServletContext()).timer());
     }
 
     /** Retries until the engine is available, because it may start after the web module. */
-    private void register(AccountCheck check, ScheduledExecutorService timer) {
+    private void register(AccountCheck check, LoginService logins, ScheduledExecutorService timer) {
         try {
-            new JndiBrokerSource()
-                    .broker()
-                    .shared(Credentials.class, Credentials::new)
-                    .setAccountCheck(check);
+            Credentials credentials = new JndiBrokerSource().broker().shared(Credentials.class, Credentials::new);
+            logins.tokens().ifPresent(credentials::setTokenCheck);
+            credentials.setAccountCheck(check);
         } catch (BrokerException notStarted) {
             if (!stopped) {
-                timer.schedule(() -> register(check, timer), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+                timer.schedule(() -> register(check, logins, timer), RETRY_MILLIS, TimeUnit.MILLISECONDS);
             }
         }
     }

@@ -2,6 +2,7 @@ package io.reprise.broker.web.undertow;
 
 import io.reprise.broker.model.spi.access.AllowedOrigins;
 import io.reprise.broker.web.proxy.PublicAddress;
+import io.reprise.broker.web.security.LoginService;
 import io.undertow.servlet.ServletExtension;
 import io.undertow.servlet.api.DeploymentInfo;
 import jakarta.servlet.ServletContext;
@@ -10,6 +11,8 @@ import jakarta.servlet.ServletContext;
 public final class RequestHandlers implements ServletExtension {
     @Override
     public void handleDeployment(DeploymentInfo deployment, ServletContext context) {
+        LoginService logins = LoginService.start(context);
+        deployment.addSecurityWrapper(next -> new LoginHandler(logins, next));
         AllowedOrigins origins = AllowedOrigins.read(System.getProperties());
         deployment.addInitialHandlerChainWrapper(
                 next -> PublicAddress.adaptingCookies(deployment.getContextPath(), next));

@@ -53,14 +53,16 @@ class SecurityDomainCheckTest {
 
     @Test
     void clientOrAdminWithTheRightPasswordIsAccepted() {
-        assertThat(client(check, "shopper", "secret")).contains(ClientIdentity.inServer("shopper"));
+        assertThat(client(check, "shopper", "secret"))
+                .contains(new ClientIdentity("shopper", ClientIdentity.IN_SERVER, false, true));
         assertThat(client(check, "root", "secret"))
                 .contains(new ClientIdentity("root", ClientIdentity.IN_SERVER, true));
     }
 
     @Test
     void identityUsesTheNameAsRewrittenByTheDomain() {
-        assertThat(client(check, "SHOPPER", "secret")).contains(ClientIdentity.inServer("shopper"));
+        assertThat(client(check, "SHOPPER", "secret"))
+                .contains(new ClientIdentity("shopper", ClientIdentity.IN_SERVER, false, true));
     }
 
     @ParameterizedTest

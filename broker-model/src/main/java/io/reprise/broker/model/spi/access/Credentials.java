@@ -3,6 +3,7 @@ package io.reprise.broker.model.spi.access;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -14,11 +15,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Credentials {
     private volatile @Nullable AccountCheck check;
+    private volatile TokenCheck tokens = password -> Optional.empty();
 
     /** Sets a check that knows only the broker's clients. */
     public void setCheck(CredentialCheck newCheck) {
         check = (username, password) ->
                 newCheck.check(username, password).map(client -> new AccountCheck.Account(client, Set.of(), true));
+    }
+
+    public void setTokenCheck(TokenCheck newCheck) {
+        tokens = newCheck;
+    }
+
+    /** Returns the check of tokens, which finds none unless the server accepts them. */
+    public TokenCheck tokens() {
+        return tokens;
     }
 
     public void setAccountCheck(AccountCheck newCheck) {

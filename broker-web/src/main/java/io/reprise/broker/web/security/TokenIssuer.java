@@ -1,0 +1,39 @@
+package io.reprise.broker.web.security;
+
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PublicKey;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.Base64;
+import java.util.Optional;
+
+/** The party whose tokens are accepted. Its methods may block, and throw {@code VPN_STARTING} while it is unavailable. */
+interface TokenIssuer {
+    /** Returns the value of the claim {@code iss}. */
+    String name();
+
+    Optional<PublicKey> key(String keyId);
+
+    /** An issuer with one configured key, whatever id a token gives it. */
+    record Fixed(String name, PublicKey key) implements TokenIssuer {
+        static Fixed of(LoginSettings settings) {
+            String base64 =
+                    settings.get(LoginSettings.PUBLIC_KEY).replaceAll("-----(BEGIN|END) PUBLIC KEY-----|\\s", "");
+            try {
+                return new Fixed(
+                        settings.get(LoginSettings.ISSUER),
+                        KeyFactory.getInstance("RSA")
+                                .generatePublic(new X509EncodedKeySpec(
+                                        Base64.getDecoder().decode(base64))));
+            } catch (GeneralSecurityException | IllegalArgumentException malformed) {
+                throw LoginSettings.invalid(
+                        LoginSettings.PUBLIC_KEY, "not readable", "an RSA public key in PEM format");
+            }
+        }
+
+        @Override
+        public Optional<PublicKey> key(String keyId) {
+            return Optional.of(key);
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.reprise.broker.web.security;
+
+import io.reprise.broker.model.access.ClientIdentity;
+import io.undertow.security.idm.Account;
+import io.undertow.servlet.handlers.ServletRequestContext;
+import java.security.Principal;
+import java.util.Set;
+
+/**
+ * An authenticated user, as the broker names it. It takes the place of the server's account in a request.
+ *
+ * @param inexactName see {@link ClientIdentity#inexactName}
+ */
+public record User(String name, Set<String> roles, boolean inexactName) implements Principal, Account {
+    /** The session attribute with the user of a single sign-on, whom the server's security domain does not know. */
+    public static final String SESSION_ATTRIBUTE = User.class.getName();
+
+    /** Makes this the user of the current request. */
+    public void attachToRequest(String mechanism) {
+        ServletRequestContext.requireCurrent()
+                .getExchange()
+                .getSecurityContext()
+                .authenticationComplete(this, mechanism, false);
+    }
+
+    boolean isClient() {
+        return roles.contains(Roles.CLIENT) || roles.contains(Roles.ADMIN);
+    }
+
+    ClientIdentity identity(String address) {
+        return new ClientIdentity(name, address, roles.contains(Roles.ADMIN), inexactName);
+    }
+
+    @Override
+    public String getName() {
+        return name;
+    }
+
+    @Override
+    public Principal getPrincipal() {
+        return this;
+    }
+
+    @Override
+    public Set<String> getRoles() {
+        return roles;
+    }
+}
