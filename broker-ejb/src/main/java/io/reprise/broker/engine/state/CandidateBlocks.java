@@ -3,6 +3,7 @@ package io.reprise.broker.engine.state;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +23,19 @@ final class CandidateBlocks {
         }
     }
 
+    void replace(IndexBlock old, IndexBlock merged) {
+        lastAdded = null;
+        if (blocks.remove(old.firstCommitNo, old)) {
+            add(merged);
+        }
+    }
+
     /** Returns up to {@code max} matching commits from {@code from} to before {@code tailFrom}, in order. Drops blocks without a match. */
     List<Long> select(long from, long tailFrom, int max, EntryTest filter) {
         List<Long> selected = new ArrayList<>();
         lastAdded = null;
         Iterator<IndexBlock> candidates = blocks.subMap(
-                        Math.min(IndexBlock.firstCommitOfBlockWith(from), tailFrom), tailFrom)
+                        Math.min(Objects.requireNonNullElse(blocks.floorKey(from), from), tailFrom), tailFrom)
                 .values()
                 .iterator();
         while (selected.size() < max && candidates.hasNext()) {
@@ -36,8 +44,8 @@ final class CandidateBlocks {
             for (int slot = 0; slot < block.filled && selected.size() < max; slot++) {
                 if (filter.test(block, slot)) {
                     matched = true;
-                    if (block.firstCommitNo + slot >= from && block.firstCommitNo + slot < tailFrom) {
-                        selected.add(block.firstCommitNo + slot);
+                    if (block.commitNo(slot) >= from && block.commitNo(slot) < tailFrom) {
+                        selected.add(block.commitNo(slot));
                     }
                 }
             }

@@ -3,11 +3,9 @@ package io.reprise.broker.engine.state;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +20,7 @@ public final class EntryIndex {
     /** The unfinished block is checkpointed once its unsaved entries reach this size, so that they can be deleted. */
     private static final int MAX_UNSAVED_BYTES = 256 << 10;
 
-    private final TreeMap<Long, IndexBlock> byCommit = new TreeMap<>();
-    private final TreeMap<Long, IndexBlock> byMsgId = new TreeMap<>();
+    private final IndexBlocks blocks = new IndexBlocks(this::onMerged);
     private final CandidateBlocks reclaimable = new CandidateBlocks();
     private final UsageIndex usage;
 
@@ -70,21 +67,20 @@ public final class EntryIndex {
     /** Returns a message's entry, for which {@code exists()} may be false. Safe to call from any thread. */
     public synchronized Location find(long msgId) {
         return locate(msgId)
-                ? new Location(foundBlock.firstCommitNo + foundSlot, foundBlock.bodyBytes.getInt(foundSlot))
+                ? new Location(foundBlock.commitNo(foundSlot), foundBlock.bodyBytes.getInt(foundSlot))
                 : Location.NONE;
     }
 
     /** Returns up to {@code max} entries that precede an entry, nearest first. Safe to call from any thread. */
     public synchronized List<Location> before(long commitNo, int max) {
         List<Location> found = new ArrayList<>(max);
-        for (IndexBlock block :
-                byCommit.headMap(commitNo, false).descendingMap().values()) {
-            for (int slot = (int) Math.min(block.filled, commitNo - block.firstCommitNo) - 1; slot >= 0; slot--) {
+        for (IndexBlock block : blocks.before(commitNo)) {
+            for (int slot = block.slot(commitNo) - 1; slot >= 0; slot--) {
                 if (found.size() == max) {
                     return found;
                 }
                 if ((block.flags[slot] & IndexBlock.EXISTS) != 0) {
-                    found.add(new Location(block.firstCommitNo + slot, block.bodyBytes.getInt(slot)));
+                    found.add(new Location(block.commitNo(slot), block.bodyBytes.getInt(slot)));
                 }
             }
         }
@@ -93,11 +89,10 @@ public final class EntryIndex {
 
     /** Returns the first commit from {@code from} on that has messages and is referenced. Safe to call from any thread. */
     public synchronized OptionalLong firstReferenced(long from) {
-        for (IndexBlock block :
-                byCommit.tailMap(IndexBlock.firstCommitOfBlockWith(from)).values()) {
-            for (int slot = (int) Math.max(0, from - block.firstCommitNo); slot < block.filled; slot++) {
+        for (IndexBlock block : blocks.from(from)) {
+            for (int slot = block.slot(from); slot < block.filled; slot++) {
                 if (block.references.get(slot) > 0 && block.messages.get(slot) > 0) {
-                    return OptionalLong.of(block.firstCommitNo + slot);
+                    return OptionalLong.of(block.commitNo(slot));
                 }
             }
         }
@@ -108,14 +103,13 @@ public final class EntryIndex {
     public synchronized List<Long> page(long from, long through, int max, long maxBytes) {
         List<Long> found = new ArrayList<>();
         long bytes = 0;
-        for (IndexBlock block :
-                byCommit.tailMap(IndexBlock.firstCommitOfBlockWith(from)).values()) {
-            for (int slot = (int) Math.max(0, from - block.firstCommitNo); slot < block.filled; slot++) {
-                if (found.size() == max || bytes >= maxBytes || block.firstCommitNo + slot > through) {
+        for (IndexBlock block : blocks.from(from)) {
+            for (int slot = block.slot(from); slot < block.filled; slot++) {
+                if (found.size() == max || bytes >= maxBytes || block.commitNo(slot) > through) {
                     return found;
                 }
                 if (block.has(slot, IndexBlock.EXISTS)) {
-                    found.add(block.firstCommitNo + slot);
+                    found.add(block.commitNo(slot));
                     bytes += block.storedBytes(slot);
                 }
             }
@@ -128,15 +122,18 @@ public final class EntryIndex {
     }
 
     synchronized void load(IndexBlock block) {
-        byCommit.put(block.firstCommitNo, block);
-        // Blocks are loaded in any order. A block without messages starts at the same id as the next block, which holds
-        // that id.
-        byMsgId.merge(
-                block.firstMsgId(0),
-                block,
-                (existing, loaded) -> loaded.firstCommitNo > existing.firstCommitNo ? loaded : existing);
         entries += block.existing;
         nextMsgId = Math.max(nextMsgId, block.nextMsgId());
+        blocks.load(block);
+    }
+
+    private void onMerged(IndexBlock old, IndexBlock merged) {
+        reclaimable.replace(old, merged);
+        usage.replace(old, merged);
+        logged.replace(old, merged);
+        if (foundBlock == old) {
+            foundBlock = merged;
+        }
     }
 
     /** Adds the next entry, unless it is already indexed, and returns whether it filled its block. */
@@ -148,20 +145,20 @@ public final class EntryIndex {
             int references,
             int flags,
             LoggedPart loggedPart) {
-        long blockStart = IndexBlock.firstCommitOfBlockWith(commitNo);
-        IndexBlock block = byCommit.computeIfAbsent(blockStart, IndexBlock::new);
-        int slot = block.slot(commitNo);
-        if (slot < block.filled) {
+        IndexBlock known = blocks.covering(commitNo);
+        IndexBlock block = known == null ? new IndexBlock(IndexBlock.firstCommitOfBlockWith(commitNo)) : known;
+        if (commitNo < block.endCommitNo()) {
             return false;
         }
+        int slot = (int) (commitNo - block.firstCommitNo);
         long first = messages > 0 ? firstMsgId : nextMsgId;
         while (block.filled < slot) {
             block.setFirstMsgId(block.filled++, nextMsgId);
         }
-        if (slot == 0 || block.existing == 0) {
-            byMsgId.put(block.filled == 0 ? first : block.firstMsgId(0), block);
-        }
         block.setFirstMsgId(slot, first);
+        if (known == null) {
+            blocks.add(block);
+        }
         block.messages.set(slot, messages);
         block.bodyBytes.set(slot, bodyBytes);
         block.references.set(slot, references);
@@ -178,8 +175,8 @@ public final class EntryIndex {
 
     /** Returns whether an entry was ever appended or loaded, even if it has been deleted since. */
     synchronized boolean wasIndexed(long commitNo) {
-        IndexBlock block = blockWith(commitNo);
-        return block != null && block.slot(commitNo) < block.filled;
+        IndexBlock block = blocks.covering(commitNo);
+        return block != null && commitNo < block.endCommitNo();
     }
 
     /** Sets the last entry's usage. Its {@code unreferenced} messages are needed at most by subscribers without a queue. */
@@ -259,18 +256,18 @@ public final class EntryIndex {
             foundSlot++;
             return true;
         }
-        Map.Entry<Long, IndexBlock> floor = byMsgId.floorEntry(msgId);
-        int slot = floor == null ? -1 : floor.getValue().slotOf(msgId);
-        if (floor == null || slot < 0) {
+        IndexBlock block = blocks.forMessage(msgId);
+        int slot = block == null ? -1 : block.slotOf(msgId);
+        if (block == null || slot < 0) {
             return false;
         }
-        foundBlock = floor.getValue();
+        foundBlock = block;
         foundSlot = slot;
         return true;
     }
 
     private void adjustReferences(long commitNo, int delta) {
-        IndexBlock block = commitNo < 0 ? null : blockWith(commitNo);
+        IndexBlock block = blocks.withEntry(commitNo);
         if (block != null) {
             adjustReferences(block, block.slot(commitNo), delta);
         }
@@ -299,13 +296,9 @@ public final class EntryIndex {
         }
     }
 
-    private @Nullable IndexBlock blockWith(long commitNo) {
-        return byCommit.get(IndexBlock.firstCommitOfBlockWith(commitNo));
-    }
-
     /** Returns an entry's reference count, which is 0 if it is unneeded or does not exist. */
     synchronized int references(long commitNo) {
-        IndexBlock block = blockWith(commitNo);
+        IndexBlock block = blocks.withEntry(commitNo);
         return block == null ? 0 : block.references.getInt(block.slot(commitNo));
     }
 
@@ -315,8 +308,8 @@ public final class EntryIndex {
      */
     synchronized void beginRecount(LogTotals log) {
         recounting = true;
-        logged.recount(byCommit.values(), log.trimmedThroughMsgId(), log.messages(), log.sizeBytes());
-        for (IndexBlock block : byCommit.values()) {
+        logged.recount(blocks.all(), log.trimmedThroughMsgId(), log.messages(), log.sizeBytes());
+        for (IndexBlock block : blocks.all()) {
             for (int slot = 0; slot < block.filled; slot++) {
                 block.references.set(slot, (int) logged.loggedMessages(block, slot));
                 usage.beginRecount(block, slot);
@@ -330,12 +323,12 @@ public final class EntryIndex {
         ranges.flush();
         deferred.clear();
         recounting = false;
-        for (IndexBlock block : byCommit.values()) {
+        for (IndexBlock block : blocks.all()) {
             for (int slot = 0; slot < block.filled; slot++) {
                 classify(block, slot);
             }
         }
-        usage.endRecount(byCommit.values());
+        usage.endRecount(blocks.all());
     }
 
     /** Returns up to {@code max} unreferenced entries below {@code tailFrom}, in ascending order. */
@@ -345,43 +338,39 @@ public final class EntryIndex {
 
     /** Returns whether an entry has uploads, which must be deleted with it. */
     public synchronized boolean hasUploads(long commitNo) {
-        IndexBlock block = blockWith(commitNo);
+        IndexBlock block = blocks.withEntry(commitNo);
         return block != null && (block.flags[block.slot(commitNo)] & IndexBlock.UPLOADS) != 0;
     }
 
     /** Returns the entries that have uploads, in ascending order. */
     public synchronized List<Long> withUploads() {
         List<Long> result = new ArrayList<>();
-        for (IndexBlock block : byCommit.values()) {
+        for (IndexBlock block : blocks.all()) {
             for (int slot = 0; slot < block.filled; slot++) {
                 if ((block.flags[slot] & IndexBlock.EXISTS) != 0 && (block.flags[slot] & IndexBlock.UPLOADS) != 0) {
-                    result.add(block.firstCommitNo + slot);
+                    result.add(block.commitNo(slot));
                 }
             }
         }
         return result;
     }
 
-    /** Removes entries that were deleted from the database. Returns the first commit numbers of the changed blocks. */
+    /** Removes entries that were deleted from the database. Returns the first commit numbers of the changed checkpoint rows. */
     synchronized Set<Long> removeEntries(List<Long> commitNos) {
         Set<Long> changed = new TreeSet<>();
         for (long commitNo : commitNos) {
-
-            IndexBlock block = blockWith(commitNo);
-            int slot = block == null ? -1 : block.slot(commitNo);
-            if (block == null || (block.flags[slot] & IndexBlock.EXISTS) == 0) {
-                continue;
-            }
-            usage.subtract(block, slot);
-            changed.add(block.firstCommitNo);
-            block.flags[slot] = 0;
-            block.existing--;
-            entries--;
-            if (block.existing == 0 && block.isFull()) {
-                byCommit.remove(block.firstCommitNo);
-                byMsgId.remove(block.firstMsgId(0), block);
+            IndexBlock block = blocks.withEntry(commitNo);
+            if (block != null) {
+                int slot = block.slot(commitNo);
+                usage.subtract(block, slot);
+                changed.add(IndexBlock.firstCommitOfBlockWith(commitNo));
+                block.flags[slot] = 0;
+                block.existing--;
+                entries--;
+                blocks.removeIfSpent(block);
             }
         }
+        changed.forEach(blocks::mergeAround);
         return changed;
     }
 
@@ -398,12 +387,13 @@ public final class EntryIndex {
     /** Returns up to {@code max} entries of an inclusive range that may hold any unneeded content, however little [LOG.md L16]. */
     public synchronized List<Long> unscrubbed(long from, long through, int max) {
         List<Long> found = new ArrayList<>();
-        for (IndexBlock block : byCommit.subMap(IndexBlock.firstCommitOfBlockWith(from), through + 1)
-                .values()) {
-            for (int slot = 0; slot < block.filled && found.size() < max; slot++) {
-                long commitNo = block.firstCommitNo + slot;
-                if (commitNo >= from && commitNo <= through && usage.isUnscrubbed(block, slot)) {
-                    found.add(commitNo);
+        for (IndexBlock block : blocks.from(from)) {
+            for (int slot = block.slot(from); slot < block.filled; slot++) {
+                if (found.size() == max || block.commitNo(slot) > through) {
+                    return found;
+                }
+                if (usage.isUnscrubbed(block, slot)) {
+                    found.add(block.commitNo(slot));
                 }
             }
         }
@@ -420,6 +410,10 @@ public final class EntryIndex {
         return reclaimable.size() + usage.candidateBlocks();
     }
 
+    synchronized int blockCount() {
+        return blocks.all().size();
+    }
+
     /** Returns the stored and needed bytes. Safe to call from any thread. */
     public synchronized StorageUsage storage() {
         return new StorageUsage(usage.storedBytes(), usage.neededBytes(), appendedBytes);
@@ -427,19 +421,19 @@ public final class EntryIndex {
 
     /** Returns whether an entry is referenced, or was written by a takeover and so is never deleted. */
     public synchronized boolean isAlive(long commitNo) {
-        IndexBlock block = blockWith(commitNo);
+        IndexBlock block = blocks.withEntry(commitNo);
         return block != null && block.isAlive(block.slot(commitNo));
     }
 
     /** Returns the stored bytes of an entry and its uploads, or 0 if it does not exist. */
     public synchronized long storedBytes(long commitNo) {
-        IndexBlock block = blockWith(commitNo);
+        IndexBlock block = blocks.withEntry(commitNo);
         return block == null ? 0 : block.storedBytes(block.slot(commitNo));
     }
 
     /** Returns how many references to an entry were released since it was measured. */
     public synchronized long releases(long commitNo) {
-        IndexBlock block = blockWith(commitNo);
+        IndexBlock block = blocks.withEntry(commitNo);
         return block == null ? 0 : block.usage.releases.get(block.slot(commitNo));
     }
 
@@ -450,7 +444,7 @@ public final class EntryIndex {
      * @param releases the {@link #releases} that the measurement reflects
      */
     synchronized boolean recordMeasurement(long commitNo, @Nullable EntryUsage measured, long releases) {
-        IndexBlock existing = blockWith(commitNo);
+        IndexBlock existing = blocks.withEntry(commitNo);
         boolean first = existing != null && existing.has(existing.slot(commitNo), IndexBlock.UNMEASURED);
         update(commitNo, (block, slot) -> {
             block.set(slot, IndexBlock.UNMEASURED, false);
@@ -478,16 +472,17 @@ public final class EntryIndex {
     }
 
     private void update(long commitNo, ObjIntConsumer<IndexBlock> change) {
-        IndexBlock block = blockWith(commitNo);
-        if (block != null && block.has(block.slot(commitNo), IndexBlock.EXISTS)) {
-            usage.subtract(block, block.slot(commitNo));
-            change.accept(block, block.slot(commitNo));
-            classify(block, block.slot(commitNo));
+        IndexBlock block = blocks.withEntry(commitNo);
+        if (block != null) {
+            int slot = block.slot(commitNo);
+            usage.subtract(block, slot);
+            change.accept(block, slot);
+            classify(block, slot);
         }
     }
 
     synchronized byte[] serialize(long firstCommitNo) {
-        return IndexBlockCodec.encode(Objects.requireNonNull(byCommit.get(firstCommitNo)));
+        return IndexBlockCodec.encode(Objects.requireNonNull(blocks.covering(firstCommitNo)), firstCommitNo);
     }
 
     /** Returns whether the last block should be checkpointed before it is full. */
@@ -497,20 +492,21 @@ public final class EntryIndex {
 
     /** Records that later checkpoints contain the last block's entries. Returns its first commit number. */
     synchronized long saveOpenBlock() {
-        IndexBlock open = byCommit.lastEntry().getValue();
+        IndexBlock open = blocks.last();
         open.saved = open.filled;
         unsavedBytes = 0;
-        return open.firstCommitNo;
+        return IndexBlock.firstCommitOfBlockWith(open.endCommitNo() - 1);
     }
 
     synchronized boolean hasBlock(long firstCommitNo) {
-        return byCommit.containsKey(firstCommitNo);
+        IndexBlock block = blocks.covering(firstCommitNo);
+        return block != null && (!block.isMerged() || block.existingIn(firstCommitNo) > 0);
     }
 
     /** Returns the last block's first commit that no checkpoint contains. Recovery must not start later. */
     synchronized long firstUnsavedCommitNo(long lastCommitNo) {
         long start = IndexBlock.firstCommitOfBlockWith(lastCommitNo);
-        IndexBlock block = byCommit.get(start);
+        IndexBlock block = blocks.covering(start);
         return block == null ? start : start + (block.isFull() ? IndexBlock.ENTRIES : block.saved);
     }
 }

@@ -2,12 +2,15 @@ package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.collection.PackedColumn;
 import io.reprise.broker.engine.log.CommitBlock;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The in-memory metadata of {@link #ENTRIES} consecutive log entries (one row per commit): which of them exist, their first message id and
- * count, their stored and needed bytes, their reference counts, and their part of the replay log. A <em>slot</em> is an entry's position in
- * the block. It uses 6 to 20 bytes per entry, and 16 more if the block has logged messages. Guarded by {@link EntryIndex}.
+ * The in-memory metadata of up to {@link #ENTRIES} log entries (one row per commit): which of them exist, their first message id and count,
+ * their stored and needed bytes, their reference counts, and their part of the replay log. A <em>slot</em> is an entry's position in the block.
+ *
+ * <p>A new block has a slot for each commit of one {@link CommitBlock}. A <em>merged</em> block covers several of those, and has slots only
+ * for the entries that existed when it was merged. Guarded by {@link EntryIndex}.
  */
 final class IndexBlock {
     static final int ENTRIES = CommitBlock.ENTRIES;
@@ -28,13 +31,18 @@ final class IndexBlock {
     private final PackedColumn idOffsets = PackedColumn.zeros(ENTRIES);
     private long baseMsgId;
 
+    /** Null unless the block is merged. */
+    private @Nullable PackedColumn commitOffsets;
+
+    private long mergedEndCommitNo;
+
     final PackedColumn messages = PackedColumn.zeros(ENTRIES);
     final PackedColumn bodyBytes = PackedColumn.zeros(ENTRIES);
     final PackedColumn references = PackedColumn.zeros(ENTRIES);
 
     final UsageColumns usage = new UsageColumns();
     final byte[] flags = new byte[ENTRIES];
-    /** Null while the block has no logged messages. */
+    /** Null while the block has no messages in the replay log. */
     @Nullable
     LoggedColumns logged;
 
@@ -52,12 +60,93 @@ final class IndexBlock {
         return CommitBlock.blockStart(commitNo);
     }
 
+    /** Returns the first slot at or after a commit, or {@link #filled} if there is none. */
     int slot(long commitNo) {
-        return (int) (commitNo - firstCommitNo);
+        if (commitOffsets == null) {
+            return (int) Math.max(0, Math.min(filled, commitNo - firstCommitNo));
+        }
+        int low = 0;
+        int high = filled;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (commitNo(middle) < commitNo) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
+    long commitNo(int slot) {
+        return firstCommitNo + (commitOffsets == null ? slot : commitOffsets.get(slot));
+    }
+
+    /** Returns the commit after the last that the block covers. */
+    long endCommitNo() {
+        return isMerged() ? mergedEndCommitNo : firstCommitNo + filled;
+    }
+
+    boolean hasEntry(long commitNo) {
+        int slot = slot(commitNo);
+        return slot < filled && commitNo(slot) == commitNo && has(slot, EXISTS);
+    }
+
+    /** Counts the entries that exist in the {@link CommitBlock} that starts at a commit. */
+    int existingIn(long blockStart) {
+        int count = 0;
+        for (int slot = slot(blockStart), end = slot(blockStart + ENTRIES); slot < end; slot++) {
+            count += has(slot, EXISTS) ? 1 : 0;
+        }
+        return count;
+    }
+
+    boolean isMerged() {
+        return commitOffsets != null;
+    }
+
+    /** Returns whether no further commit belongs to it. */
     boolean isFull() {
-        return filled == ENTRIES;
+        return isMerged() || filled == ENTRIES;
+    }
+
+    /** Returns a merged block with the entries that exist from one commit to before another. */
+    IndexBlock copy(long from, long end) {
+        IndexBlock copy = new IndexBlock(from);
+        copy.commitOffsets = PackedColumn.zeros(ENTRIES);
+        copy.appendExisting(this, from, end);
+        return copy;
+    }
+
+    /** Returns a merged block with the entries of this block and the next, which must fit. It reuses this block if that has room. */
+    IndexBlock mergeWith(IndexBlock next) {
+        IndexBlock merged = isMerged() && filled + next.existing <= ENTRIES ? this : copy(firstCommitNo, endCommitNo());
+        merged.appendExisting(next, next.firstCommitNo, next.endCommitNo());
+        return merged;
+    }
+
+    private void appendExisting(IndexBlock source, long from, long end) {
+        for (int slot = source.slot(from), endSlot = source.slot(end); slot < endSlot; slot++) {
+            if (source.has(slot, EXISTS)) {
+                appendCopy(source, slot);
+            }
+        }
+        mergedEndCommitNo = end;
+    }
+
+    private void appendCopy(IndexBlock source, int sourceSlot) {
+        int slot = filled++;
+        existing++;
+        Objects.requireNonNull(commitOffsets).set(slot, source.commitNo(sourceSlot) - firstCommitNo);
+        setFirstMsgId(slot, source.firstMsgId(sourceSlot));
+        messages.set(slot, source.messages.get(sourceSlot));
+        bodyBytes.set(slot, source.bodyBytes.get(sourceSlot));
+        references.set(slot, source.references.get(sourceSlot));
+        usage.copy(slot, source.usage, sourceSlot);
+        flags[slot] = source.flags[sourceSlot];
+        if (source.logged != null && has(slot, LOGGED)) {
+            setLogged(slot, source.logged.part(sourceSlot, firstMsgId(slot)));
+        }
     }
 
     /**
@@ -121,6 +210,16 @@ final class IndexBlock {
             LoggedColumns columns = logged == null ? new LoggedColumns() : logged;
             columns.set(slot, firstMsgId(slot), part);
             logged = columns;
+        }
+    }
+
+    /** Forgets the first logged entry, whose messages have all been trimmed. The columns are released with the last. */
+    void dropFirstLogged() {
+        LoggedColumns columns = Objects.requireNonNull(logged);
+        set(columns.first(), LOGGED, false);
+        columns.dropFirst();
+        if (columns.first() > columns.last()) {
+            logged = null;
         }
     }
 

@@ -25,8 +25,9 @@ final class IndexBlockCodec {
         this.block = block;
     }
 
-    static byte[] encode(IndexBlock block) {
-        return new IndexBlockCodec(block).write();
+    /** Encodes the commits of one checkpoint row. A merged block has several, and must have an entry in this one. */
+    static byte[] encode(IndexBlock block, long firstCommitNo) {
+        return new IndexBlockCodec(block).write(firstCommitNo);
     }
 
     /** @throws MalformedWireException if the bytes are damaged, or of a newer format */
@@ -44,19 +45,23 @@ final class IndexBlockCodec {
         return block;
     }
 
-    private byte[] write() {
-        WireWriter out = new WireWriter(32 + block.existing * 12);
-        previousMsgId = block.firstMsgId(0);
-        out.writeByte(FORMAT).writeVarLong(previousMsgId).writeVarInt(block.existing);
+    private byte[] write(long firstCommitNo) {
+        long endCommitNo = Math.min(block.endCommitNo(), firstCommitNo + IndexBlock.ENTRIES);
+        int firstSlot = block.slot(firstCommitNo);
+        int endSlot = block.slot(endCommitNo);
+        int existing = block.existingIn(firstCommitNo);
+        WireWriter out = new WireWriter(32 + existing * 12);
+        previousMsgId = block.firstMsgId(firstSlot);
+        out.writeByte(FORMAT).writeVarLong(previousMsgId).writeVarInt(existing);
 
-        int next = 0;
-        for (int slot = 0; slot < block.filled; slot++) {
+        long next = firstCommitNo;
+        for (int slot = firstSlot; slot < endSlot; slot++) {
             if (block.has(slot, IndexBlock.EXISTS)) {
-                writeEntry(out.writeVarInt(slot - next), slot);
-                next = slot + 1;
+                writeEntry(out.writeVarInt((int) (block.commitNo(slot) - next)), slot);
+                next = block.commitNo(slot) + 1;
             }
         }
-        out.writeVarInt(block.filled - next).writeVarLong(block.nextMsgId() - previousMsgId);
+        out.writeVarInt((int) (endCommitNo - next)).writeVarLong(block.lastMsgId(endSlot - 1) + 1 - previousMsgId);
         return out.toByteArray();
     }
 

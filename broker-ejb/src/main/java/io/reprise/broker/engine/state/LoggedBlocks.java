@@ -28,6 +28,12 @@ final class LoggedBlocks {
         blocks.remove(block.firstCommitNo);
     }
 
+    void replace(IndexBlock old, IndexBlock merged) {
+        if (blocks.remove(old.firstCommitNo, old)) {
+            add(merged);
+        }
+    }
+
     void clear() {
         blocks.clear();
     }

@@ -28,6 +28,10 @@ final class LoggedColumns {
         last = slot;
     }
 
+    LoggedPart part(int slot, long entryFirstMsgId) {
+        return new LoggedPart(messages(slot), sizeBytes(slot), timeMillis(slot), entryFirstMsgId + firstOffset(slot));
+    }
+
     int messages(int slot) {
         return messages[slot];
     }

@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * Finds the log entries (one row per commit) that hold the replay log's messages, by id or time, without the database [LOG.md L17]. Entries
- * are in order, so it uses a binary search over blocks of {@link IndexBlock#ENTRIES} entries. The commit thread changes it, and any thread
+ * are in order, so it uses a binary search over blocks of up to {@link IndexBlock#ENTRIES} entries. The commit thread changes it, and any thread
  * may call the public methods. Guarded by the monitor of its {@link EntryIndex}, which is held only for microseconds.
  */
 public final class LoggedIndex {
@@ -63,6 +63,10 @@ public final class LoggedIndex {
         }
     }
 
+    void replace(IndexBlock old, IndexBlock merged) {
+        blocks.replace(old, merged);
+    }
+
     /** Trims up to an id. {@code messages} includes those of a partly trimmed last entry. */
     void trim(long throughMsgId, long messages, long sizeBytes, Release release) {
         long remainingMessages = wholeMessages + partialMessages - messages;
@@ -83,7 +87,7 @@ public final class LoggedIndex {
             if (!fullyTrimmed) {
                 break;
             }
-            drop(block, columns);
+            drop(block);
         }
         trimmedThroughMsgId = throughMsgId;
         partialMessages = remainingMessages - wholeMessages;
@@ -96,7 +100,7 @@ public final class LoggedIndex {
         if (partialMessages == 0
                 && !blocks.isEmpty()
                 && !isWhole(blocks.oldest(), columns(blocks.oldest()).first())) {
-            drop(blocks.oldest(), columns(blocks.oldest()));
+            drop(blocks.oldest());
         }
     }
 
@@ -110,9 +114,9 @@ public final class LoggedIndex {
         }
     }
 
-    private void drop(IndexBlock block, LoggedColumns columns) {
-        columns.dropFirst();
-        if (columns.first() > columns.last()) {
+    private void drop(IndexBlock block) {
+        block.dropFirstLogged();
+        if (block.logged == null) {
             blocks.remove(block);
         }
     }
@@ -126,13 +130,11 @@ public final class LoggedIndex {
         partialMessages = 0;
         boolean hasPartial = false;
         for (IndexBlock block : all) {
-            LoggedColumns columns = block.logged;
-            while (columns != null
-                    && columns.first() <= columns.last()
-                    && block.lastMsgId(columns.first()) <= throughMsgId) {
-                columns.dropFirst();
+            while (block.logged != null && block.lastMsgId(block.logged.first()) <= throughMsgId) {
+                block.dropFirstLogged();
             }
-            if (columns == null || columns.first() > columns.last()) {
+            LoggedColumns columns = block.logged;
+            if (columns == null) {
                 continue;
             }
             blocks.add(block);
@@ -346,7 +348,7 @@ public final class LoggedIndex {
 
     private LoggedEntry entry(IndexBlock block, int slot) {
         return new LoggedEntry(
-                block.firstCommitNo + slot, block.firstMsgId(slot), block.lastMsgId(slot), loggedMessages(block, slot));
+                block.commitNo(slot), block.firstMsgId(slot), block.lastMsgId(slot), loggedMessages(block, slot));
     }
 
     private long firstLoggedMsgId(IndexBlock block, int slot) {

@@ -34,6 +34,15 @@ final class UsageColumns {
         tolerance.set(slot, usage.messages() > 1 || usage.perReference() ? usage.tolerance() : 0);
     }
 
+    void copy(int slot, UsageColumns source, int sourceSlot) {
+        otherBytes.set(slot, source.otherBytes.get(sourceSlot));
+        wasteBytes.set(slot, source.wasteBytes.get(sourceSlot));
+        deadMessages.set(slot, source.deadMessages.get(sourceSlot));
+        tolerance.set(slot, source.tolerance.get(sourceSlot));
+        releases.set(slot, source.releases.get(sourceSlot));
+        scrubbed.set(slot, source.scrubbed.get(sourceSlot));
+    }
+
     void addReleases(int slot, long count) {
         releases.set(slot, Math.max(0, releases.get(slot) + count));
     }

@@ -84,6 +84,11 @@ final class UsageIndex {
         return changed.select(0, before, max, (block, slot) -> hasChanged(block, slot) && !isDue(block, slot));
     }
 
+    void replace(IndexBlock old, IndexBlock merged) {
+        due.replace(old, merged);
+        changed.replace(old, merged);
+    }
+
     int candidateBlocks() {
         return due.size() + changed.size();
     }

@@ -23,6 +23,8 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the record of acknowledgements costs; see docs/benchmarks.md. */
 @Tag("bench")
@@ -30,9 +32,11 @@ class AckRecordScalingTest {
     private static final int ACKS = Integer.getInteger("bench.acks", 1_000_000);
     private static final int ROUNDS = 21;
 
-    @Test
-    void aMillionAcknowledgementsAreSmallStayOffTheHeapAndAreCountedQuickly() throws SQLException {
-        try (ScalingBroker broker = new ScalingBroker(ScalingBroker.Data.UNTIDY)) {
+    @ParameterizedTest
+    @EnumSource(names = {"UNTIDY", "SPARSE"})
+    void aMillionAcknowledgementsAreSmallStayOffTheHeapAndAreCountedQuickly(ScalingBroker.Data data)
+            throws SQLException {
+        try (ScalingBroker broker = new ScalingBroker(data)) {
             ReplayLogs.enable(broker.engine().administration);
             broker.engine().createQueue("q");
             broker.publish(ACKS, 100, n -> ScalingBroker.toQueue("q", 0).build());

@@ -1,13 +1,18 @@
 package io.reprise.broker.engine.state;
 
+import static io.reprise.broker.engine.fixture.ScalingBroker.heapBytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.management.ManagementFactory;
+import io.reprise.broker.engine.fixture.ScalingBroker;
+import io.reprise.broker.engine.log.CommitBlock;
+import io.reprise.broker.model.testing.Seeds;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Measures the {@link EntryIndex} of a backlog that was sent one message per commit, which is its worst case. */
 @Tag("bench")
@@ -46,8 +51,24 @@ class EntryIndexScalingTest {
         assertThat(recountSeconds).isLessThan(5);
     }
 
-    private static long heapBytes() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    /** A dead letter keeps two entries, so each may take only a part of its 150 bytes. */
+    @ParameterizedTest
+    @ValueSource(ints = {10_000, 100_000})
+    void oneSurvivorPerBlockStaysSmall(int entries) {
+        Random random = new Random(Seeds.seed());
+        long empty = heapBytes();
+        EntryIndex index = new EntryIndex();
+        for (long block = 1; block <= entries; block++) {
+            long commitNo = block * IndexBlock.ENTRIES + random.nextInt(IndexBlock.ENTRIES - 1);
+            int bytes = random.nextInt(2_000);
+            index.append(commitNo, block * ScalingBroker.CONSUMED_PER_SURVIVOR, 1, bytes, 1, 0, LoggedPart.NONE);
+            index.setEstimate(commitNo, new EntryUsage(bytes, 2_100, 2_100, 1, 8, false), 0);
+            index.append(CommitBlock.blockEnd(commitNo), 0, 0, 0, 0, 0, LoggedPart.NONE);
+            index.removeEntries(index.unreferenced(Long.MAX_VALUE, 10));
+        }
+
+        assertThat(ScalingBroker.report(entries + " sparse entries, B each", (double) (heapBytes() - empty) / entries))
+                .isLessThan(40);
+        assertThat(index.entries()).isEqualTo(entries);
     }
 }

@@ -17,6 +17,7 @@ import java.util.function.IntFunction;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -69,6 +70,18 @@ class OpenScalingTest {
         assertThat(openSeconds(shape)).isLessThan(2 * tidySeconds);
     }
 
+    @Test
+    void theSurvivorsOfAsManyMessagesOpenWithinTwiceThatTime() {
+        try (ScalingBroker broker = new ScalingBroker(ScalingBroker.Data.SPARSE)) {
+            broker.createQueues("q", 0, 1);
+            broker.publish(MESSAGES, PER_TRANSACTION, i -> Shape.to(0).build());
+            broker.drain("q0", MESSAGES, PER_TRANSACTION);
+
+            assertThat(medianOpenSeconds(broker, "SURVIVORS", MESSAGES / ScalingBroker.CONSUMED_PER_SURVIVOR))
+                    .isLessThan(2 * tidySeconds);
+        }
+    }
+
     private static double openSeconds(Shape shape) {
         try (ScalingBroker broker = new ScalingBroker(ScalingBroker.Data.TIDY)) {
             int acknowledged = shape == Shape.SCATTERED_ACKNOWLEDGEMENTS ? MESSAGES / 4 : 0;
@@ -90,11 +103,14 @@ class OpenScalingTest {
                         PER_TRANSACTION);
             }
 
-            double[] seconds =
-                    DoubleStream.generate(broker::reopen).limit(OPENS).sorted().toArray();
-
-            assertThat(broker.core().summary().spooledMessages()).isEqualTo(MESSAGES);
-            return report(shape + ", open, s", seconds[OPENS / 2]);
+            return medianOpenSeconds(broker, shape.name(), MESSAGES);
         }
+    }
+
+    private static double medianOpenSeconds(ScalingBroker broker, String label, int messages) {
+        double[] seconds =
+                DoubleStream.generate(broker::reopen).limit(OPENS).sorted().toArray();
+        assertThat(broker.core().summary().spooledMessages()).isEqualTo(messages);
+        return report(label + ", open, s", seconds[OPENS / 2]);
     }
 }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.state;
 
+import io.reprise.broker.engine.fixture.ScalingBroker;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Removal;
@@ -49,19 +50,28 @@ final class VpnStateFixture {
         return commit(List.of(), effects);
     }
 
-    long commit(List<MessageSlot> messages, Effect... effects) {
-        long commitNo = state.lastCommitNo() + 1;
+    /** Applies an entry without storing it, which is faster. A checkpoint must pass it before a {@link #crash}. */
+    void applyOnly(List<MessageSlot> messages, Effect... effects) {
+        state.apply(state.lastCommitNo() + 1, head(messages, effects), 60, messages.size() * MESSAGE_BYTES);
+    }
+
+    private EntryHead head(List<MessageSlot> messages, Effect... effects) {
         long lastId = messages.isEmpty()
                 ? state.lastMsgId()
                 : messages.get(messages.size() - 1).msgId();
         LoggedPart logged = LoggedPart.of(messages);
-        EntryHead head = new EntryHead(
+        return new EntryHead(
                 lastId,
                 state.lastTimeMillis() + 1,
                 state.log().loggedCount() + logged.messages(),
                 state.log().loggedBytes() + logged.sizeBytes(),
                 messages,
                 List.of(effects));
+    }
+
+    long commit(List<MessageSlot> messages, Effect... effects) {
+        long commitNo = state.lastCommitNo() + 1;
+        EntryHead head = head(messages, effects);
         int bodyBytes = messages.size() * MESSAGE_BYTES;
         store.append(new LogEntry(
                 VPN,
@@ -133,6 +143,14 @@ final class VpnStateFixture {
         store.deleteEntries(dead);
         checkpointCopier.entriesDeleted(dead);
         return dead;
+    }
+
+    /** Drops the state, and returns the heap that this frees. Only {@link #crash} may follow. */
+    long dropState() {
+        long before = ScalingBroker.heapBytes();
+        state = new VpnState();
+        checkpointCopier = new CheckpointCopier(VPN, state);
+        return before - ScalingBroker.heapBytes();
     }
 
     /** Simulates a crash: a new owner takes over and recovers the state. */

@@ -9,6 +9,7 @@ import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.testing.Seeds;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -155,6 +156,31 @@ class DeliveryScalingTest extends EmbeddedFixture {
 
         assertThat(failed).isLessThanOrEqualTo(32);
         assertThat(dead).isLessThanOrEqualTo(32);
+    }
+
+    @Test
+    void aDeadLetterAmongManyConsumedMessagesCostsLessThan150Bytes() throws JMSException {
+        int letters = Integer.getInteger("bench.deadLetters", 10_000);
+        useQueue(settings -> settings);
+        leaveDeadLetters(1_000);
+        reconnect();
+        leaveDeadLetters(1_000);
+        long before = heapBytes();
+
+        leaveDeadLetters(letters);
+
+        assertThat(report("B per sparse dead letter, " + letters, (double) (heapBytes() - before) / letters))
+                .isLessThan(150);
+    }
+
+    /** Dead-letters one of every 260 messages, and deletes the others. */
+    private void leaveDeadLetters(int count) throws JMSException {
+        EndpointMessages messages = broker.administration().messages(EndpointKind.QUEUE, queue.getQueueName());
+        for (int left = count; left > 0; left -= 10) {
+            send(2_600, (producer, message, number) -> message.setJMSType(number % 260 == 0 ? "dead" : null));
+            assertThat(messages.deadLetter("JMSType = 'dead'")).isEqualTo(10);
+            messages.delete("");
+        }
     }
 
     private double bytesPerFailure(String kind, UnaryOperator<EndpointSettings> change) throws JMSException {
