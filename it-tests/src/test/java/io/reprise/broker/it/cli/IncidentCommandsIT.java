@@ -153,17 +153,17 @@ class IncidentCommandsIT {
     }
 
     @Test
-    void commandsCountAndPurgeStagedMessages() {
-        createVpn("incident-staged", "");
-        cli.run("queue create #HOLD/queue/q").ok();
-        cli.pipe("a\nb\nc", "publish -q q").ok();
+    void commandsCountTheMessagesOutsideTheBacklog() {
+        createVpn("incident-total", "");
+        cli.pipe("a\nb", "publish -q q").ok();
+        cli.run("log create").ok();
+        cli.run("publish -q q logged").ok();
+        cli.run("replay start q --wait --yes").ok();
 
-        assertThat(cli.run("queue show q").ok())
-                .containsPattern("Messages:? +3")
-                .contains("awaiting-drain");
+        assertThat(cli.run("queue show q").ok()).containsPattern("Messages: +3");
         assertThat(cli.run("queue delete q").failed(2)).contains("and its 3 messages.");
         assertThat(cli.run("queue purge q").failed(2)).contains("up to 3 messages");
-        assertThat(cli.run("queue purge q --yes").ok()).contains("Deleted 3 messages.");
+        assertThat(cli.run("queue purge q --yes").ok()).contains("Deleted 1 message.");
     }
 
     @Test
