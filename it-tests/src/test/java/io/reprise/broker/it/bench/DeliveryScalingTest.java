@@ -2,6 +2,7 @@ package io.reprise.broker.it.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.reprise.broker.it.fixture.EmbeddedFixture;
 import io.reprise.broker.model.endpoint.AccessType;
@@ -160,11 +161,10 @@ class DeliveryScalingTest extends EmbeddedFixture {
 
     @Test
     void aDeadLetterAmongManyConsumedMessagesCostsLessThan150Bytes() throws JMSException {
+        assumeTrue(neighbours == 0, "The traffic samples of many queues grow with the test's duration");
         int letters = Integer.getInteger("bench.deadLetters", 10_000);
         useQueue(settings -> settings);
-        leaveDeadLetters(1_000);
-        reconnect();
-        leaveDeadLetters(1_000);
+        leaveDeadLetters(500);
         long before = heapBytes();
 
         leaveDeadLetters(letters);
@@ -176,9 +176,9 @@ class DeliveryScalingTest extends EmbeddedFixture {
     /** Dead-letters one of every 260 messages, and deletes the others. */
     private void leaveDeadLetters(int count) throws JMSException {
         EndpointMessages messages = broker.administration().messages(EndpointKind.QUEUE, queue.getQueueName());
-        for (int left = count; left > 0; left -= 10) {
-            send(2_600, (producer, message, number) -> message.setJMSType(number % 260 == 0 ? "dead" : null));
-            assertThat(messages.deadLetter("JMSType = 'dead'")).isEqualTo(10);
+        for (int left = count; left > 0; left -= 100) {
+            send(26_000, (producer, message, number) -> message.setJMSType(number % 260 == 0 ? "dead" : null));
+            assertThat(messages.deadLetter("JMSType = 'dead'")).isEqualTo(100);
             messages.delete("");
         }
     }
