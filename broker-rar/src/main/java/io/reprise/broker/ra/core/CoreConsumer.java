@@ -7,6 +7,8 @@ import io.reprise.broker.ra.core.message.CoreEncoder;
 import io.reprise.broker.ra.wire.WireConnection;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.activemq.artemis.api.core.SimpleString;
 import org.apache.activemq.artemis.core.message.impl.CoreMessage;
 import org.apache.activemq.artemis.core.protocol.core.Packet;
@@ -63,8 +65,8 @@ abstract class CoreConsumer {
     /** Called after a message's last packet has been written. */
     void sent(OutgoingMessage outgoing) {}
 
-    /** Called if the rest of a message cannot be written, because its stored body is corrupt. */
-    void damaged(OutgoingMessage outgoing) {}
+    /** Called if a message cannot be written, because its stored body is gone or corrupt. */
+    abstract void unreadable(OutgoingMessage outgoing, BrokerException cause);
 
     final void receiveCredits(int bytes) {
         synchronized (this) {
@@ -98,7 +100,8 @@ abstract class CoreConsumer {
                 message,
                 encoder,
                 session.options.getMinLargeMessageSize(),
-                wire.context().clock().millis());
+                wire.context().clock().millis(),
+                session.connection.protocol.copiedChunks);
         wire.outbound().add(outgoing.sizeBytes());
         synchronized (this) {
             queuedBytes += outgoing.sizeBytes();
@@ -135,12 +138,12 @@ abstract class CoreConsumer {
         while (!queue.isEmpty() && wire.channel().isWritable() && mayWrite(queue.element())) {
             OutgoingMessage next = queue.element();
             if (!next.isStarted() && releaseIfStale(next)) {
-                free(queue.remove());
-                // It may have been all that the search found.
-                forcedDelivery = Math.max(forcedDelivery, completedForcedDelivery);
-                completedForcedDelivery = NONE;
+                skipNext();
+            } else if (next.needsCopy()) {
+                read(next, next.streamedBody()::copyChunk, next::setCopied);
+                break;
             } else if (next.needsPart()) {
-                readPart(next);
+                read(next, next.streamedBody()::readPart, next::setPart);
                 break;
             } else {
                 write(next);
@@ -169,29 +172,45 @@ abstract class CoreConsumer {
         return false;
     }
 
-    /** Half a message cannot be withdrawn, so a failure ends the connection. */
-    private void readPart(OutgoingMessage outgoing) {
+    private void skipNext() {
+        free(queue.remove());
+        // It may have been all that the search found.
+        forcedDelivery = Math.max(forcedDelivery, completedForcedDelivery);
+        completedForcedDelivery = NONE;
+    }
+
+    private <T> void read(OutgoingMessage outgoing, Supplier<T> work, Consumer<T> onResult) {
         if (reading) {
             return;
         }
         reading = true;
         wire.runBlocking(
-                outgoing::readPart,
-                part -> {
+                work,
+                result -> {
                     reading = false;
-                    outgoing.setPart(part);
+                    onResult.accept(result);
                     resume();
                 },
                 cause -> {
                     reading = false;
                     if (queue.contains(outgoing)) {
-                        if (cause.code() == ErrorCode.CORRUPT_BODY) {
-                            damaged(outgoing);
-                        }
-                        session.connection.unavailable(cause);
+                        readFailed(outgoing, cause);
                     }
                     resume();
                 });
+    }
+
+    /** Half a message cannot be withdrawn, so a failure after its first packet ends the connection. */
+    private void readFailed(OutgoingMessage outgoing, BrokerException cause) {
+        boolean lasting = cause.code() == ErrorCode.NOT_FOUND || cause.code() == ErrorCode.CORRUPT_BODY;
+        if (lasting) {
+            unreadable(outgoing, cause);
+        }
+        if (lasting && !outgoing.isStarted()) {
+            skipNext();
+        } else {
+            session.connection.unavailable(cause);
+        }
     }
 
     private void write(OutgoingMessage outgoing) {
@@ -234,6 +253,9 @@ abstract class CoreConsumer {
             queuedBytes -= outgoing.sizeBytes();
         }
         wire.outbound().release(outgoing.sizeBytes());
+        if (outgoing.isStreamed()) {
+            wire.runBlocking(outgoing.streamedBody()::close);
+        }
     }
 
     void pause() {

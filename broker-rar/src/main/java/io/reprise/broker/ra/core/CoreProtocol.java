@@ -22,7 +22,7 @@ public final class CoreProtocol implements WireProtocol {
     /** The XA branches that are not prepared yet. A transaction manager may join one from several connections. */
     final Map<XaBranch.Key, XaBranch> branches = new ConcurrentHashMap<>();
 
-    final Semaphore browsedChunks = new Semaphore(BrowsedBody.MAX_CHUNKS);
+    final Semaphore copiedChunks = new Semaphore(BodyCopy.MAX_CHUNKS);
     final Set<ClientIdentity> warnedSenders = ConcurrentHashMap.newKeySet();
     final Supplier<SecuritySettings> securitySettings;
     final Topology topology;

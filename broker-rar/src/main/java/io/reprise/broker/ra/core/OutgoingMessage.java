@@ -6,11 +6,9 @@ import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.ra.core.message.CoreEncoder;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.concurrent.Semaphore;
 import org.apache.activemq.artemis.core.message.impl.CoreMessage;
 import org.apache.activemq.artemis.core.protocol.core.Packet;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionReceiveContinuationMessage;
@@ -28,25 +26,28 @@ final class OutgoingMessage {
     /** {@link Delivery#NO_TOKEN} if the message is only browsed. */
     final long token;
 
+    final long msgId;
     final long expirationMillis;
 
     private final CoreMessage headers;
     private final int deliveryCount;
-    private final @Nullable InputStream stream;
+    private final @Nullable BodyCopy stream;
     private final int bodyBytes;
     private final boolean large;
     private final long sizeBytes;
     private ByteBuffer part;
     private int writtenBytes;
+    private boolean copied;
     private boolean started;
 
-    OutgoingMessage(StoredMessage stored, CoreEncoder encoder, int minLargeBytes, long nowMillis) {
+    OutgoingMessage(StoredMessage stored, CoreEncoder encoder, int minLargeBytes, long nowMillis, Semaphore copySpace) {
+        msgId = stored.msgId();
         Message message = stored.message();
         token = stored instanceof Delivery delivery ? delivery.token() : Delivery.NO_TOKEN;
         expirationMillis = stored.expirationMillis();
         headers = encoder.headers(stored, nowMillis);
         deliveryCount = CoreEncoder.deliveryCount(stored);
-        stream = canStream(message) ? message.openBody() : null;
+        stream = canStream(message) ? new BodyCopy(Objects.requireNonNull(message.largeBody()), copySpace) : null;
         part = ByteBuffer.wrap(stream == null ? CoreEncoder.body(message) : new byte[0]);
         bodyBytes = stream == null ? part.remaining() : message.bodyLength();
         large = stream != null || bodyBytes > minLargeBytes;
@@ -81,18 +82,23 @@ final class OutgoingMessage {
         return started && writtenBytes == bodyBytes;
     }
 
-    /** Whether {@link #nextChunk} must wait for {@link #readPart}. */
+    /** Whether {@link #nextChunk} must wait for {@link #setPart}. */
     boolean needsPart() {
         return started && !part.hasRemaining();
     }
 
-    /** Blocks. Pass the result to {@link #setPart}. */
-    byte[] readPart() {
-        try {
-            return Objects.requireNonNull(stream).readNBytes(LargeBody.CHUNK_BYTES);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /** Whether {@link #first} must wait for {@link BodyCopy#copyChunk}. */
+    boolean needsCopy() {
+        return isStreamed() && !copied;
+    }
+
+    void setCopied(boolean complete) {
+        copied = complete;
+    }
+
+    /** Returns the body of a message that {@link #isStreamed}. */
+    BodyCopy streamedBody() {
+        return Objects.requireNonNull(stream);
     }
 
     void setPart(byte[] bytes) {

@@ -35,7 +35,7 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
     private final List<Runnable> afterDrain = new ArrayList<>(0);
     private volatile @Nullable NetworkReceiver receiver;
 
-    /** The delivery whose body is being read from the store, which deletes it soon after the acknowledgement. */
+    /** The delivery whose body is being sent. Its acknowledgement waits until the client has all of it. */
     private long streamedId = NONE;
 
     private final List<Runnable> afterStream = new ArrayList<>(0);
@@ -170,9 +170,14 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
         endStream();
     }
 
-    /** The attempt counts, or the message would end the connection of every consumer for ever. */
+    /** The attempt counts, or a damaged message would be offered for ever. */
     @Override
-    void damaged(OutgoingMessage outgoing) {
+    void unreadable(OutgoingMessage outgoing, BrokerException cause) {
+        if (cause.code() == ErrorCode.CORRUPT_BODY) {
+            wire.log(
+                    RepeatedFailures.level(System.Logger.Level.WARNING, cause),
+                    "cannot receive message " + outgoing.msgId + ": " + CoreErrors.text(cause));
+        }
         session.connection.order.track(receiver().settle(outgoing.token, Outcome.FAIL));
     }
 

@@ -1,43 +1,39 @@
 package io.reprise.broker.ra.core;
 
-import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.ra.jms.message.BodyFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Objects;
+import java.io.UncheckedIOException;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A browser's copy of a streamed body. A consumer may take the message at any time, which deletes the stored body, and the protocol cannot
- * withdraw half a message. Its methods block, and run one at a time on worker threads.
+ * A copy of a streamed body, made before its first byte is sent. The message may leave its queue at any time, which deletes the stored
+ * body. The protocol cannot withdraw half a message, and the client would take a body that ends early for a whole one. The methods block,
+ * and run one at a time on worker threads.
  */
-final class BrowsedBody {
+final class BodyCopy {
     /** Bounds the copies of one server. It allows two of the largest messages. */
     static final int MAX_CHUNKS = 4096;
 
-    final StoredMessage message;
     private final LargeBody body;
-    private final InputStream source;
     private final Semaphore space;
+    private InputStream source;
     private @Nullable BodyFile file;
     private int reservedChunks;
 
     /** @param space the server's remaining share of {@link #MAX_CHUNKS} */
-    BrowsedBody(StoredMessage message, Semaphore space) {
-        this.message = message;
+    BodyCopy(LargeBody body, Semaphore space) {
+        this.body = body;
         this.space = space;
-        body = Objects.requireNonNull(message.message().largeBody());
         source = body.open();
-        int chunks = body.length() / LargeBody.CHUNK_BYTES + 1;
-        reservedChunks = space.tryAcquire(chunks) ? chunks : 0;
     }
 
     /** Copies one chunk, and returns whether the message can be sent. Without disk space it is sent from the database. */
     boolean copyChunk() {
-        if (reservedChunks == 0) {
+        if (reservedChunks == 0 && !reserve()) {
             return true;
         }
         try {
@@ -45,14 +41,30 @@ final class BrowsedBody {
             if (file.appendChunk(source)) {
                 return false;
             }
-            body.useCopy(file);
+            source = body.receivedFrom(file).open();
         } catch (BrokerException e) {
             close();
             if (!(e.getCause() instanceof IOException)) {
                 throw e;
             }
+            source = body.open();
         }
         return true;
+    }
+
+    private boolean reserve() {
+        int chunks = body.length() / LargeBody.CHUNK_BYTES + 1;
+        reservedChunks = space.tryAcquire(chunks) ? chunks : 0;
+        return reservedChunks > 0;
+    }
+
+    /** Returns the next part to send, once {@link #copyChunk} has returned true. */
+    byte[] readPart() {
+        try {
+            return source.readNBytes(LargeBody.CHUNK_BYTES);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     void close() {
