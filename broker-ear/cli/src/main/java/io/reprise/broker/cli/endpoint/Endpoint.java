@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
 public record Endpoint(Kind kind, String name) {
 
     public enum Kind {
-        QUEUE("/queues/", "queueName"),
-        TOPIC_ENDPOINT("/topicEndpoints/", "topicEndpointName");
+        QUEUE("queues", "queueName"),
+        TOPIC_ENDPOINT("topicEndpoints", "topicEndpointName");
 
-        private final String collection;
-        private final String nameField;
+        final String collection;
+        final String nameField;
 
         Kind(String collection, String nameField) {
             this.collection = collection;
@@ -64,7 +64,7 @@ public record Endpoint(Kind kind, String name) {
     }
 
     public String path() {
-        return kind.collection + BrokerHttp.encode(name);
+        return "/" + kind.collection + "/" + BrokerHttp.encode(name);
     }
 
     /** Adds this endpoint's name to a result. */

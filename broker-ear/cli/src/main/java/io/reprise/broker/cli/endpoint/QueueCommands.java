@@ -1,31 +1,22 @@
 package io.reprise.broker.cli.endpoint;
 
-import io.reprise.broker.cli.argument.Durations;
 import io.reprise.broker.cli.client.BeanCommands;
 import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Semp;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.definition.Losses;
-import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.Table;
-import io.reprise.broker.model.endpoint.EndpointAttributes;
-import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.settings.Attribute;
 import jakarta.json.JsonObject;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.TypeConversionException;
 
 @Command(name = "queue", description = "List, inspect, create, change and delete queues.")
 public record QueueCommands(Session session) {
@@ -126,7 +117,8 @@ public record QueueCommands(Session session) {
                     @Nullable
                     Map<String, String> settings) {
         Map<String, Object> attributes = new HashMap<>(Map.of("ingressEnabled", true, "egressEnabled", true));
-        attributes.putAll(attributes(name, settings == null ? Map.of() : settings));
+        attributes.putAll(
+                new EndpointUpdate(Endpoint.queue(name), settings == null ? Map.of() : settings).attributes());
         Losses.review(session, "queues", attributes, true);
         session.print(session.semp().create("/queues", attributes), "Created queue " + name + ".");
     }
@@ -140,56 +132,7 @@ public record QueueCommands(Session session) {
                             paramLabel = "NAME=VALUE",
                             description = "A queue attribute, such as maxRedelivery=5 or egressEnabled=false.")
                     Map<String, String> settings) {
-        Map<String, Object> attributes = attributes(name, settings);
-        JsonObject before = session.semp().config(Semp.queue(name));
-        Losses.review(session, "queues", attributes, false);
-        JsonObject after = session.semp().change(Semp.queue(name), attributes);
-        // One setting can replace another, as a quota in MB does an exact one. Aliases would repeat a change.
-        String changes = after.keySet().stream()
-                .filter(key -> settings.containsKey(key) || declared(key).isPresent())
-                .filter(key -> !Fields.text(before, key).equals(Fields.text(after, key)))
-                .map(key -> key + ": " + Fields.text(before, key) + " -> " + Fields.text(after, key))
-                .collect(Collectors.joining(", "));
-        session.print(
-                after,
-                changes.isEmpty()
-                        ? "Queue " + name + " already has these settings."
-                        : "Changed queue " + name + ". " + changes);
-    }
-
-    private static Map<String, Object> attributes(String queue, Map<String, String> settings) {
-        Map<String, Object> attributes = new HashMap<>();
-        settings.forEach((attribute, value) -> attributes.put(attribute, typed(attribute, value)));
-        if (attributes.put("queueName", queue) != null) {
-            throw ExitCode.USAGE.failure("The queue's name is the argument QUEUE and cannot be given with --set.");
-        }
-        return attributes;
-    }
-
-    private static Optional<Attribute<?>> declared(String name) {
-        return EndpointAttributes.ALL.stream()
-                .<Attribute<?>>flatMap(each -> Stream.ofNullable(each.on(EndpointKind.QUEUE)))
-                .filter(attribute -> attribute.name().equals(name))
-                .findFirst();
-    }
-
-    private static Object typed(String attribute, String value) {
-        // A name or a selector may look like a number or a flag.
-        if (declared(attribute).filter(known -> known.read(value) != null).isPresent()) {
-            return value;
-        }
-        if (declared(attribute).filter(known -> known.unit().equals("s")).isPresent()
-                && value.matches("\\d.*[A-Za-z]|P.+")) {
-            try {
-                return Durations.seconds(value);
-            } catch (TypeConversionException invalid) {
-                throw ExitCode.USAGE.failure(attribute + ": " + invalid.getMessage());
-            }
-        }
-        if (value.matches("(?i)true|false")) {
-            return Boolean.valueOf(value);
-        }
-        return value.matches("-?\\d{1,18}") ? Long.valueOf(value) : value;
+        new EndpointUpdate(Endpoint.queue(name), settings).apply(session);
     }
 
     @Command(description = "Delete a queue and its messages.")

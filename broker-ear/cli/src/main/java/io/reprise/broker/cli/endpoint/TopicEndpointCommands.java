@@ -2,13 +2,16 @@ package io.reprise.broker.cli.endpoint;
 
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.terminal.Table;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "topic-endpoint", description = "Inspect and delete topic endpoints, such as durable subscriptions.")
+@Command(
+        name = "topic-endpoint",
+        description = "Inspect, change and delete topic endpoints, such as durable subscriptions.")
 public record TopicEndpointCommands(Session session) {
 
     @Command(description = "List the topic endpoints. --json has every attribute.")
@@ -21,6 +24,18 @@ public record TopicEndpointCommands(Session session) {
                         .column("MESSAGES", Endpoint::messagesCell)
                         .column("CONSUMERS", "bindCount")
                         .column("CONDITION", "condition"));
+    }
+
+    @Command(description = "Change some of a topic endpoint's settings. The others stay as they are.")
+    void update(
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(
+                            names = "--set",
+                            required = true,
+                            paramLabel = "NAME=VALUE",
+                            description = "A topic endpoint attribute, such as maxMsgSize=20000000.")
+                    Map<String, String> settings) {
+        new EndpointUpdate(new Endpoint(Endpoint.Kind.TOPIC_ENDPOINT, name), settings).apply(session);
     }
 
     @Command(description = "List a topic endpoint's messages without consuming them.")
