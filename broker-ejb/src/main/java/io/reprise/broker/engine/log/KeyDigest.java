@@ -24,7 +24,7 @@ public record KeyDigest(long high, long low) {
         byte[] input = new WireWriter(scope.length() + key.length() + 8)
                 .writeByte(use.ordinal())
                 .writeString(scope)
-                .writeString(key)
+                .writeText(key)
                 .toByteArray();
         ByteBuffer digest = ByteBuffer.wrap(Sha256.of(input));
         return new KeyDigest(digest.getLong(), digest.getLong());

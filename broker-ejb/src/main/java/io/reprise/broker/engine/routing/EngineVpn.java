@@ -18,11 +18,13 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.SpecialProperties;
+import io.reprise.broker.model.message.WellFormedMessages;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
@@ -190,7 +192,8 @@ public final class EngineVpn implements VpnSpi {
             epoch = scope.epoch();
             right = authorize(unit, epoch.core().directory());
             unit.publishes().forEach(KeyProperties::check);
-            unit = withSpecialProperties(unit);
+            FormatLevel level = epoch.core().formatLevel();
+            unit = unit.mapPublishes(message -> WellFormedMessages.storableAt(level, SpecialProperties.apply(message)));
             unit = BodyUpload.complete(this, unit);
             encoding = MessageEncoding.of(unit.publishes(), epoch.core().store());
             largeBodies = submitLargeBodies(unit, encoding, epoch.core());
@@ -209,16 +212,6 @@ public final class EngineVpn implements VpnSpi {
             });
         }
         return outcome;
-    }
-
-    private static WorkUnit withSpecialProperties(WorkUnit unit) {
-        for (Message message : unit.publishes()) {
-            if (SpecialProperties.apply(message) != message) {
-                return unit.withPublishes(
-                        unit.publishes().stream().map(SpecialProperties::apply).toList());
-            }
-        }
-        return unit;
     }
 
     private static List<UploadRef> submitLargeBodies(WorkUnit unit, MessageEncoding encoding, VpnCore core) {

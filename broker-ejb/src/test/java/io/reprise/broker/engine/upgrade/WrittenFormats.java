@@ -28,7 +28,7 @@ final class WrittenFormats {
     private static final Pattern CODEC =
             Pattern.compile("WireWriter|ValueCodec|\\bCodecs\\.|\\b(Command|Notice|BodyRequest)\\.[A-Z]");
     private static final Pattern WRITE = Pattern.compile(
-            "(?:\\.|::)write(Byte|VarLong|VarInt|Signed|Long|Int|Bytes|Raw|String)\\b(?:\\(([A-Z_0-9]+)\\))?"
+            "(?:\\.|::)write(Byte|VarLong|VarInt|Signed|Long|Int|Bytes|Raw|String|Text)\\b(?:\\(([A-Z_0-9]+)\\))?"
                     + "|\\b([A-Z_]{3,})\\s*(?:\\.at\\([\\w.()]*?\\)\\s*)?\\.(write|writeNullable|encode)\\(");
     private static final Pattern PROCEDURE = Pattern.compile("(?s)CREATE OR REPLACE PROCEDURE (.*?)\"\"\"");
 
@@ -69,7 +69,8 @@ final class WrittenFormats {
             return call.group(3) + "." + call.group(4);
         }
         if (call.group(2) == null) {
-            return call.group(1);
+            // Both write the same bytes for well-formed text, and the released levels get no other.
+            return call.group(1).equals("Text") ? "String" : call.group(1);
         }
         Matcher constant = Pattern.compile(" int " + call.group(2) + " = (.*);").matcher(source);
         return call.group(1) + "(" + (constant.find() ? constant.group(1) : call.group(2)) + ")";

@@ -6,6 +6,7 @@ import static io.reprise.broker.model.json.TypedJson.invalid;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.MessageBuilder;
+import io.reprise.broker.model.message.MessageText;
 import io.reprise.broker.model.message.TypedValues;
 import io.reprise.broker.model.message.Utf8Text;
 import io.reprise.broker.model.message.WireReader;
@@ -108,7 +109,7 @@ final class BodyFields {
 
     private static byte[] encode(BodyKind kind, JsonValue body) {
         if (kind == BodyKind.TEXT && body instanceof JsonString text) {
-            return Utf8Text.encode(text.getString());
+            return MessageText.encode(text.getString());
         }
         WireWriter out = new WireWriter(64);
         if (kind == BodyKind.MAP && body instanceof JsonObject entries) {

@@ -1,10 +1,10 @@
 package io.reprise.broker.model.json;
 
 import static io.reprise.broker.model.json.TypedJson.JSON;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageText;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;
@@ -52,6 +52,6 @@ public record MessageLineWriter(OutputStream out) {
     }
 
     static byte[] line(JsonObject json) {
-        return (json + "\n").getBytes(UTF_8);
+        return MessageText.encodeJson(json + "\n");
     }
 }

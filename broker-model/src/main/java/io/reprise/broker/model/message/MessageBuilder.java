@@ -121,9 +121,9 @@ public final class MessageBuilder {
         return this;
     }
 
-    /** Sets a text body. Throws {@code INVALID_PARAMETER} if the text has an unpaired surrogate. */
+    /** Sets a text body. {@link MessageText#decode} reads it back exactly. */
     public MessageBuilder text(String value) {
-        return body(BodyKind.TEXT, Utf8Text.encode(value));
+        return body(BodyKind.TEXT, MessageText.encode(value));
     }
 
     public MessageBuilder bytes(byte[] value) {

@@ -166,12 +166,12 @@ public final class MessageCodec {
 
     private static void writeOptional(WireWriter out, @Nullable String value) {
         if (value != null) {
-            out.writeString(value);
+            out.writeText(value);
         }
     }
 
     private static @Nullable String readOptional(WireReader in, int flags, int flag) {
-        return (flags & flag) == 0 ? null : in.readString();
+        return (flags & flag) == 0 ? null : in.readText();
     }
 
     private static DeliveryMode deliveryMode(int ordinal) {

@@ -17,7 +17,7 @@ public final class TypedValues {
     /** Writes a map's entries in iteration order. */
     public static void writeMap(WireWriter out, Map<String, ? extends @Nullable Object> values) {
         out.writeVarInt(values.size());
-        values.forEach((name, value) -> write(out.writeString(name), value));
+        values.forEach((name, value) -> write(out.writeText(name), value));
     }
 
     /** Reads the output of {@link #writeMap} into a mutable map that keeps the order. */
@@ -25,7 +25,7 @@ public final class TypedValues {
         int count = in.readCount();
         Map<String, @Nullable Object> result = new LinkedHashMap<>();
         for (int i = 0; i < count; i++) {
-            result.put(in.readString(), read(in));
+            result.put(in.readText(), read(in));
         }
         if (result.size() != count) {
             throw new MalformedWireException("map of " + count + " entries names " + result.size());
@@ -81,7 +81,7 @@ public final class TypedValues {
         } else if (value instanceof Double number) {
             out.writeByte(9).writeLong(Double.doubleToRawLongBits(number));
         } else if (value instanceof String text) {
-            out.writeByte(10).writeString(text);
+            out.writeByte(10).writeText(text);
         } else if (value instanceof byte[] bytes) {
             out.writeByte(11).writeBytes(bytes);
         } else {
@@ -104,7 +104,7 @@ public final class TypedValues {
             case 7 -> in.readSigned();
             case 8 -> Float.intBitsToFloat(in.readInt());
             case 9 -> Double.longBitsToDouble(in.readLong());
-            case 10 -> in.readString();
+            case 10 -> in.readText();
             case 11 -> in.readBytes();
             default -> throw new MalformedWireException("value tag " + tag + ", allowed 0-11");
         };

@@ -14,25 +14,15 @@ public final class Utf8Text {
 
     /** Throws {@code INVALID_PARAMETER} for an unpaired surrogate, which would be stored as another character. */
     public static byte[] encode(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (Character.isSurrogate(text.charAt(i))) {
-                i = requireLowSurrogateAfter(text, i);
-            }
-        }
-        return text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static int requireLowSurrogateAfter(String text, int first) {
-        if (!Character.isHighSurrogate(text.charAt(first))
-                || first + 1 == text.length()
-                || !Character.isLowSurrogate(text.charAt(first + 1))) {
+        int half = MessageText.nextUnpaired(text, 0);
+        if (half >= 0) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER,
                     "text of " + text.length() + " characters",
-                    "unpaired surrogate at index " + first,
+                    "unpaired surrogate at index " + half,
                     "text that UTF-8 can encode");
         }
-        return first + 1;
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     /** Throws {@link MalformedWireException} if the bytes are not valid UTF-8. */

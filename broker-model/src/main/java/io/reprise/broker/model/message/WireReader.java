@@ -113,6 +113,14 @@ public final class WireReader {
         return result;
     }
 
+    /** Reads the output of {@link WireWriter#writeText}. */
+    public String readText() {
+        int length = readLength();
+        String result = MessageText.decodeStrictly(buffer, position, length);
+        position += length;
+        return result;
+    }
+
     private int readLength() {
         int length = readVarInt();
         requireRemaining(length);

@@ -82,6 +82,11 @@ public final class WireWriter {
         return writeBytes(Utf8Text.encode(value));
     }
 
+    /** Like {@link #writeString}, for {@link MessageText}, which may have unpaired surrogates. */
+    public WireWriter writeText(String value) {
+        return writeBytes(MessageText.encode(value));
+    }
+
     public byte[] toByteArray() {
         return Arrays.copyOf(buffer, size);
     }

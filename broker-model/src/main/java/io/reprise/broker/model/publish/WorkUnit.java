@@ -6,6 +6,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.session.SessionChange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,6 +115,16 @@ public final class WorkUnit {
         copy.unawaited = unawaited;
         copy.ticket = ticket;
         return copy;
+    }
+
+    /** Returns a copy with changed messages, or this unit if the function returns each message as it is. */
+    public WorkUnit mapPublishes(UnaryOperator<Message> change) {
+        for (Message message : publishes) {
+            if (change.apply(message) != message) {
+                return withPublishes(publishes.stream().map(change).toList());
+            }
+        }
+        return this;
     }
 
     /** Frees the uploaded bodies of a unit that is rolled back. Does not block, and does not affect a submitted unit. */

@@ -3,8 +3,6 @@ package io.reprise.broker.model.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.topic.TopicName;
 import java.io.IOException;
 import java.io.InputStream;
@@ -118,16 +116,16 @@ class MessageCodecTest {
     }
 
     @Test
-    void rejectsUnpairedSurrogatesInsteadOfReplacingThem() {
-        Message property =
-                Message.to(TopicName.of("a")).property("half", "x\uD800y").build();
+    void storesAnUnpairedSurrogateInThreeBytes() {
+        Message sent = Message.to(TopicName.of("a"))
+                .property("half", "x\uD800y")
+                .text("\uDC00😀\uD83D")
+                .build();
 
-        assertThatThrownBy(() -> MessageCodec.encode(property))
-                .isInstanceOfSatisfying(
-                        BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_PARAMETER));
-        assertThatThrownBy(() -> Message.to(TopicName.of("a")).text("\uDC00"))
-                .isInstanceOfSatisfying(
-                        BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_PARAMETER));
+        Message stored = MessageCodec.decode(MessageCodec.encode(sent));
+
+        assertThat(stored.properties()).isEqualTo(sent.properties());
+        assertThat(stored.body()).asHexString().isEqualTo("EDB080F09F9880EDA0BD");
     }
 
     /** Existing databases contain these bytes, so every future version must be able to read them. */

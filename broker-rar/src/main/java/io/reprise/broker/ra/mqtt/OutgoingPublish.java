@@ -14,6 +14,7 @@ import io.netty.handler.codec.mqtt.MqttPublishVariableHeader;
 import io.netty.handler.codec.mqtt.MqttQoS;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.WellFormedMessages;
 import io.reprise.broker.ra.jms.message.ReceivedProperties;
 import io.reprise.broker.ra.jms.message.VendorProperty;
 import java.util.List;
@@ -42,7 +43,8 @@ record OutgoingPublish(Message message, int qos, boolean retain, MqttProperties 
 
     /** Returns null if the topic is invalid in MQTT, or the packet is too large for the client [MQTT-3.1.2-25]. */
     static @Nullable OutgoingPublish of(
-            Message message, int qos, boolean retain, List<Subscription> matching, long waitedMillis, Packets client) {
+            Message stored, int qos, boolean retain, List<Subscription> matching, long waitedMillis, Packets client) {
+        Message message = WellFormedMessages.of(stored);
         int length = 2 + message.topic().utf8Length() + (qos > 0 ? 2 : 0) + message.body().length;
         MqttProperties properties = MqttProperties.NO_PROPERTIES;
         if (client.version5()) {

@@ -58,6 +58,23 @@ class RemoteQueueTest extends AmqpFixture {
     }
 
     @Test
+    void getsAReplacementCharacterForHalfAnEmoji() throws Exception {
+        RepriseQueue queue = new RepriseQueue("orders");
+        local().createProducer()
+                .setProperty("cut", "p\uD83D")
+                .setJMSType("t\uD83D")
+                .send(queue, Map.of("k\uD83D", "\uDE00v"))
+                .send(queue, "a\uD83D");
+        JMSConsumer consumer = context().createConsumer(orders);
+
+        var map = consumer.receive(WAIT_MILLIS);
+
+        assertThat(map.getStringProperty("cut") + map.getJMSType() + map.getBody(Map.class))
+                .isEqualTo("p\uFFFDt\uFFFD{k\uFFFD=\uFFFDv}");
+        assertThat(text(consumer)).isEqualTo("a\uFFFD");
+    }
+
+    @Test
     void skipsAMessageThatCanOnlyBeStreamedAndKeepsIt() throws Exception {
         JmsQueue files = createQueue("files", Map.of("maxMsgSize", LargeBody.MAX_BYTES));
         LargeMessages.publish(broker.broker().vpn("default"), "files", LargeMessages.CHUNKED);

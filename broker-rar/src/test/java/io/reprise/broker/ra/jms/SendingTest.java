@@ -62,16 +62,6 @@ final class SendingTest extends ClientFixture {
     }
 
     @Test
-    void textWithAnUnpairedSurrogateIsRejected() throws JMSException {
-        assertThatThrownBy(() -> producer.send(session.createTextMessage("a\ud83d")))
-                .isInstanceOf(JMSException.class)
-                .hasMessageContaining("unpaired surrogate at index 1");
-        producer.send(session.createTextMessage("a\ud83d\ude00"));
-
-        assertThat(queuedMessages()).isEqualTo("a\ud83d\ude00:0");
-    }
-
-    @Test
     void nackIsAnExceptionWithTheReasonAndTheCode() {
         vpn.script(new CommitOutcome.Rejected(ErrorCode.MESSAGE_TOO_BIG, "queue 'orders': 11 MB, allowed 10 MB"));
 

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.cloudevents;
 
+import io.reprise.broker.model.message.MessageText;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.DateTimeException;
@@ -23,7 +24,7 @@ final class AttributeRule {
         if (!NAME.matcher(name).matches() || name.equals("data")) {
             return Optional.of(ALLOWED_NAMES);
         }
-        if (value.chars().anyMatch(Character::isISOControl) || !isWellFormedUnicode(value)) {
+        if (value.chars().anyMatch(Character::isISOControl) || !MessageText.isWellFormed(value)) {
             return Optional.of("text without control characters");
         }
         return findAttributeSpecificViolation(name, value);
@@ -63,11 +64,5 @@ final class AttributeRule {
         } catch (DateTimeException noSuchTime) {
             return false;
         }
-    }
-
-    /** Returns whether the text has no unpaired surrogates, which cannot be encoded in UTF-8. */
-    private static boolean isWellFormedUnicode(String value) {
-        return value.codePoints()
-                .noneMatch(point -> point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE);
     }
 }

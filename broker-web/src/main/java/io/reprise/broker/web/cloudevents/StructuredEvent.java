@@ -3,7 +3,9 @@ package io.reprise.broker.web.cloudevents;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
+import io.reprise.broker.model.message.MessageText;
 import io.reprise.broker.model.message.Utf8Text;
+import io.reprise.broker.model.message.WellFormedMessages;
 import io.reprise.broker.web.json.EmbeddedJson;
 import io.reprise.broker.web.request.PayloadType;
 import io.reprise.broker.web.request.Problems;
@@ -95,9 +97,9 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
         } else if (base64 != null) {
             problems.addInvalid(DATA_BASE64, base64.toString(), "Base64 as text");
         } else if (data instanceof JsonString text && !type.isJson()) {
-            return Utf8Text.encode(text.getString());
+            return Utf8Text.encode(MessageText.toWellFormed(text.getString()));
         } else if (data != null && type.isJson()) {
-            return Utf8Text.encode(data.toString());
+            return MessageText.encodeJson(data.toString());
         } else if (data != null) {
             problems.addInvalid(DATA, data.toString(), "text where datacontenttype is " + type.contentType());
         }
@@ -134,7 +136,7 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
     private static Optional<Object> textData(Message message) {
         return PayloadType.of("contentType", message.contentType(), new Problems())
                         .isJson()
-                ? EmbeddedJson.of(message.body()).map(Object.class::cast)
+                ? EmbeddedJson.of(WellFormedMessages.of(message).body()).map(Object.class::cast)
                 : Optional.of(new String(message.body(), StandardCharsets.UTF_8));
     }
 }

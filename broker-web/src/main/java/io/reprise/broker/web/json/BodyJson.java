@@ -3,6 +3,7 @@ package io.reprise.broker.web.json;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageText;
 import io.reprise.broker.model.message.TypedValues;
 import io.reprise.broker.model.message.WireReader;
 import jakarta.json.stream.JsonGenerator;
@@ -84,7 +85,7 @@ public final class BodyJson {
         WireReader in = new WireReader(message.body());
         for (int left = in.readCount(); left > 0; left--) {
             if (message.bodyKind() == BodyKind.MAP) {
-                names.accept(in.readString());
+                names.accept(MessageText.toWellFormed(in.readText()));
             }
             values.accept(TypedValues.read(in));
         }

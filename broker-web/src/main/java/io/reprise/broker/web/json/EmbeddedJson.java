@@ -1,6 +1,7 @@
 package io.reprise.broker.web.json;
 
 import io.reprise.broker.model.json.JsonCursor;
+import io.reprise.broker.model.message.MessageText;
 import jakarta.json.stream.JsonGenerator;
 import jakarta.json.stream.JsonParser;
 import jakarta.json.stream.JsonParser.Event;
@@ -48,7 +49,8 @@ public final class EmbeddedJson implements StreamedJson {
                     case START_OBJECT -> out.writeStartObject();
                     case START_ARRAY -> out.writeStartArray();
                     case END_OBJECT, END_ARRAY -> out.writeEnd();
-                    case KEY_NAME -> out.writeKey(in.getString());
+                    case KEY_NAME -> out.writeKey(MessageText.toWellFormed(in.getString()));
+                    case VALUE_STRING -> JsonText.write(in.getString(), out);
                     default -> out.write(in.getValue());
                 }
             }

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.json;
 
+import io.reprise.broker.model.message.MessageText;
 import jakarta.json.Json;
 import jakarta.json.JsonBuilderFactory;
 import jakarta.json.stream.JsonGenerator;
@@ -52,14 +53,14 @@ public final class JsonText {
         if (value == null) {
             out.writeNull();
         } else if (value instanceof String text) {
-            out.write(text);
+            out.write(MessageText.toWellFormed(text));
         } else if (value instanceof Long || value instanceof Integer) {
             out.write(((Number) value).longValue());
         } else if (value instanceof StreamedJson streamed) {
             streamed.writeTo(out);
         } else if (value instanceof Map<?, ?> map) {
             out.writeStartObject();
-            map.forEach((name, member) -> write(member, out.writeKey((String) name)));
+            map.forEach((name, member) -> write(member, out.writeKey(MessageText.toWellFormed((String) name))));
             out.writeEnd();
         } else if (value instanceof Collection<?> items) {
             out.writeStartArray();

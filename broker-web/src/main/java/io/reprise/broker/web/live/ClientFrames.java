@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.message.MessageText;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.message.TraceContext;
 import io.reprise.broker.web.request.JsonFields;
@@ -124,7 +125,9 @@ final class ClientFrames {
             throw BrokerException.refused(ErrorCode.INVALID_PARAMETER, "field content", "empty", "at least 1 byte");
         }
         try {
-            return binary ? Base64.getDecoder().decode(content) : content.getBytes(StandardCharsets.UTF_8);
+            return binary
+                    ? Base64.getDecoder().decode(content)
+                    : MessageText.toWellFormed(content).getBytes(StandardCharsets.UTF_8);
         } catch (IllegalArgumentException notBase64) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER, "field content", "is not Base64", "Base64, as declared by encoding");

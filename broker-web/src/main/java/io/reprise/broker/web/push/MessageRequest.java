@@ -6,6 +6,7 @@ import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.message.TraceContext;
+import io.reprise.broker.model.message.WellFormedMessages;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.cloudevents.BinaryEvent;
 import io.reprise.broker.web.cloudevents.CloudEvent;
@@ -40,7 +41,7 @@ final class MessageRequest {
 
     /** Returns the headers for a delivery, including {@code Content-Type}. */
     static List<Map.Entry<String, String>> headers(Delivery delivery, Set<String> forwardedHeaders) {
-        MessageRequest request = new MessageRequest(delivery.message());
+        MessageRequest request = new MessageRequest(WellFormedMessages.of(delivery.message()));
         request.putContentType();
         request.putDelivery(delivery);
         request.putMessage();
@@ -64,7 +65,7 @@ final class MessageRequest {
         return OriginalEncoding.of(message)
                 .map(original -> original.restore(message.body()))
                 .or(() -> BodyJson.typedText(message))
-                .orElseGet(message::body);
+                .orElseGet(() -> WellFormedMessages.of(message).body());
     }
 
     private void putContentType() {

@@ -53,6 +53,7 @@ class MessageFileTest {
             '\uD83D',
             "",
             "007",
+            "\uDE00\\\uD83D",
             " a\r\n\0\u2028\uFEFF\"😀 ",
             new byte[] {0, -1});
 
@@ -117,8 +118,7 @@ class MessageFileTest {
                 "{@,'publisherId':'p'} | publisherSequence: missing",
                 "{@,'body':'a','body':'b'} | body",
                 "{@,'body':'ä'} | not UTF-8",
-                "{@,'properties':{'a':'\\ud83d'}} | unpaired surrogate",
-                "{@,'correlationId':'\\ud83d','bodyKind':'text','bodyLength':0} | unpaired surrogate",
+                "{@,'publisherId':'\\ud83d','publisherSequence':1} | unpaired surrogate",
                 "{@ | per line",
                 "[{@}] | does not begin with {",
                 "{'bodyPart':'AA=='} | without its message"

@@ -1,7 +1,5 @@
 package io.reprise.broker.cli.publish;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Response;
 import io.reprise.broker.cli.connection.Session;
@@ -9,6 +7,7 @@ import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.model.json.MessageDocument;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageText;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +78,7 @@ final class MessageBatch {
                         "POST",
                         "/rest/v1/" + BrokerHttp.encode(session.vpn()),
                         Map.of("Content-Type", "application/json"),
-                        request.getBytes(UTF_8));
+                        MessageText.encodeJson(request));
         try {
             return response.json();
         } catch (CommandFailure failure) {

@@ -12,6 +12,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.message.TypedValues;
+import io.reprise.broker.model.message.Utf8Text;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.object.ObjectKind;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The codecs that cannot be derived from a declaration: JDK values, and the model's values that are not plain records. */
 final class BasicCodecs {
-    private static final ValueCodec<String> TEXT = new ValueCodec<>(BasicCodecs::writeText, BasicCodecs::readText);
+    private static final ValueCodec<String> TEXT = new ValueCodec<>(BasicCodecs::writeUtf16, BasicCodecs::readUtf16);
     private static final ValueCodec<Long> LONG = new ValueCodec<>(WireWriter::writeSigned, WireReader::readSigned);
     private static final Map<String, AttributeList> ATTRIBUTES = Stream.of(
                     Stream.of(VpnAttributes.ALL, ReplayLogAttributes.ALL),
@@ -99,10 +100,10 @@ final class BasicCodecs {
         codecs.put(
                 BrokerException.class,
                 ValueCodec.<BrokerException>byLevel(
-                        (out, error, level) -> writeText(
+                        (out, error, level) -> writeUtf16(
                                 ValueCodec.of(ErrorCode.class).at(level).write(out, error.code()),
                                 String.valueOf(error.getMessage())),
-                        in -> new BrokerException(ValueCodec.of(ErrorCode.class).read(in), readText(in))));
+                        in -> new BrokerException(ValueCodec.of(ErrorCode.class).read(in), readUtf16(in))));
     }
 
     private <T> void add(Class<T> type, BiConsumer<WireWriter, T> writer, Function<WireReader, T> reader) {
@@ -110,14 +111,14 @@ final class BasicCodecs {
     }
 
     /** Writes UTF-16 units, because invalid names and the errors that quote them may contain unpaired surrogates. */
-    private static void writeText(WireWriter out, String text) {
+    private static void writeUtf16(WireWriter out, String text) {
         out.writeVarInt(text.length());
         for (int i = 0; i < text.length(); i++) {
             out.writeVarInt(text.charAt(i));
         }
     }
 
-    private static String readText(WireReader in) {
+    private static String readUtf16(WireReader in) {
         char[] text = new char[in.readCount()];
         for (int i = 0; i < text.length; i++) {
             text[i] = (char) in.readVarInt();
@@ -127,7 +128,15 @@ final class BasicCodecs {
 
     /** A member declared as {@code Object} holds a JSON scalar. */
     private static void writeJson(WireWriter out, Object value) {
+        requireUtf8(value);
         TypedValues.writeList(out, List.of(value));
+    }
+
+    /** Only a message may have unpaired surrogates. */
+    private static void requireUtf8(Object value) {
+        if (value instanceof String text) {
+            Utf8Text.encode(text);
+        }
     }
 
     private static Object readJson(WireReader in) {
@@ -157,6 +166,7 @@ final class BasicCodecs {
         values.requireWritable(level);
         Map<String, Object> changed = values.toStoredMap();
         values.declaration().defaults().toStoredMap().forEach(changed::remove);
+        changed.values().forEach(BasicCodecs::requireUtf8);
         TypedValues.writeMap(out.writeString(values.declaration().ofWhat()), changed);
     }
 

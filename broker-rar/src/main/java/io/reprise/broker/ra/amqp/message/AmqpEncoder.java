@@ -8,6 +8,7 @@ import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.TypedValues;
+import io.reprise.broker.model.message.WellFormedMessages;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.ra.jms.message.InboundMessages;
 import io.reprise.broker.ra.live.LiveDelivery;
@@ -46,7 +47,7 @@ public final class AmqpEncoder {
 
     private AmqpEncoder(StoredMessage stored) {
         this.stored = stored;
-        message = stored.message();
+        message = WellFormedMessages.of(stored.message());
         modifications = Modifications.of(stored);
         out = new ProtonByteArrayBuffer(message.sizeBytes() + 512);
     }

@@ -1,7 +1,5 @@
 package io.reprise.broker.ra.core.message;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -10,6 +8,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
+import io.reprise.broker.model.message.MessageText;
 import io.reprise.broker.model.message.TypedValues;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -104,7 +103,7 @@ final class CoreBodies {
         switch (message.bodyKind()) {
             case TEXT ->
                 out.writeNullableSimpleString(
-                        InboundMessages.hasText(message) ? SimpleString.of(new String(body, UTF_8)) : null);
+                        InboundMessages.hasText(message) ? SimpleString.of(MessageText.decode(body)) : null);
             case MAP -> {
                 TypedProperties map = new TypedProperties();
                 if (body.length > 0) {

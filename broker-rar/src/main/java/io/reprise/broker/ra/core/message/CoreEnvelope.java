@@ -4,6 +4,7 @@ import io.reprise.broker.model.message.Envelope;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.TypedValues;
+import io.reprise.broker.model.message.WellFormedMessages;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import java.util.Map;
@@ -40,7 +41,7 @@ record CoreEnvelope(long expirationMillis, Map<String, @Nullable Object> propert
             return null;
         }
         WireWriter out = new WireWriter(64).writeByte(VERSION).writeVarLong(expirationMillis);
-        TypedValues.writeMap(out, properties);
+        TypedValues.writeMap(out, WellFormedMessages.entries(properties));
         return new Envelope(Envelope.Protocol.CORE, out.toByteArray());
     }
 }

@@ -1,8 +1,7 @@
 package io.reprise.broker.ra.jms.message;
 
 import io.reprise.broker.model.message.BodyKind;
-import io.reprise.broker.model.message.Utf8Text;
-import java.nio.charset.StandardCharsets;
+import io.reprise.broker.model.message.MessageText;
 import org.apache.qpid.jms.message.facade.JmsTextMessageFacade;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +26,7 @@ final class TextBody extends MessageFacade implements JmsTextMessageFacade {
     public @Nullable String getText() {
         stored = takeLargeBody(stored);
         if (text == null && stored != null) {
-            text = new String(stored, StandardCharsets.UTF_8);
+            text = MessageText.decode(stored);
         }
         return text;
     }
@@ -62,13 +61,12 @@ final class TextBody extends MessageFacade implements JmsTextMessageFacade {
         return BodyKind.TEXT;
     }
 
-    /** Throws a {@code BrokerException} if the text cannot be encoded in UTF-8 without loss. */
     @Override
     byte[] storedBody() {
         if (stored != null) {
             return stored;
         }
-        return text == null ? NO_BYTES : Utf8Text.encode(text);
+        return text == null ? NO_BYTES : MessageText.encode(text);
     }
 
     @Override

@@ -5,11 +5,11 @@ import io.reprise.broker.it.junit.driver.ObservedMessage;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageText;
 import io.reprise.broker.model.spi.testing.JournalEntry;
 import io.reprise.broker.model.spi.testing.JournalEntry.Arrival;
 import io.reprise.broker.model.spi.testing.JournalEntry.Outcome;
 import io.reprise.broker.model.topic.TopicFilter;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -65,7 +65,7 @@ final class Matching {
     /** Returns a text or bytes body as UTF-8. Other kinds, and a streamed body, give an empty text. */
     static String text(Message message) {
         boolean readable = message.bodyKind() == BodyKind.TEXT || message.bodyKind() == BodyKind.BYTES;
-        return readable && message.largeBody() == null ? new String(message.body(), StandardCharsets.UTF_8) : "";
+        return readable && message.largeBody() == null ? MessageText.decode(message.body()) : "";
     }
 
     static ObservedMessage observed(JournalEntry entry) {
