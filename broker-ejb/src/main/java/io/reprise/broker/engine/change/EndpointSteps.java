@@ -12,6 +12,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.settings.FirstVersion;
 import io.reprise.broker.model.spi.declaration.DeclaredEndpoint;
+import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.Collection;
 import java.util.List;
@@ -89,7 +90,15 @@ public record EndpointSteps(ConfigurationDraft draft) {
         rejectSecondTopic(kind, name, filters);
         draft.deferCheck(() -> DeadMessageQueues.check(this::queue, kind, name, null, settings));
         return put(new EndpointConfig(
-                draft.newEndpointId(), kind, name, settings, FirstVersion.next(), draft.nowMillis(), filters, sources));
+                draft.newEndpointId(),
+                kind,
+                name,
+                settings,
+                FirstVersion.next(),
+                draft.nowMillis(),
+                filters,
+                sources,
+                null));
     }
 
     private EndpointConfig put(EndpointConfig after) {
@@ -127,6 +136,14 @@ public record EndpointSteps(ConfigurationDraft draft) {
     public void confirm(EndpointKind kind, String name, Set<String> attributes) {
         EndpointConfig before = require(kind, name);
         put(before.withSources(before.sources().with(attributes, SettingSources.ADMINISTRATOR)));
+    }
+
+    /** Stores a subscriber's text, unless the subscription's topic or selector has changed since it was read. */
+    public void noteSubscriber(EndpointConfig read, @Nullable SubscriberText text) {
+        EndpointConfig current = require(read.kind(), read.name());
+        if (current.subscribesTo(read.subscriptions(), read.settings().selector())) {
+            put(current.withSubscriber(text));
+        }
     }
 
     EndpointConfig change(EndpointConfig before, EndpointSettings settings, SettingSources sources) {

@@ -5,10 +5,12 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.spi.transfer.EndpointKey;
+import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The immutable configuration of an endpoint.
@@ -17,6 +19,7 @@ import java.util.List;
  * @param version incremented by every change
  * @param createdMillis the creation time, in epoch milliseconds
  * @param subscriptions sorted by text
+ * @param subscriber how the latest subscriber wrote the present topic and selector; null if that is not known
  */
 public record EndpointConfig(
         long id,
@@ -26,7 +29,8 @@ public record EndpointConfig(
         long version,
         long createdMillis,
         List<TopicFilter> subscriptions,
-        SettingSources sources) {
+        SettingSources sources,
+        @Nullable SubscriberText subscriber) {
 
     public EndpointConfig(
             long id,
@@ -36,20 +40,32 @@ public record EndpointConfig(
             long version,
             long createdMillis,
             List<TopicFilter> subscriptions) {
-        this(id, kind, name, settings, version, createdMillis, subscriptions, SettingSources.NONE);
+        this(id, kind, name, settings, version, createdMillis, subscriptions, SettingSources.NONE, null);
     }
 
     /** Keeps the version, which covers only what the configuration API shows. */
     public EndpointConfig withSources(SettingSources changed) {
-        return new EndpointConfig(id, kind, name, settings, version, createdMillis, subscriptions, changed);
+        return new EndpointConfig(id, kind, name, settings, version, createdMillis, subscriptions, changed, subscriber);
+    }
+
+    /** Keeps the version, as {@link #withSources} does. */
+    public EndpointConfig withSubscriber(@Nullable SubscriberText changed) {
+        return new EndpointConfig(id, kind, name, settings, version, createdMillis, subscriptions, sources, changed);
     }
 
     public EndpointConfig withSettings(EndpointSettings changed) {
-        return new EndpointConfig(id, kind, name, changed, version + 1, createdMillis, subscriptions, sources);
+        SubscriberText kept = changed.selector().equals(settings.selector()) ? subscriber : null;
+        return new EndpointConfig(id, kind, name, changed, version + 1, createdMillis, subscriptions, sources, kept);
     }
 
     public EndpointConfig withSubscriptions(List<TopicFilter> changed) {
-        return new EndpointConfig(id, kind, name, settings, version + 1, createdMillis, List.copyOf(changed), sources);
+        SubscriberText kept = changed.equals(subscriptions) ? subscriber : null;
+        return new EndpointConfig(
+                id, kind, name, settings, version + 1, createdMillis, List.copyOf(changed), sources, kept);
+    }
+
+    public boolean subscribesTo(List<TopicFilter> topics, String selector) {
+        return subscriptions.equals(topics) && settings.selector().equals(selector);
     }
 
     /** Returns whether the endpoint is deleted when the connection that owns it closes. */

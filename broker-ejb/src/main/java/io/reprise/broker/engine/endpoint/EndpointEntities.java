@@ -63,7 +63,7 @@ public final class EndpointEntities {
                 endpoint.id(),
                 endpoint.kind().name(),
                 endpoint.name(),
-                SettingsJson.write(endpoint.settings(), endpoint.sources().toStored()),
+                SettingsJson.write(endpoint.settings(), endpoint.sources().toStored(), endpoint.subscriber()),
                 endpoint.version(),
                 endpoint.createdMillis());
     }
@@ -78,6 +78,7 @@ public final class EndpointEntities {
                 row.version(),
                 row.created(),
                 filters,
-                SettingSources.ofStored(SettingsJson.readSources(row.settings())));
+                SettingSources.ofStored(SettingsJson.readSources(row.settings())),
+                SettingsJson.readSubscriber(row.settings()));
     }
 }

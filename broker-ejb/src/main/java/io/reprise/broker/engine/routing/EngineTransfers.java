@@ -11,6 +11,7 @@ import io.reprise.broker.engine.redelivery.ExportedMessages;
 import io.reprise.broker.engine.redelivery.StagingRelease;
 import io.reprise.broker.engine.state.Holdings;
 import io.reprise.broker.engine.store.StoreUnavailableException;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.Idempotent;
 import io.reprise.broker.model.format.FormatLevel;
@@ -19,9 +20,11 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.transfer.EndpointBacklog;
 import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.model.spi.transfer.ImportedMessage;
+import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.spi.transfer.Transfers;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
+import java.util.Objects;
 
 /** Imports, exports and holds for a move between brokers. Stateless and thread-safe. */
 record EngineTransfers(CallScope scope) implements Transfers {
@@ -47,7 +50,8 @@ record EngineTransfers(CallScope scope) implements Transfers {
                 endpoint.view(),
                 movable,
                 holdings.total() - movable,
-                core.directory().stagingQueues().of(endpoint) != null);
+                core.directory().stagingQueues().of(endpoint) != null,
+                endpoint.subscriber());
     }
 
     @Override
@@ -56,6 +60,17 @@ record EngineTransfers(CallScope scope) implements Transfers {
         EndpointSteps.requireValid(settings.kind(), name, settings);
         Idempotent.create(() -> ConfigurationDraft.commit(
                 core(), draft -> new EndpointSteps(draft).create(settings.kind(), name, settings, List.of(topic))));
+    }
+
+    @Override
+    public void noteSubscriber(String name, TopicFilter topic, String selector, SubscriberText text) {
+        VpnCore core = core();
+        core.formatLevel().require(FormatLevel.THREE, "Keeping a subscriber's text");
+        EndpointConfig subscription = core.endpoint(EndpointKind.TOPIC_ENDPOINT, name);
+        SubscriberText kept = text.isStorable() ? text.after(subscription.subscriber()) : null;
+        if (subscription.subscribesTo(List.of(topic), selector) && !Objects.equals(kept, subscription.subscriber())) {
+            ConfigurationDraft.commit(core, draft -> new EndpointSteps(draft).noteSubscriber(subscription, kept));
+        }
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.reprise.broker.model.json.StrictJson;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.settings.AttributeValues;
+import io.reprise.broker.model.spi.transfer.SubscriberText;
 import jakarta.json.Json;
 import jakarta.json.JsonBuilderFactory;
 import jakarta.json.JsonObjectBuilder;
@@ -19,13 +20,26 @@ public final class SettingsJson {
     private static final JsonBuilderFactory BUILDERS = Json.createBuilderFactory(Map.of());
 
     private static final String SOURCE_PREFIX = "source:";
+    private static final String SUBSCRIBER_PREFIX = "subscriber:";
+    private static final String ADDRESS = SUBSCRIBER_PREFIX + "address";
+    private static final String SELECTOR = SUBSCRIBER_PREFIX + "selector";
+    private static final String TRANSLATED = SUBSCRIBER_PREFIX + "translated";
 
     private SettingsJson() {}
 
-    /** @param sources where the values come from, by attribute name */
-    public static String write(EndpointSettings settings, Map<String, String> sources) {
+    /**
+     * @param sources where the values come from, by attribute name
+     * @param subscriber must be null below format level 3
+     */
+    public static String write(
+            EndpointSettings settings, Map<String, String> sources, @Nullable SubscriberText subscriber) {
         Map<String, Object> json = settings.toMap();
         sources.forEach((attribute, source) -> json.put(SOURCE_PREFIX + attribute, source));
+        if (subscriber != null) {
+            json.put(ADDRESS, subscriber.address());
+            json.put(SELECTOR, subscriber.selector());
+            json.put(TRANSLATED, subscriber.translated());
+        }
         return write(json, settings.values());
     }
 
@@ -59,7 +73,7 @@ public final class SettingsJson {
     /** Parses an endpoint's settings as stored by any version. Missing attributes get their defaults. */
     public static EndpointSettings read(EndpointKind kind, String json) {
         Map<String, @Nullable Object> settings = parse(json);
-        settings.keySet().removeIf(key -> key.startsWith(SOURCE_PREFIX));
+        settings.keySet().removeIf(key -> key.startsWith(SOURCE_PREFIX) || key.startsWith(SUBSCRIBER_PREFIX));
         return EndpointSettings.defaults(kind).with(settings);
     }
 
@@ -74,6 +88,16 @@ public final class SettingsJson {
             });
         }
         return sources;
+    }
+
+    public static @Nullable SubscriberText readSubscriber(String json) {
+        if (!json.contains(SUBSCRIBER_PREFIX)) {
+            return null;
+        }
+        Map<String, @Nullable Object> fields = parse(json);
+        return fields.get(ADDRESS) instanceof String address && fields.get(SELECTOR) instanceof String selector
+                ? new SubscriberText(address, selector, Boolean.TRUE.equals(fields.get(TRANSLATED)))
+                : null;
     }
 
     /** Parses a VPN's settings as stored by any version. Missing attributes get their defaults. */

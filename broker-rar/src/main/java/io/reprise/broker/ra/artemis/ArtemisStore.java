@@ -2,6 +2,8 @@ package io.reprise.broker.ra.artemis;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * The stored messages of one Artemis server. A change is on disk when its method returns. Failures are {@code IllegalStateException}s. Any
@@ -19,6 +21,9 @@ public interface ArtemisStore {
 
     /** Returns the next messages in delivery order, without delivering them. Scheduled ones come last. */
     List<ArtemisMessage> peek(String queue, int max, Set<Long> skippedIds);
+
+    /** Visits the messages that are compressed or exceed a size, including paged and scheduled ones. Returns whether it saw all. */
+    boolean visitLarge(String queue, long minBytes, BooleanSupplier mayGoOn, Consumer<ArtemisMessage> visitor);
 
     /** Removes the messages, also from the expiry queue if they have just expired. Returns how many of them it found. */
     int remove(String queue, List<Long> ids);

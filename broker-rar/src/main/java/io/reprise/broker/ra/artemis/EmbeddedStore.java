@@ -12,6 +12,7 @@ import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
@@ -122,6 +123,31 @@ final class EmbeddedStore implements ArtemisStore {
                     .toList();
         }
         return references.stream().map(messages::read).toList();
+    }
+
+    @Override
+    public boolean visitLarge(String name, long minBytes, BooleanSupplier mayGoOn, Consumer<ArtemisMessage> visitor) {
+        ServerObject queue = require(name);
+        ServerObject browser = queue.call("browserIterator");
+        try {
+            Iterator<?> waiting = browser.as(Iterator.class);
+            Iterator<?> scheduled =
+                    queue.call("getScheduledMessages").as(List.class).iterator();
+            while (scheduled.hasNext() || waiting.hasNext()) {
+                if (!mayGoOn.getAsBoolean()) {
+                    return false;
+                }
+                ServerObject reference = new ServerObject(scheduled.hasNext() ? scheduled.next() : waiting.next());
+                if (ServerMessages.mayExceed(reference, minBytes)) {
+                    visitor.accept(messages.read(reference));
+                }
+            }
+            return true;
+        } catch (NoSuchElementException queueChanged) {
+            return false;
+        } finally {
+            browser.call("close");
+        }
     }
 
     /** Lets the queue read its next pages, and then list what it has read. */

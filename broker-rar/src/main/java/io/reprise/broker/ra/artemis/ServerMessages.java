@@ -43,6 +43,12 @@ record ServerMessages(ArtemisClasses classes, ServerObject storage) {
                 () -> openBody(core));
     }
 
+    static boolean mayExceed(ServerObject reference, long bytes) {
+        ServerObject message = reference.call("getMessage");
+        return message.call("getPersistentSize").as(Long.class) > bytes
+                || message.call("containsProperty", "_AMQ_LARGE_COMPRESSED").isTrue();
+    }
+
     private static InputStream openBody(ServerObject core) {
         if (core.call("isLargeMessage").isTrue()) {
             ServerObject reader = core.call("getLargeBodyReader");
@@ -66,7 +72,7 @@ record ServerMessages(ArtemisClasses classes, ServerObject storage) {
                 .call("setExpiration", message.expirationMillis());
         message.properties().forEach((name, value) -> core.call("putObjectProperty", name, value));
         String address = queue.call("getAddress").text();
-        core.call("setAddress", address.endsWith("#") ? message.address() : address)
+        core.call("setAddress", address.endsWith("#") || address.endsWith("*") ? message.address() : address)
                 .call("setRoutingType", queue.call("getRoutingType").value());
         if (message.userId() != null) {
             core.call(

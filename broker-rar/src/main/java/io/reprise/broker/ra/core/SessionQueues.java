@@ -8,6 +8,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.ra.core.message.CoreEncoder;
 import io.reprise.broker.ra.core.message.CoreNames;
@@ -20,6 +21,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
 import org.apache.activemq.artemis.api.core.RoutingType;
@@ -61,6 +63,9 @@ final class SessionQueues {
 
     /** The existing subscription that the session named last. A queue may have the same name. */
     private String lastSubscription = "";
+
+    /** How {@link #lastSubscription} was described to the client. One that then consumes without creating it has the same text. */
+    private @Nullable SubscriberText described;
 
     private record Declared(QueueConfiguration queue, ConsumerRequest request) {}
 
@@ -113,6 +118,9 @@ final class SessionQueues {
                 asQueue ? null : addresses.subscription(name).orElse(null);
         lastSubscription = subscription == null ? "" : name;
         if (subscription != null) {
+            described = text(
+                    isLastAddress(subscription) ? lastAddress : "",
+                    CoreSelectors.filter(subscription.settings().selector()));
             // Another user's subscription is refused. With its topic concealed, the client would try to delete it.
             return description(configuration(name, subscription), addresses.statistics(subscription));
         }
@@ -129,6 +137,7 @@ final class SessionQueues {
         if (request.isDurable() && !request.isRequiresResponse()) {
             // A reconnected client resumes its subscription. It is not recreated: another client may have changed it.
             lastSubscription = name;
+            described = null;
         } else if (!name.equals(address)) {
             if (!request.isRequiresResponse() && address.startsWith(CoreNames.TEMPORARY_TOPIC_PREFIX)) {
                 // A reconnected client recreates its subscriptions, but not their temporary topics.
@@ -169,7 +178,10 @@ final class SessionQueues {
         ConsumerRequest request = request(kind, topic, endpoint, selector);
         if (request.durable()) {
             addresses
-                    .bind(request(kind, plain(topic.name()), endpoint, selector), connection.vpn())
+                    .bind(
+                            request(kind, plain(topic.name()), endpoint, selector)
+                                    .writtenAs(text(address, filter)),
+                            connection.vpn())
                     .close();
         }
         QueueConfiguration queue = QueueConfiguration.of(name)
@@ -217,6 +229,7 @@ final class SessionQueues {
         Declared subscription = declared;
         declared = null;
         if (subscription == null || !subscription.queue().getName().toString().equals(name)) {
+            SubscriberText text = name.equals(lastSubscription) ? described : null;
             Optional<String> queue = name.equals(lastSubscription) ? Optional.empty() : addresses.queue(name);
             lastSubscription = "";
             if (queue.isPresent()) {
@@ -233,7 +246,8 @@ final class SessionQueues {
             DestinationOptions topic = isLastAddress(view) ? topic(lastAddress) : plain(topicOf(view));
             subscription = new Declared(
                     configuration(name, view),
-                    request(kindOf(view), topic, view.name(), view.settings().selector()));
+                    request(kindOf(view), topic, view.name(), view.settings().selector())
+                            .writtenAs(text));
         }
         if (!selector.isEmpty() && !selector.equals(subscription.request().selector())) {
             throw new BrokerException(
@@ -263,6 +277,10 @@ final class SessionQueues {
     private ConsumerRequest request(Kind kind, DestinationOptions destination, String endpoint, String selector) {
         addresses.requireOptions(destination);
         return new ConsumerRequest(kind, destination, endpoint, selector, connection.clientName(), true);
+    }
+
+    private static SubscriberText text(String address, @Nullable CharSequence filter) {
+        return new SubscriberText(address, Objects.toString(filter, ""), false);
     }
 
     private DestinationOptions topic(String address) {

@@ -20,6 +20,7 @@ import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.replay.ReplayLocation;
 import io.reprise.broker.model.selector.SelectorParser;
+import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.VpnName;
 import io.reprise.broker.ra.environment.Login;
@@ -186,6 +187,7 @@ final class ActivationParser {
                 rawProperties
                         .parse(MESSAGE_SELECTOR, ActivationParser::selector)
                         .orElse(""),
+                SubscriberText.ofBean(rawProperties.asWritten(MESSAGE_SELECTOR)),
                 rawProperties.attribute(PREFETCH, EndpointAttributes.PREFETCH).orElse(Prefetch.INHERIT),
                 redelivery,
                 replay(),

@@ -7,6 +7,7 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.spi.consumer.PausePolicy;
+import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
@@ -141,6 +142,7 @@ public record ActivationSettings(
     /** The settings of this bean's own flow. An empty selector matches all; prefetch is per session. */
     public record Flow(
             String selector,
+            SubscriberText text,
             Prefetch prefetch,
             RedeliveryOverride redelivery,
             Optional<ReplayOptions> replay,

@@ -17,6 +17,7 @@ import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.jms.DeclaredQueues;
+import io.reprise.broker.ra.jms.SubscriberNotes;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
@@ -75,7 +76,12 @@ final class EndpointSetup {
                 wanted.prefetch(),
                 settings.redelivery(limited),
                 destination.subscriptions());
-        return broker.redelivery().bindFlow(caller, request);
+        ConsumerFlow flow = broker.redelivery().bindFlow(caller, request);
+        if (!queue) {
+            new SubscriberNotes(broker, caller.vpnName())
+                    .note(flow, name, destination.topic(), wanted.selector(), wanted.text());
+        }
+        return flow;
     }
 
     /** Returns the name that {@link #bind} resolved, which may differ from the destination's. */

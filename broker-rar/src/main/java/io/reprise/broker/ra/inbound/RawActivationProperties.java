@@ -29,6 +29,7 @@ final class RawActivationProperties {
             ActivationProperty.JNDI_PARAMS);
 
     private final Map<ActivationProperty, String> values = new EnumMap<>(ActivationProperty.class);
+    private final Map<ActivationProperty, String> written = new EnumMap<>(ActivationProperty.class);
     private final Set<ActivationProperty> fromSystem = EnumSet.noneOf(ActivationProperty.class);
     private final Set<String> problems = new LinkedHashSet<>();
     private final List<String> remarks = new ArrayList<>();
@@ -50,6 +51,11 @@ final class RawActivationProperties {
 
     Optional<String> text(ActivationProperty property) {
         return Optional.ofNullable(values.get(property));
+    }
+
+    /** Like {@link #text}, but with the white space around the value, and also if it is blank. */
+    Optional<String> asWritten(ActivationProperty property) {
+        return Optional.ofNullable(written.get(property));
     }
 
     static String systemPropertyOf(ActivationProperty property) {
@@ -179,6 +185,7 @@ final class RawActivationProperties {
     }
 
     private void add(ActivationProperty property, String name, String rawValue) {
+        written.put(property, rawValue);
         String value = rawValue.strip();
         if (value.isEmpty()) {
             return;

@@ -10,10 +10,12 @@ import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.declaration.DeclarationRefresh;
+import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.jms.message.MessageIds;
 import io.reprise.broker.ra.jms.options.DestinationOptions;
 import java.time.InstantSource;
+import java.util.Objects;
 import org.apache.qpid.jms.meta.JmsConnectionInfo;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +68,10 @@ final class ConsumerBinding {
                 selector(info),
                 connection.getClientId(),
                 Destinations.isDeclared(info.getDestination()),
-                (connectionEnlisted ? connection.getId() : info.getParentId()).toString());
+                (connectionEnlisted ? connection.getId() : info.getParentId()).toString(),
+                SubscriberText.ofClient(
+                        Objects.requireNonNullElse(info.getSelector(), ""),
+                        info.isNoLocal() ? connection.getClientId() : ""));
         return flows.openRebinding(request);
     }
 

@@ -147,7 +147,12 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
                 request.subscription(), topic, request.selector(), sharing, request.jmsDefaults());
         ClientIds.of(broker)
                 .change(caller.vpnName(), request.clientName(), new QueueChange.Subscribe(caller, subscription));
-        return bind(request, EndpointKind.TOPIC_ENDPOINT, request.subscription(), List.of(topic));
+        ConsumerFlow flow = bind(request, EndpointKind.TOPIC_ENDPOINT, request.subscription(), List.of(topic));
+        if (request.text() != null) {
+            new SubscriberNotes(broker, caller.vpnName())
+                    .note(flow, request.subscription(), topic, request.selector(), request.text());
+        }
+        return flow;
     }
 
     /** Binds to an endpoint. The selector is not passed for a topic endpoint, which applies it itself. */

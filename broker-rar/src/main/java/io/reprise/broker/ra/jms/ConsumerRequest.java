@@ -1,7 +1,9 @@
 package io.reprise.broker.ra.jms;
 
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.ra.jms.options.DestinationOptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parameters of a new Jakarta Messaging or AMQP consumer.
@@ -10,6 +12,7 @@ import io.reprise.broker.ra.jms.options.DestinationOptions;
  * @param selector empty for all messages
  * @param jmsDefaults whether a new endpoint gets the Jakarta Messaging defaults
  * @param clientSession see {@link io.reprise.broker.model.delivery.BindRequest#clientSession}
+ * @param text how a durable subscriber wrote its request; null if it is not known
  */
 public record ConsumerRequest(
         Kind kind,
@@ -18,7 +21,8 @@ public record ConsumerRequest(
         String selector,
         String clientName,
         boolean jmsDefaults,
-        String clientSession) {
+        String clientSession,
+        @Nullable SubscriberText text) {
     /** Creates a request without a client session id, as AMQP consumers use. The engine groups those by connection instead. */
     public ConsumerRequest(
             Kind kind,
@@ -27,7 +31,12 @@ public record ConsumerRequest(
             String selector,
             String clientName,
             boolean jmsDefaults) {
-        this(kind, destination, subscription, selector, clientName, jmsDefaults, "");
+        this(kind, destination, subscription, selector, clientName, jmsDefaults, "", null);
+    }
+
+    public ConsumerRequest writtenAs(@Nullable SubscriberText written) {
+        return new ConsumerRequest(
+                kind, destination, subscription, selector, clientName, jmsDefaults, clientSession, written);
     }
 
     /** A queue, or one of the four kinds of topic subscription [JMS 3.1 §8.3]. */

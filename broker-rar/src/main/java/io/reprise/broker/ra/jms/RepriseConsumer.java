@@ -25,13 +25,7 @@ class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, Topic
             @Nullable String selector,
             boolean noLocal)
             throws JMSException {
-        super(
-                session.nextConsumerId(),
-                session,
-                destination,
-                subscriptionName,
-                selector == null || selector.isBlank() ? null : selector,
-                noLocal);
+        super(session.nextConsumerId(), session, destination, subscriptionName, selector, noLocal);
         this.receiver = session.gate().receiver(this::requireUsable, closed::get);
     }
 
@@ -43,6 +37,12 @@ class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, Topic
     @Override
     public <T> @Nullable T receiveBody(Class<T> desired, long timeoutMillis) throws JMSException {
         return receiver.receiveBody(timeoutMillis, left -> super.receiveBody(desired, left));
+    }
+
+    @Override
+    public @Nullable String getMessageSelector() throws JMSException {
+        String selector = super.getMessageSelector();
+        return selector == null || selector.isBlank() ? null : selector;
     }
 
     @Override

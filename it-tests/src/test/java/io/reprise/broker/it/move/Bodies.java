@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 
 /** Derives a message's type and content from its number. Every 97th message is one of Artemis's large messages. */
 final class Bodies {
+    static final int OVERSIZED = 6_000_000;
+
     private record Order(String text) implements Serializable {}
 
     private Bodies() {}
@@ -71,6 +73,9 @@ final class Bodies {
 
     /** Message 194 has bytes that Reprise stores in chunks. */
     private static String text(int number) {
+        if (number == OVERSIZED) {
+            return "€".repeat(4_000_000) + "\uD83D";
+        }
         return ("größe " + number).repeat(number == 194 ? 200_000 : number % 97 == 0 && number < 1_200 ? 12_000 : 3);
     }
 }

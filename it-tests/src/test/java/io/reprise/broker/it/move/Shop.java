@@ -58,6 +58,11 @@ public final class Shop implements AutoCloseable {
         return first + count;
     }
 
+    /** Sends a text of 12 MB that ends in half an emoji. */
+    public void sendOversized(String destination) {
+        call("send?first=" + Bodies.OVERSIZED + "&", destination, 1);
+    }
+
     /** Returns a line for each message, which starts with its number and {@code intact}. */
     public List<String> receive(String source, int max) {
         return call("receive?", source, max);

@@ -39,7 +39,7 @@ public class ShopServlet extends HttpServlet {
         boolean sends = request.getPathInfo().equals("/send");
         try (Connection connection = InitialContext.<ConnectionFactory>doLookup(request.getParameter("factory"))
                 .createConnection()) {
-            if (name.equals("audit")) {
+            if (name.matches("audit|padded")) {
                 connection.setClientID("shop");
             }
             connection.start();
@@ -86,6 +86,11 @@ public class ShopServlet extends HttpServlet {
             throws JMSException, NamingException, IOException {
         MessageConsumer consumer = switch (name) {
             case "audit" -> session.createDurableConsumer(InitialContext.doLookup("java:/jms/news"), name, null, true);
+            case "padded" ->
+                session.createDurableConsumer(
+                        InitialContext.doLookup("java:/jms/news"), name, " JMSPriority > 3\n", true);
+            case "padded-shared" ->
+                session.createSharedDurableConsumer(InitialContext.doLookup("java:/jms/news"), name, "number >= 0\n");
             case "fifths", "newcomer" ->
                 session.createSharedDurableConsumer(
                         InitialContext.doLookup("java:/jms/news"), name, "fifth = TRUE AND JMSPriority > 1");

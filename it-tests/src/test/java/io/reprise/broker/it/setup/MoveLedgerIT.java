@@ -2,11 +2,13 @@ package io.reprise.broker.it.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.reprise.broker.it.campaign.Campaign;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.manual.ManualPage;
 import io.reprise.broker.it.manual.PageShell;
+import io.reprise.broker.it.move.NewsSubscribers;
 import io.reprise.broker.it.move.Shop;
 import io.reprise.broker.it.process.JavaProcess;
 import io.reprise.broker.it.suite.RepriseClient;
@@ -18,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jboss.as.controller.client.helpers.Operations;
@@ -32,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of docs/migrating.md under load: a move, a move back and a second move, with kills during the drains. */
 @Tag("system")
-@Tag("smoke")
 class MoveLedgerIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final ManualPage PAGE = ManualPage.named("migrating.md");
@@ -59,6 +62,17 @@ class MoveLedgerIT {
         database = EmbeddedMariaDb.startTemporary();
         server = ShippedServer.unpack();
         declareDestinations();
+        server.run(
+                        parent,
+                        "add-user.sh",
+                        "-a",
+                        "-u",
+                        NewsSubscribers.USER,
+                        "-p",
+                        NewsSubscribers.PASSWORD,
+                        "-g",
+                        "guest")
+                .assertSuccess();
         Path folder = new UnpackedArchive(parent).folder();
         Shop.archive().as(ZipExporter.class).exportTo(folder.resolve("shop.war").toFile());
         shell = new PageShell(folder)
@@ -92,6 +106,8 @@ class MoveLedgerIT {
                 queues + "<jms-topic name='news' entries='java:/jms/news'/><jms-queue name=\"DLQ\"");
         ShippedServer.editConfiguration(
                 "<security elytron-domain", "<message-expiry scan-period='50'/><security elytron-domain");
+        ShippedServer.editConfiguration(
+                "<role name=\"guest\"", "<role name='guest' create-durable-queue='true' delete-durable-queue='true'");
         ShippedServer.editConfiguration("<address-setting ", """
             <address-setting name="jms.queue.orders" max-size-bytes="400000" page-size-bytes="200000"/>
             <address-setting name="jms.queue.poison" max-delivery-attempts="1"/>
@@ -107,6 +123,7 @@ class MoveLedgerIT {
     }
 
     @Test
+    @Tag("smoke")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void everyMessageArrivesOnceAndInOrder() throws Exception {
         moveThreeTimes(2_000, List.of(Victim.SERVER), List.of(Victim.DATABASE), List.of());
@@ -119,6 +136,46 @@ class MoveLedgerIT {
         List<Victim> victims = List.of(Victim.SERVER, Victim.DATABASE, Victim.SERVER);
         moveThreeTimes(10_000, victims, victims, victims);
         bridgeBothWays();
+    }
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void subscribersFindTheirMessagesAfterEachMove() throws Exception {
+        shop.receive("audit", 0);
+        shop.sendOversized("news");
+        follow("server install");
+
+        assertAll(this::drainTheOversizedMessage, this::moveNewSubscribersBack);
+    }
+
+    private void drainTheOversizedMessage() throws InterruptedException {
+        Matcher advice = Pattern.compile("reprise topic-endpoint update shop.audit --set maxMsgSize=\\d+")
+                .matcher(follow("drain --dry-run"));
+        assertThat(advice.find()).as("The dry run names the limit").isTrue();
+        assertThat(shell.run("reprise migrate drain || echo exit $?")).contains(advice.group(), "exit 1");
+
+        assertThat(shell.run(advice.group())).contains("maxMsgSize: 10000000 -> 12");
+
+        assertThat(follow(DRAIN)).contains("Left in Artemis: 0.");
+        assertThat(shop.receive("audit", 1)).singleElement().asString().contains("intact");
+    }
+
+    private void moveNewSubscribersBack() throws Exception {
+        NewsSubscribers subscribers = new NewsSubscribers(shop);
+        SetupScriptIT.manage(management -> management.deploy(NewsSubscribers.beans()));
+        subscribers.subscribeClients();
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            String listed = shell.run("reprise topic-endpoint list");
+            NewsSubscribers.BEANS.forEach(bean -> assertThat(listed).containsPattern(bean + "\\.news +\\w+ +0 +[12]"));
+        });
+        SetupScriptIT.manage(management -> management.undeploy("news.war"));
+        shop.send("news", 100);
+
+        follow("drain --back");
+        follow("server uninstall");
+
+        SetupScriptIT.manage(management -> management.deploy(NewsSubscribers.beans()));
+        subscribers.assertEachReceives(100);
     }
 
     private void moveThreeTimes(int backlog, List<Victim> first, List<Victim> back, List<Victim> second)

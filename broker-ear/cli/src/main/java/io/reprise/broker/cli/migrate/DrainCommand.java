@@ -66,6 +66,7 @@ public final class DrainCommand implements Callable<Integer> {
             return 0;
         }
         if (back) {
+            report.warnOfObstacles();
             session.confirm(
                     "The VPN 'default' will be disabled: applications cannot send or receive until you uninstall Reprise.");
         }

@@ -90,6 +90,13 @@ final class DrainReport {
         print(withCounts(names()), "Would move " + Fields.messages(movable) + " to " + target() + ".");
     }
 
+    void warnOfObstacles() {
+        in("left")
+                .forEach(row -> session.terminal()
+                        .note("Warning: " + label(row) + " will stay in " + source() + ". "
+                                + Fields.text(row, "reason")));
+    }
+
     void printRelease() {
         if (!isFinished()) {
             throw ExitCode.FAILED.failure("Some destinations are still held. Run the command again.");

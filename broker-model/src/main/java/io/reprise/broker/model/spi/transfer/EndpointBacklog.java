@@ -2,6 +2,7 @@ package io.reprise.broker.model.spi.transfer;
 
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.management.EndpointView;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a durable endpoint stores.
@@ -9,9 +10,15 @@ import io.reprise.broker.model.management.EndpointView;
  * @param messages includes those on its staging queue
  * @param hiddenMessages those that prepared transactions will add, or that a replay keeps out of the backlog
  * @param staged whether its new messages go to a staging queue
+ * @param subscriber see {@link Transfers#noteSubscriber}; null if it is not known
  */
 @SinceLevel(2)
-public record EndpointBacklog(EndpointView endpoint, long messages, long hiddenMessages, boolean staged) {
+public record EndpointBacklog(
+        EndpointView endpoint,
+        long messages,
+        long hiddenMessages,
+        boolean staged,
+        @SinceLevel(value = 3, optional = true) @Nullable SubscriberText subscriber) {
     public EndpointKey key() {
         return new EndpointKey(endpoint.kind(), endpoint.name());
     }

@@ -12,5 +12,8 @@ import java.util.Optional;
  * @param expired whether a dead letter is one because it expired
  */
 @SinceLevel(2)
-public record ImportedMessage(
-        Message message, long expirationMillis, Optional<EndpointKey> deadFrom, boolean expired) {}
+public record ImportedMessage(Message message, long expirationMillis, Optional<EndpointKey> deadFrom, boolean expired) {
+    public ImportedMessage withMessage(Message changed) {
+        return new ImportedMessage(changed, expirationMillis, deadFrom, expired);
+    }
+}

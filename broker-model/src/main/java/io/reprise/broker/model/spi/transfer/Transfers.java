@@ -25,6 +25,14 @@ public interface Transfers {
     void adoptSubscription(String name, TopicFilter topic, String selector);
 
     /**
+     * Keeps the text of a subscriber that has just connected, until the subscription's topic or selector changes. Does nothing if they
+     * differ from the given ones already.
+     */
+    @SinceLevel(3)
+    @Forwarded(CHANGE)
+    void noteSubscriber(String name, TopicFilter topic, String selector, SubscriberText text);
+
+    /**
      * Adds all the messages to the end of one endpoint, or none. They were routed before, so they pass no selector, divert or duplicate
      * detection, and reach neither live subscribers nor the replay log. A full endpoint refuses them, whatever its overflow policy.
      *

@@ -5,7 +5,9 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.transfer.Transfers;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** What the latest attempts to move one destination have shown. It is kept only in memory. Not thread-safe. */
 final class Attempts {
@@ -21,6 +23,8 @@ final class Attempts {
     private final Set<Long> skipped = new HashSet<>();
     private String skipReason = "";
     private String refusal = "";
+    private @Nullable SizeLimit exceededLimit;
+    private String excess = "";
     private int batchSize = Transfers.MAX_BATCH;
 
     int batchSize() {
@@ -47,7 +51,22 @@ final class Attempts {
             throw cause;
         }
         skipped.add(id);
-        skipReason = "Message " + id + " cannot be converted: " + cause.getMessage();
+        skipReason = describe(id, cause);
+    }
+
+    static String describe(long id, BrokerException cause) {
+        return "Message " + id + " cannot be converted: " + cause.getMessage();
+    }
+
+    /** Stops at a message that is too large, so that it keeps its place. */
+    void stop(SizeLimit limit, SizeLimit.Exceeded cause) {
+        exceededLimit = limit;
+        excess = String.valueOf(cause.getMessage());
+    }
+
+    /** Returns why the move has stopped, unless the target's settings have changed since. */
+    Optional<String> stopReason(SizeLimit limit) {
+        return limit.equals(exceededLimit) ? Optional.of(excess) : Optional.empty();
     }
 
     void succeeded() {

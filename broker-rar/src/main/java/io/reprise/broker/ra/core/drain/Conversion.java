@@ -8,8 +8,10 @@ import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.SpecialProperties;
+import io.reprise.broker.model.message.WellFormedMessages;
 import io.reprise.broker.model.spi.BodyUpload;
 import io.reprise.broker.model.spi.BrowsedMessage;
+import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.model.spi.transfer.ImportedMessage;
 import io.reprise.broker.model.topic.TopicName;
@@ -23,6 +25,7 @@ import io.reprise.broker.ra.jms.message.VendorProperty;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -49,8 +52,22 @@ final class Conversion {
         this.nowMillis = nowMillis;
     }
 
-    /** May upload the body. */
-    ImportedMessage toReprise(ArtemisMessage message, ArtemisStore store, ArtemisQueue queue) {
+    /** May upload the body. Throws {@link SizeLimit.Exceeded} before it does. */
+    ImportedMessage toReprise(ArtemisMessage message, ArtemisStore store, ArtemisQueue queue, SizeLimit limit) {
+        ImportedMessage checked = check(message, store, queue, limit);
+        if (message.type() != CoreMessage.BYTES_TYPE) {
+            return checked;
+        }
+        try (InputStream body = openBody(message)) {
+            return checked.withMessage(
+                    upload(checked.message(), body, queue, checked.deadFrom().isPresent()));
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    /** Like {@link #toReprise}, but stores nothing, and so leaves out the body of a {@code BytesMessage}. */
+    ImportedMessage check(ArtemisMessage message, ArtemisStore store, ArtemisQueue queue, SizeLimit limit) {
         CoreMessage headers = headers(message);
         String originAddress = Objects.toString(message.properties().get("_AMQ_ORIG_ADDRESS"), "");
         Optional<EndpointKey> deadFrom = Optional.ofNullable(
@@ -62,18 +79,39 @@ final class Conversion {
         TopicName topic = sentTo.isQueue()
                 ? TopicName.queueTopic(sentTo.name())
                 : TopicName.of(names.topic(deadFrom.isPresent() ? originAddress : message.address()));
-        boolean compressed = Boolean.TRUE.equals(headers.getObjectProperty(CoreMessage.HDR_LARGE_COMPRESSED));
-        try (InputStream body = compressed
-                ? new InflaterInputStream(message.body().get())
-                : message.body().get()) {
+        try (InputStream body = openBody(message)) {
             Message decoded = decode(headers, body, topic);
+            long sizeBytes = decoded.sizeBytes() + body.transferTo(OutputStream.nullOutputStream());
+            requireStorable(topic, sizeBytes);
+            limit.require(message.id(), sizeBytes, deadFrom.isPresent());
             return new ImportedMessage(
-                    isStreamed(headers) ? upload(decoded, body, queue, deadFrom.isPresent()) : decoded,
+                    decoded,
                     Math.max(0, message.expirationMillis()),
                     deadFrom,
                     headers.containsProperty(CoreMessage.HDR_ACTUAL_EXPIRY_TIME));
         } catch (IOException e) {
-            throw new BrokerException(ErrorCode.PARSE_ERROR, "The body cannot be read: " + e.getMessage(), e);
+            throw unreadable(e);
+        }
+    }
+
+    private static InputStream openBody(ArtemisMessage message) {
+        boolean compressed = Boolean.TRUE.equals(message.properties().get(CoreMessage.HDR_LARGE_COMPRESSED.toString()));
+        return compressed
+                ? new InflaterInputStream(message.body().get())
+                : message.body().get();
+    }
+
+    private static BrokerException unreadable(IOException cause) {
+        return new BrokerException(ErrorCode.PARSE_ERROR, "The body cannot be read: " + cause.getMessage(), cause);
+    }
+
+    private static void requireStorable(TopicName topic, long sizeBytes) {
+        int maxBytes = topic.isQueueTopic() ? LargeBody.MAX_BYTES : LargeBody.MAX_WHOLE_BYTES;
+        if (sizeBytes > maxBytes) {
+            throw new BrokerException(
+                    ErrorCode.MESSAGE_TOO_BIG,
+                    "A " + (topic.isQueueTopic() ? "queue" : "topic") + "'s message may have at most " + maxBytes
+                            + " bytes");
         }
     }
 
@@ -89,13 +127,9 @@ final class Conversion {
         return message.userId() == null ? headers : headers.setUserID(new UUID(UUID.TYPE_TIME_BASED, message.userId()));
     }
 
-    private static boolean isStreamed(CoreMessage headers) {
-        return headers.getType() == CoreMessage.BYTES_TYPE;
-    }
-
     /** Leaves a streamed body unread. */
     private Message decode(CoreMessage headers, InputStream body, TopicName topic) throws IOException {
-        boolean streamed = isStreamed(headers);
+        boolean streamed = headers.getType() == CoreMessage.BYTES_TYPE;
         byte[] whole = streamed ? new byte[0] : body.readNBytes(MAX_ENCODED_BYTES);
         if (!streamed && body.read() >= 0) {
             throw new BrokerException(
@@ -104,13 +138,10 @@ final class Conversion {
         }
         // The time to live is the sender's, from which JMSExpiration is computed.
         long sentMillis = headers.getTimestamp() > 0 ? headers.getTimestamp() : nowMillis;
-        Message message = CoreDecoder.decode(headers, whole, topic, names, sentMillis);
+        Message message = WellFormedMessages.storableAt(
+                UpgradeSpi.of(vpn.broker()).level(), CoreDecoder.decode(headers, whole, topic, names, sentMillis));
         KeyProperties.check(message);
-        if (!topic.isQueueTopic() && message.sizeBytes() > LargeBody.MAX_WHOLE_BYTES) {
-            throw new BrokerException(
-                    ErrorCode.MESSAGE_TOO_BIG,
-                    "A topic's message may have at most " + LargeBody.MAX_WHOLE_BYTES + " bytes");
-        }
+
         return message;
     }
 

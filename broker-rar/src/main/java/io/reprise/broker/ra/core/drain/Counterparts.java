@@ -6,7 +6,9 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.spi.artemis.ConfigurationMapping;
+import io.reprise.broker.model.spi.transfer.EndpointBacklog;
 import io.reprise.broker.model.spi.transfer.EndpointKey;
+import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.ra.artemis.ArtemisNames;
 import io.reprise.broker.ra.artemis.ArtemisQueue;
@@ -18,6 +20,8 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.activemq.artemis.api.core.SimpleString;
+import org.apache.activemq.artemis.utils.SelectorTranslator;
+import org.jspecify.annotations.Nullable;
 
 /** Translates between Artemis's queues and Reprise's endpoints. A method throws a {@code BrokerException} if there is no translation. */
 final class Counterparts {
@@ -77,43 +81,101 @@ final class Counterparts {
         return name;
     }
 
-    static String address(EndpointView endpoint) {
+    /** Returns the address for a new queue in Artemis. That of a subscription is the one that its subscriber will send. */
+    static String address(EndpointBacklog backlog, @Nullable ArtemisQueue present, CoreNames names) {
+        EndpointView endpoint = backlog.endpoint();
         if (endpoint.kind() == EndpointKind.QUEUE) {
             return queueName(endpoint);
         }
+        SubscriberText text = backlog.subscriber();
+        String written = text == null ? "" : text.address();
+        if (present != null
+                && hasTopic(endpoint, present, names)
+                && (written.isEmpty() || written.equals(present.address()))) {
+            return present.address();
+        }
         String topic = endpoint.subscriptions().isEmpty()
                 ? ""
-                : endpoint.subscriptions().get(0).text().replaceFirst("\\.\\*$", ".#");
-        if (!topic.matches("[^*>]+")) {
+                : endpoint.subscriptions().get(0).text();
+        if (!topic.matches("[^*>]+(\\.\\*)?")) {
             throw new BrokerException(ErrorCode.NOT_SUPPORTED, "Artemis has no address for its topic '" + topic + "'");
         }
-        return CoreNames.TOPIC_PREFIX + ArtemisNames.withoutPrefix(topic);
+        if (text == null && topic.endsWith("*")) {
+            throw unknown("wildcard");
+        }
+        return written.isEmpty() ? CoreNames.TOPIC_PREFIX + ArtemisNames.withoutPrefix(topic) : written;
     }
 
-    /** Returns the filter that Artemis's client would send. */
-    static String filter(EndpointView endpoint) {
-        Matcher noLocal = NO_LOCAL.matcher(endpoint.settings().selector());
-        Matcher clientId = CLIENT_ID.matcher(endpoint.name());
-        String selector = noLocal.matches() && clientId.lookingAt()
-                ? (noLocal.group(1) == null ? "" : noLocal.group(1) + " AND ") + "__AMQ_CID<>'"
-                        + clientId.group(1).replaceAll("\\\\(.)", "$1") + "'"
-                : endpoint.settings().selector();
-        return Objects.requireNonNullElse(CoreSelectors.filter(selector), "");
+    /** Returns the filter for a new queue in Artemis. That of a subscription is the one that its subscriber will send. */
+    static String filter(EndpointBacklog backlog, @Nullable ArtemisQueue present) {
+        EndpointView endpoint = backlog.endpoint();
+        SubscriberText text = backlog.subscriber();
+        if (text != null) {
+            return filter(text);
+        }
+        if (endpoint.kind() == EndpointKind.QUEUE
+                || endpoint.settings().selector().isBlank()) {
+            return equivalentFilter(endpoint).strip();
+        }
+        if (present != null && hasSelector(endpoint, present)) {
+            return present.filter();
+        }
+        throw unknown("selector");
     }
 
-    /** Whether their topics or selectors differ. A subscriber deletes a subscription that differs from its own, with the messages. */
-    static boolean differ(EndpointView subscription, ArtemisQueue queue, CoreNames names) {
+    private static String filter(SubscriberText text) {
+        if (!text.selector().isEmpty() && text.selector().isBlank()) {
+            throw new BrokerException(
+                    ErrorCode.NOT_SUPPORTED,
+                    "Its subscriber has a blank selector, for which Artemis would delete the messages. Remove that selector from the application");
+        }
+        return text.translated() ? SelectorTranslator.convertToActiveMQFilterString(text.selector()) : text.selector();
+    }
+
+    private static BrokerException unknown(String part) {
+        return new BrokerException(
+                ErrorCode.NOT_SUPPORTED,
+                "The exact text of its subscriber's " + part
+                        + " is not known, and Artemis would delete the messages if it differs. "
+                        + "Finalize any upgrade, and let the subscriber connect to Reprise once more");
+    }
+
+    /** Whether the subscriber might find another topic or selector in Artemis than its own. It would then delete the messages. */
+    static boolean differ(EndpointBacklog subscription, ArtemisQueue queue, CoreNames names) {
         try {
-            boolean sameSelector =
-                    filter(subscription).strip().equals(queue.filter().strip())
-                            || subscription
-                                    .settings()
-                                    .selector()
-                                    .strip()
-                                    .equals(selector(queue).strip());
-            return !sameSelector || !subscription.subscriptions().equals(List.of(topic(queue, names)));
+            return !filter(subscription, queue).equals(queue.filter())
+                    || !address(subscription, queue, names).equals(queue.address());
         } catch (BrokerException untranslatable) {
             return true;
         }
+    }
+
+    private static boolean hasTopic(EndpointView subscription, ArtemisQueue queue, CoreNames names) {
+        try {
+            return subscription.subscriptions().equals(List.of(topic(queue, names)));
+        } catch (BrokerException untranslatable) {
+            return false;
+        }
+    }
+
+    private static boolean hasSelector(EndpointView subscription, ArtemisQueue queue) {
+        return equivalentFilter(subscription).strip().equals(queue.filter().strip())
+                || subscription
+                        .settings()
+                        .selector()
+                        .strip()
+                        .equals(selector(queue).strip());
+    }
+
+    /** Returns a filter with the meaning of the endpoint's selector. */
+    private static String equivalentFilter(EndpointView endpoint) {
+        Matcher noLocal = NO_LOCAL.matcher(endpoint.settings().selector());
+        Matcher clientId = CLIENT_ID.matcher(endpoint.name());
+        return noLocal.matches() && clientId.lookingAt()
+                ? filter(SubscriberText.ofClient(
+                        Objects.requireNonNullElse(noLocal.group(1), ""),
+                        clientId.group(1).replaceAll("\\\\(.)", "$1")))
+                : Objects.requireNonNullElse(
+                        CoreSelectors.filter(endpoint.settings().selector()), "");
     }
 }

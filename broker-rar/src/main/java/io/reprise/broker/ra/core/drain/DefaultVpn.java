@@ -1,7 +1,6 @@
 package io.reprise.broker.ra.core.drain;
 
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnEndpoints;
@@ -77,7 +76,7 @@ record DefaultVpn(BrokerSpi broker) {
         if (queue.subscription()) {
             TopicFilter topic = Counterparts.topic(queue, names());
             DeclarationRefresh.of(broker).prepareTopic(Broker.DEFAULT_VPN, topic.text());
-            deleteIfOutdated(name, queue);
+            deleteIfOutdated(queue);
             transfers().adoptSubscription(name, topic, Counterparts.selector(queue));
         } else {
             new DeclaredQueues(broker, CALLER, connection()).resolveOrCreate(name, true);
@@ -85,12 +84,17 @@ record DefaultVpn(BrokerSpi broker) {
     }
 
     /** An earlier move may have left an empty subscription that its subscriber has changed on Artemis since. */
-    private void deleteIfOutdated(String name, ArtemisQueue queue) {
-        endpoints()
-                .endpoint(EndpointKind.TOPIC_ENDPOINT, name)
-                .filter(view -> !isEnabled() && Counterparts.differ(view, queue, names()))
-                .filter(view -> messages(new EndpointKey(view.kind(), name)).count() == 0)
-                .ifPresent(view -> endpoints().deleteEndpoint(view.kind(), name, view.version()));
+    private void deleteIfOutdated(ArtemisQueue queue) {
+        if (!isEnabled()) {
+            EndpointKey key = Counterparts.endpoint(queue);
+            transfers().backlogs().stream()
+                    .filter(backlog -> backlog.key().equals(key)
+                            && backlog.allMessages() == 0
+                            && Counterparts.differ(backlog, queue, names()))
+                    .forEach(backlog -> endpoints()
+                            .deleteEndpoint(
+                                    key.kind(), key.name(), backlog.endpoint().version()));
+        }
     }
 
     CoreNames names() {

@@ -27,6 +27,9 @@ import java.util.function.Supplier;
 final class Drain implements ArtemisDrain {
     private static final Duration STEP = Duration.ofMillis(500);
 
+    /** Bounds the time for which a dry run reads messages, which may be paged to disk. */
+    private static final Duration SCAN = Duration.ofSeconds(10);
+
     private final DefaultVpn vpn;
     private final Supplier<List<ArtemisStore>> artemis;
     private final Batches batches;
@@ -128,6 +131,7 @@ final class Drain implements ArtemisDrain {
         private final List<ArtemisStore> stores;
         private final boolean back;
         private final Direction direction;
+        private final long startNanos = System.nanoTime();
 
         Step(Request request, List<ArtemisStore> stores) {
             this.request = request;
@@ -285,10 +289,24 @@ final class Drain implements ArtemisDrain {
                     && direction.remaining(pairing) <= latest.skipped().size();
             Optional<String> obstacle = releasing
                     ? Optional.empty()
-                    : onlySkipped ? Optional.of(latest.skipReason()) : obstacle(direction, pairing);
+                    : onlySkipped
+                            ? Optional.of(latest.skipReason())
+                            : obstacle(direction, pairing).or(() -> latest.stopReason(SizeLimit.of(pairing)));
+            if (obstacle.isEmpty() && request.dryRun() && !back && !releasing) {
+                return scanSizes(pairing);
+            }
             return obstacle.map(reason -> new Status(State.LEFT, reason))
                     .orElseGet(() ->
                             new Status(latest.refusal().isEmpty() ? State.MOVING : State.WAITING, latest.refusal()));
+        }
+
+        private Status scanSizes(Pairing pairing) {
+            SizeScan scan =
+                    new SizeScan(pairing, new Conversion(vpn, batches.clock().millis()));
+            boolean complete = scan.run(() -> System.nanoTime() - startNanos < SCAN.toNanos());
+            return scan.obstacle()
+                    .map(reason -> new Status(State.LEFT, reason))
+                    .orElse(new Status(State.MOVING, complete ? "" : "The sizes of some messages were not checked"));
         }
     }
 

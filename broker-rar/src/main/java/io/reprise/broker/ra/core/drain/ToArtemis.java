@@ -3,9 +3,9 @@ package io.reprise.broker.ra.core.drain;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointMessages;
-import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.spi.transfer.EndpointBacklog;
 import io.reprise.broker.ra.artemis.ArtemisMessage;
 import io.reprise.broker.ra.artemis.ArtemisQueue;
 import java.util.EnumSet;
@@ -31,7 +31,7 @@ record ToArtemis(DefaultVpn vpn, Batches batches) implements Direction {
         if (pairing.endpoint().isQueue() || pairing.backlog() == null) {
             return queue == null && pairing.repriseMsgs() > 0;
         }
-        return queue == null || Counterparts.differ(view(pairing), queue, vpn.names());
+        return queue == null || Counterparts.differ(backlog(pairing), queue, vpn.names());
     }
 
     @Override
@@ -49,22 +49,26 @@ record ToArtemis(DefaultVpn vpn, Batches batches) implements Direction {
                         "Artemis has messages for it under another topic or selector. Drain or remove those first");
             }
             queueName(pairing);
-            Counterparts.address(view(pairing));
+            Counterparts.address(backlog(pairing), queue, vpn.names());
+            Counterparts.filter(backlog(pairing), queue);
         }
     }
 
     @Override
     public void createTarget(Pairing pairing) {
         pairing.store()
-                .create(queueName(pairing), Counterparts.address(view(pairing)), Counterparts.filter(view(pairing)));
+                .create(
+                        queueName(pairing),
+                        Counterparts.address(backlog(pairing), pairing.queue(), vpn.names()),
+                        Counterparts.filter(backlog(pairing), pairing.queue()));
     }
 
     private static String queueName(Pairing pairing) {
-        return pairing.queue() == null ? Counterparts.queueName(view(pairing)) : pairing.artemisName();
+        return pairing.queue() == null ? Counterparts.queueName(backlog(pairing).endpoint()) : pairing.artemisName();
     }
 
-    private static EndpointView view(Pairing pairing) {
-        return Objects.requireNonNull(pairing.backlog()).endpoint();
+    private static EndpointBacklog backlog(Pairing pairing) {
+        return Objects.requireNonNull(pairing.backlog());
     }
 
     @Override

@@ -46,15 +46,24 @@ record ToReprise(DefaultVpn vpn, Batches batches) implements Direction {
     @Override
     public boolean moveBatch(Pairing pairing, Attempts attempts) {
         ArtemisQueue queue = Objects.requireNonNull(pairing.queue());
+        SizeLimit limit = SizeLimit.of(pairing);
+        if (attempts.stopReason(limit).isPresent()) {
+            return false;
+        }
         List<ArtemisMessage> next = pairing.store().peek(queue.name(), attempts.batchSize(), attempts.skipped());
         Conversion conversion = new Conversion(vpn, batches.clock().millis());
         Map<Long, ImportedMessage> batch = new LinkedHashMap<>();
         long bytes = 0;
         for (int i = 0; i < next.size() && bytes < Batches.MAX_BYTES; i++) {
             try {
-                ImportedMessage imported = conversion.toReprise(next.get(i), pairing.store(), queue);
+                ImportedMessage imported = conversion.toReprise(next.get(i), pairing.store(), queue, limit);
                 batch.put(next.get(i).id(), imported);
                 bytes += imported.message().sizeBytes();
+            } catch (SizeLimit.Exceeded e) {
+                if (batch.isEmpty()) {
+                    attempts.stop(limit, e);
+                }
+                break;
             } catch (BrokerException e) {
                 attempts.skip(next.get(i).id(), e);
             }

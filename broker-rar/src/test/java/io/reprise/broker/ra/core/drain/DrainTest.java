@@ -25,11 +25,15 @@ import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.artemis.ArtemisQueue;
+import io.reprise.broker.ra.jms.ConnectionSettings;
+import io.reprise.broker.ra.jms.RepriseConnectionFactory;
+import jakarta.jms.JMSContext;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.core.message.impl.CoreMessage;
 import org.junit.jupiter.api.AfterEach;
@@ -186,10 +190,11 @@ class DrainTest {
     }
 
     @Test
-    void aSubscriptionReturnsWithItsPresentSelector() {
+    void aSubscriptionWhoseSelectorAnAdministratorChangedStaysUntilItsSubscriberConnects() {
         artemis.create("shop.audit", "jms.topic.news", "a = 1");
         add("shop.audit", "old");
         run(Mode.FORWARD);
+        subscribe("news", "a = 1", false);
         EndpointView view = vpn.endpoints()
                 .endpoint(EndpointKind.TOPIC_ENDPOINT, "shop.audit")
                 .orElseThrow();
@@ -200,10 +205,129 @@ class DrainTest {
                         view.settings().with(EndpointAttributes.SELECTOR, "JMSPriority > 2"),
                         -1);
 
+        assertThat(audit(Mode.BACK, true).reason()).contains("is not known");
+        assertThat(audit(Mode.BACK, false).state()).isEqualTo(State.LEFT);
+        assertThat(inArtemis("shop.audit")).isEmpty();
+
+        run(Mode.FORWARD);
+        subscribe("news", "JMSPriority > 2", false);
         run(Mode.BACK);
 
         assertThat(artemis.queues()).extracting(ArtemisQueue::filter).containsExactlyInAnyOrder("", "AMQPriority > 2");
         assertThat(inArtemis("shop.audit")).containsExactly("old");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSubscriptionReturnsAsItsLatestSubscriberWroteIt(boolean noLocal) {
+        artemis.create("shop.audit", "jms.topic.news", "AMQPriority > 3");
+        subscribe("news", "JMSPriority > 3", noLocal);
+        subscribe("news", "\tJMSPriority > 3\r\n", noLocal);
+
+        run(Mode.BACK);
+
+        assertThat(artemis.queues())
+                .extracting(ArtemisQueue::filter)
+                .contains("\tAMQPriority > 3\r\n" + (noLocal ? " AND __AMQ_CID<>'shop'" : ""));
+    }
+
+    @Test
+    void aWildcardReturnsAsItsSubscriberWroteIt() {
+        subscribe("news.*", "", false);
+
+        run(Mode.BACK);
+
+        assertThat(artemis.queues()).extracting(ArtemisQueue::address).contains("jms.topic.news.*");
+    }
+
+    @Test
+    void aSubscriptionWithABlankSelectorStays() {
+        subscribe("news", " ", false);
+
+        assertThat(audit(Mode.BACK, false).reason()).contains("blank");
+    }
+
+    @Test
+    void aSpellingThatChangedOnArtemisSurvivesASecondMove() {
+        subscribe("news", "a = 1", false);
+        run(Mode.BACK);
+        artemis.create("shop.audit", "jms.topic.news", "a = 1\n");
+        add("shop.audit", "old");
+
+        drain.arrive(true, false);
+        run(Mode.FORWARD);
+        run(Mode.BACK);
+
+        assertThat(artemis.queues()).extracting(ArtemisQueue::filter).contains("a = 1\n");
+        assertThat(inArtemis("shop.audit")).containsExactly("old");
+    }
+
+    @Test
+    void aMessageAboveTheSizeLimitIsNamedAndKeepsItsPlaceUntilTheLimitIsRaised() {
+        artemis.create("shop.audit", "jms.topic.news", "");
+        Stream.of("a", "x".repeat(12_000_000), "b").forEach(text -> add("shop.audit", text));
+        String[] advice = {
+            "Message " + artemis.in("shop.audit").get(1).id(),
+            "reprise topic-endpoint update shop.audit --set maxMsgSize=12000014"
+        };
+        assertThat(audit(Mode.FORWARD, true).reason()).contains(advice);
+
+        run(Mode.FORWARD);
+        Progress left = audit(Mode.FORWARD, false);
+        assertThat(left.state()).isEqualTo(State.LEFT);
+        assertThat(left.reason()).contains(advice);
+        assertThat(left.movedMsgs()).isOne();
+
+        EndpointView view = vpn.endpoints()
+                .endpoint(EndpointKind.TOPIC_ENDPOINT, "shop.audit")
+                .orElseThrow();
+        vpn.endpoints()
+                .changeEndpoint(
+                        view.kind(),
+                        view.name(),
+                        view.settings().with(EndpointAttributes.MAX_MSG_SIZE, 12_000_014L),
+                        -1);
+        run(Mode.FORWARD);
+        assertThat(vpn.messages(new EndpointKey(view.kind(), view.name())).after(0, 10))
+                .extracting(message -> message.sizeBytes() > 100)
+                .containsExactly(false, true, false);
+    }
+
+    @Test
+    void aDryRunNamesAMessageThatNoSubscriptionCanHold() {
+        artemis.create("shop.audit", "jms.topic.news", "");
+        artemis.add("shop.audit", CoreMessage.BYTES_TYPE, new byte[LargeBody.MAX_WHOLE_BYTES + 1]);
+
+        assertThat(audit(Mode.FORWARD, true).reason())
+                .contains("at most 30000000 bytes")
+                .doesNotContain("maxMsgSize");
+    }
+
+    @Test
+    void halfAnEmojiCrossesBothWaysUnchanged() {
+        byte[] text = {1, 0, 0, 0, 4, 'a', 0, 0x3D, (byte) 0xD8};
+        artemis.add(ORDERS, CoreMessage.TEXT_TYPE, text, Map.of("cut", "\uDE00"));
+
+        assertThat(run(Mode.HOLD).state()).isEqualTo(State.DONE);
+        run(Mode.BACK);
+
+        assertThat(FakeArtemis.body(artemis.in(ORDERS).get(3))).isEqualTo(text);
+        assertThat(artemis.in(ORDERS).get(3).properties()).containsEntry("cut", "\uDE00");
+    }
+
+    private void subscribe(String topic, String selector, boolean noLocal) {
+        try (JMSContext context = new RepriseConnectionFactory(
+                        broker::broker, "default", ConnectionSettings.DEFAULTS, ForkJoinPool.commonPool())
+                .createContext()) {
+            context.setClientID("shop");
+            context.createDurableConsumer(context.createTopic("jms.topic." + topic), "audit", selector, noLocal);
+        }
+    }
+
+    /** Runs one step, and returns the state of the subscription. */
+    private Progress audit(Mode mode, boolean dryRun) {
+        return drain.step(new ArtemisDrain.Request(mode, Set.of("shop.audit"), dryRun))
+                .get(0);
     }
 
     @Test

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Artemis's queues in memory. A crash can be set before or after any write. */
@@ -95,6 +97,12 @@ final class FakeArtemis implements ArtemisStore {
     }
 
     @Override
+    public boolean visitLarge(String queue, long minBytes, BooleanSupplier mayGoOn, Consumer<ArtemisMessage> visitor) {
+        in(queue).stream().filter(message -> body(message).length > minBytes).forEach(visitor);
+        return true;
+    }
+
+    @Override
     public int remove(String queue, List<Long> ids) {
         int before = in(queue).size();
         ids.forEach(id -> write(() -> in(queue).removeIf(message -> message.id() == id)));
@@ -104,7 +112,7 @@ final class FakeArtemis implements ArtemisStore {
     @Override
     public void append(String queue, List<ArtemisMessage> added, byte[] newNote) {
         write(() -> {
-            added.forEach(message -> add(queue, message.type(), body(message)));
+            added.forEach(message -> add(queue, message.type(), body(message), message.properties()));
             note = newNote;
         });
     }

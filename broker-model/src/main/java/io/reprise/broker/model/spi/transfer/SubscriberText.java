@@ -1,0 +1,41 @@
+package io.reprise.broker.model.spi.transfer;
+
+import io.reprise.broker.model.forwarding.SinceLevel;
+import io.reprise.broker.model.message.MessageText;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The address and selector that a durable subscriber would give to Artemis, character by character. Its client deletes a subscription
+ * that has any other text, with the messages.
+ *
+ * @param address empty if it is that of the subscription's topic
+ * @param selector empty for none
+ * @param translated whether Artemis's client renames the header fields in the selector. Its adapter for beans does not
+ */
+@SinceLevel(3)
+public record SubscriberText(String address, String selector, boolean translated) {
+    /** Twice the longest selector, for the white space around it. */
+    private static final int MAX_CHARACTERS = 8_000;
+
+    /** Returns the text of a client in the server. The client id is that of a no-local subscriber, and otherwise empty. */
+    public static SubscriberText ofClient(String selector, String noLocalClientId) {
+        String noLocal = (selector.isEmpty() ? "" : " AND ") + "__AMQ_CID<>'" + noLocalClientId + "'";
+        return new SubscriberText("", noLocalClientId.isEmpty() ? selector : selector + noLocal, true);
+    }
+
+    /** Returns the text of a bean in the server. Artemis takes an empty selector for a blank one, not for an absent one. */
+    public static SubscriberText ofBean(Optional<String> selector) {
+        return new SubscriberText(
+                "", selector.map(text -> text.isEmpty() ? " " : text).orElse(""), false);
+    }
+
+    /** A remote bean does not always send its address, so an earlier one stays. */
+    public SubscriberText after(@Nullable SubscriberText earlier) {
+        return address.isEmpty() && earlier != null ? new SubscriberText(earlier.address, selector, translated) : this;
+    }
+
+    public boolean isStorable() {
+        return address.length() + selector.length() <= MAX_CHARACTERS && MessageText.isWellFormed(address + selector);
+    }
+}
