@@ -14,6 +14,8 @@ import io.reprise.broker.it.server.WildFlyHome;
 import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.it.suite.TestSchema;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -53,6 +55,7 @@ class RollingUpgradeIT {
         second = cluster.second;
         consumers = new RemoteConsumers(first);
         cli(first).run("queue create ledger").ok();
+        cli(first).run("queue create cut").ok();
         process(first, "saved");
         cli(first)
                 .run("restore-point create released --queue ledger --exec true")
@@ -104,14 +107,17 @@ class RollingUpgradeIT {
 
     private void upgradeSecondAndMakeItTheOwner() throws Throwable {
         List<String> released = schemaDefinition();
+        assertThat(runFromPage(first, "reprise nodes\n")).containsPattern("node2 +member +\\w+ +0 ");
         step("upgrading", second, this::upgradeAsOnThePage);
         assertAll(
                 new ProtocolChecks(first, second, SuiteUsers.SUITE)::run,
                 this::assertOldNodeIsReported,
-                () -> step("handing over to", second, cluster::handOverTo),
+                this::assertOldNodeReadsHalfAnEmoji,
+                () -> step("handing over to", second, this::handOverAsOnThePage),
                 new ProtocolChecks(second, first, SuiteUsers.SUITE)::run,
                 () -> consumers.advance(first),
                 () -> process(first, "new-owner"),
+                this::assertOldNodeReadsHalfAnEmoji,
                 this::changeConfiguration,
                 () -> assertThat(schemaDefinition()).isEqualTo(released));
     }
@@ -123,6 +129,14 @@ class RollingUpgradeIT {
         assertThat(runFromPage(second, "reprise status")).contains("Format level 2", "upgrade-unfinished");
         assertThat(cli(second).run(FINALIZE).err()).contains("node 'node1' runs version 1.0.0");
         assertThat(cli(first).run(FINALIZE).err()).contains("node 'node1' runs an older release");
+    }
+
+    private void assertOldNodeReadsHalfAnEmoji() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("cut.jsonl"),
+                "{'destination':'/QUEUE/cut','properties':{'p':'\\ud83d'},'body':'a\\ud83d'}".replace('\'', '"'));
+        cli(second).run("publish --from " + file).ok();
+        assertThat(cli(first).run("consume cut --count 1").ok()).isEqualTo("a\uFFFD\n");
     }
 
     /** Writes rows that the previous release must load when it comes back. */
@@ -183,6 +197,11 @@ class RollingUpgradeIT {
     private void upgradeAsOnThePage(ClusterNode node) throws InterruptedException {
         runFromPage(node, "deploy --force");
         node.awaitReady();
+    }
+
+    private void handOverAsOnThePage(ClusterNode node) throws InterruptedException {
+        runFromPage(cluster.other(node), "nodes hand-over");
+        assertThat(OrderCluster.owners(cluster.other(node))).containsEntry("default", node.name());
     }
 
     /** Runs the page's block with this text against a node, and returns its output. */
