@@ -251,7 +251,7 @@ public final class InstallCommand implements Runnable {
             return;
         }
         try (var server =
-                new TrialStart(target.wildFly(), target.configurationFile(), database.map(DatabaseSetup::password))) {
+                new TrialStart(target.readState(), target.configurationFile(), database.map(DatabaseSetup::password))) {
             roundTrip(server.awaitAddress(), administrator);
         }
         target.report(

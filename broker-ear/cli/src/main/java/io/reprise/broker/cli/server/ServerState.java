@@ -183,7 +183,8 @@ record ServerState(WildFly wildFly, Document file, List<String> scannedDeploymen
         return text("boolean(" + path + ")").equals("true");
     }
 
-    private String text(String path) {
+    /** Evaluates an XPath expression on the configuration. */
+    String text(String path) {
         try {
             return XPathFactory.newInstance().newXPath().evaluate(path, file);
         } catch (XPathExpressionException malformed) {

@@ -2,43 +2,50 @@ package io.reprise.broker.cli.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.reprise.broker.cli.connection.BrokerHttp;
+import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Runs a stopped server for the length of a check, on free loopback ports. */
+/** Runs a stopped server for the length of a check, on free loopback ports. It needs no console log, which a server may lack [WILDFLY.md 61]. */
 final class TrialStart implements AutoCloseable {
     private static final Pattern LISTENER = Pattern.compile("WFLYUT0006: .* HTTP listener .* on (\\S+:\\d+)");
-    private static final Pattern STARTED = Pattern.compile("WFLYSRV002[56]:");
     private static final Pattern BROKER_FAILED = Pattern.compile("WFLYCTL0013: .*\"deployment\" => \"broker-ear.ear\"");
+    private static final String NOT_DEPLOYED = "WildFly cannot deploy the broker";
     private static final int START_SECONDS = 300;
     private static final int STOP_SECONDS = 90;
 
     private final Path output;
+    private final Path marker;
+    private final TrialAddress configured;
     private final Process process;
 
-    TrialStart(WildFly wildFly, String configurationFile, Optional<String> databasePassword) throws IOException {
+    TrialStart(ServerState state, String configurationFile, Optional<String> databasePassword) throws IOException {
+        WildFly wildFly = state.wildFly();
         output = Files.createDirectories(wildFly.home().resolve("standalone/log"))
                 .resolve("reprise-install.log");
-        ProcessBuilder server = wildFly.program(
-                        "standalone",
-                        List.of(
-                                "-c",
-                                configurationFile,
-                                "-b=127.0.0.1",
-                                "-Djboss.socket.binding.port-offset=" + freeOffset()))
+        Path temporary = Files.createDirectories(wildFly.home().resolve("standalone/tmp"));
+        marker = temporary.resolve("startup-marker");
+        Files.deleteIfExists(marker);
+        configured = new TrialAddress(state, System.getenv(), freeOffset());
+        List<String> arguments =
+                new ArrayList<>(List.of("-c", configurationFile, "-Djboss.server.temp.dir=" + temporary));
+        arguments.addAll(configured.arguments());
+        ProcessBuilder server = wildFly.program("standalone", arguments)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         databasePassword.ifPresent(password -> server.environment().put(InstallCommand.PASSWORD_VARIABLE, password));
@@ -51,17 +58,37 @@ final class TrialStart implements AutoCloseable {
         for (int polls = 0; polls < START_SECONDS * 4 && !process.waitFor(250, TimeUnit.MILLISECONDS); polls++) {
             String log = Files.readString(output, ISO_8859_1);
             if (BROKER_FAILED.matcher(log).find()) {
-                throw ExitCode.FAILED.failure("WildFly cannot deploy the broker. See " + output + ".");
+                throw failure(NOT_DEPLOYED);
             }
-            if (STARTED.matcher(log).find()) {
-                Matcher listener = LISTENER.matcher(log);
-                if (!listener.find()) {
-                    break;
-                }
-                return listener.group(1);
+            if (Files.exists(marker)) {
+                String address = LISTENER.matcher(log)
+                        .results()
+                        .map(listener -> listener.group(1))
+                        .findFirst()
+                        .or(configured::address)
+                        .orElseThrow(
+                                () -> failure(
+                                        "Neither WildFly's configuration nor its console gives the HTTP port. Install on the running server"));
+                requireBroker(address);
+                return address;
             }
         }
-        throw ExitCode.FAILED.failure("WildFly did not report that it serves HTTP. See " + output + ".");
+        throw failure(
+                process.isAlive()
+                        ? "WildFly did not start within " + START_SECONDS + " s"
+                        : "WildFly stopped while it started");
+    }
+
+    private void requireBroker(String address) {
+        try (var http = new BrokerHttp(BrokerHttp.baseUrl(address), "")) {
+            if (http.send("GET", "/health/live", Map.of(), null).status() == 404) {
+                throw failure(NOT_DEPLOYED);
+            }
+        }
+    }
+
+    private CommandFailure failure(String reason) {
+        return ExitCode.FAILED.failure(reason + ". See " + output + " and the server's own log.");
     }
 
     /** Returns an offset at which WildFly's stock ports are free, and below the ephemeral ones. */
