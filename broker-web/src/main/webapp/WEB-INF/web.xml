@@ -15,7 +15,7 @@
     <listener-class>io.reprise.broker.web.broker.WebThreads</listener-class>
   </listener>
   <listener>
-    <listener-class>io.reprise.broker.web.server.DefaultFactoryBinding</listener-class>
+    <listener-class>io.reprise.broker.web.server.WebHooks</listener-class>
   </listener>
   <!-- The credentials that beans and applications supply are checked in this application's security domain. -->
   <listener>

@@ -281,4 +281,9 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule noClassHasAGenericSuffix =
             noClasses().should().haveNameMatching(".*(Manager|Impl|Util|Utils|Helper)");
+
+    /** The exceptions reflect on the broker's own types. */
+    @ArchTest
+    static final ArchRule serverInternalsHaveOneHome = ServerAccessRule.except(
+            "CheckpointTable", "DerivedCodecs", "Feature", "ForwardedMethods", "FormatLevel", "RecordMember");
 }

@@ -16,6 +16,7 @@ import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
+import io.reprise.broker.engine.ServerAccessRule;
 import io.reprise.broker.engine.SpiRules;
 import java.time.Instant;
 import java.util.Date;
@@ -39,7 +40,6 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "java..",
-                    "javax.management..",
                     "javax.naming..",
                     "javax.security.auth..",
                     "javax.sql..",
@@ -88,12 +88,12 @@ class ArchitectureTest {
             .resideInAPackage("org.apache.activemq..");
 
     @ArchTest
-    static final ArchRule jbossClassesAreUsedOnlyInServer = noClasses()
+    static final ArchRule serverObjectsLeaveTheirHomeOnlyForArtemis = noClasses()
             .that()
-            .resideOutsideOfPackage("io.reprise.broker.ra.server..")
+            .resideOutsideOfPackages("io.reprise.broker.ra.server", "io.reprise.broker.ra.artemis")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("org.jboss..");
+            .haveSimpleName("ServerObject");
 
     @ArchTest
     static final ArchRule openTelemetryAndCdiAreUsedOnlyInTrace = noClasses()
@@ -161,4 +161,15 @@ class ArchitectureTest {
     private static DescribedPredicate<JavaCall<?>> constructorOf(Class<?> type) {
         return JavaCall.Predicates.target(HasOwner.Predicates.With.owner(JavaClass.Predicates.assignableTo(type)));
     }
+
+    /** The exceptions reflect on applications' classes, and on libraries that the EAR ships. */
+    @ArchTest
+    static final ArchRule serverInternalsHaveOneHome = ServerAccessRule.except(
+            "EngineFilter",
+            "BeanEndpoint",
+            "OutageExceptions",
+            "LibraryThreads",
+            "ArtemisObjects",
+            "ForeignStreams",
+            "ObjectBody");
 }

@@ -12,6 +12,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
+import io.reprise.broker.engine.ServerAccessRule;
 import io.reprise.broker.engine.SpiRules;
 import java.time.Instant;
 import java.util.Set;
@@ -169,4 +170,8 @@ class ArchitectureTest {
                     "io.reprise.broker.web.(management|messaging|receive|live|health)..")
             .should()
             .notDependOnEachOther();
+
+    /** The exception looks for a standard API. */
+    @ArchTest
+    static final ArchRule serverInternalsHaveOneHome = ServerAccessRule.except("MicroProfileHealth");
 }

@@ -5,6 +5,7 @@ import io.reprise.broker.engine.configuration.Configuration;
 import io.reprise.broker.engine.configuration.EngineKeys;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.configuration.UpgradeKeys;
+import io.reprise.broker.engine.server.ServerInternals;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.LibraryLogFilter;
@@ -20,6 +21,8 @@ import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.model.spi.ThreadPools;
 import io.reprise.broker.model.spi.management.BacklogFile;
+import io.reprise.broker.model.spi.management.Checklist;
+import io.reprise.broker.model.spi.management.ServerHooks;
 import io.reprise.broker.model.spi.testing.TestControl;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.BrokerLocator;
@@ -70,6 +73,8 @@ public class Lifecycle implements EngineLocator, BrokerLocator {
         Configuration configuration = Configuration.read(System.getProperties());
         EngineBroker engine = open(configuration);
         broker = engine.forClients();
+        ServerInternals.check(ServerHooks.of(broker), dataSource);
+        Checklist.of(broker).register("server", new ServerAdvice());
         engine.recordBacklog(BacklogFile.in(Path.of(System.getProperty("jboss.server.data.dir", "."))));
         String definitions = configuration.text(EngineKeys.DEFINITIONS_FILE);
         if (!definitions.isEmpty()) {

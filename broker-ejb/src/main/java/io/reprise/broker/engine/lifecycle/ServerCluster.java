@@ -2,6 +2,7 @@ package io.reprise.broker.engine.lifecycle;
 
 import io.reprise.broker.engine.cluster.ClusterMember;
 import io.reprise.broker.engine.cluster.jgroups.JGroupsTransport;
+import io.reprise.broker.engine.server.ServerInternals;
 import java.util.Optional;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
@@ -17,8 +18,8 @@ final class ServerCluster {
             return Optional.empty();
         }
         try {
-            String transactionNodeId = transactionNodeId();
-            if (transactionNodeId.equals("1")) {
+            String transactionNodeId = ServerInternals.transactionNodeId();
+            if (transactionNodeId.equals(ServerInternals.DEFAULT_TRANSACTION_NODE_ID)) {
                 throw new IllegalStateException(
                         "Node '" + node
                                 + "' has the default transaction node identifier '1', so it could roll back the transactions of other cluster nodes. Set a unique jboss.tx.node.id");
@@ -28,16 +29,5 @@ final class ServerCluster {
         } catch (NamingException | ReflectiveOperationException e) {
             throw new IllegalStateException("Cannot read the server's cluster configuration: " + e, e);
         }
-    }
-
-    /**
-     * Asks Narayana, because the identifier need not come from {@code jboss.tx.node.id}. The management model cannot be read during boot,
-     * and a dependency on Narayana's private module would log a warning on every server.
-     */
-    private static String transactionNodeId() throws NamingException, ReflectiveOperationException {
-        Object registry = InitialContext.doLookup("java:jboss/TransactionSynchronizationRegistry");
-        Class<?> control =
-                registry.getClass().getClassLoader().loadClass("com.arjuna.ats.arjuna.coordinator.TxControl");
-        return String.valueOf(control.getMethod("getXANodeName").invoke(null));
     }
 }

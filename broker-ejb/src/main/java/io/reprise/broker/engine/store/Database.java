@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.spi.management.Checklist;
 import io.reprise.broker.model.spi.management.DatabaseLatency;
 import io.reprise.broker.model.store.ServerCheck;
 import io.reprise.broker.model.store.Vpn;
@@ -87,7 +88,7 @@ public final class Database implements VpnCatalog {
      *     messages
      */
     public static Database fromDataSource(DataSource pool, DatabaseOptions options) {
-        return new Database(pool, options, PoolSize::ofServer, () -> {});
+        return new Database(pool, options, () -> PoolSize.ofServer(pool), () -> {});
     }
 
     /**
@@ -136,6 +137,16 @@ public final class Database implements VpnCatalog {
                 }
             }
             return settings;
+        } catch (SQLException failure) {
+            throw DatabaseFailures.toBrokerException(failure);
+        }
+    }
+
+    @Override
+    public void advise(int nodes, Checklist.Report report) {
+        try (Connection connection = dataSource.getConnection()) {
+            new DatabaseAdvice(connection, report)
+                    .check((long) nodes * poolSize().connections());
         } catch (SQLException failure) {
             throw DatabaseFailures.toBrokerException(failure);
         }

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.spi.management.Checklist;
 import io.reprise.broker.model.spi.management.DatabaseLatency;
 import io.reprise.broker.model.store.Vpn;
 import io.reprise.broker.model.vpn.VpnName;
@@ -90,4 +91,7 @@ public interface VpnCatalog extends AutoCloseable {
     default Optional<VpnStore> rehearseTakeover() {
         return Optional.empty();
     }
+
+    /** Reports where the database departs from the production checklist, if this many nodes use it. */
+    default void advise(int nodes, Checklist.Report report) {}
 }

@@ -45,6 +45,7 @@ import io.reprise.broker.model.spi.VpnEndListeners;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.BacklogFile;
+import io.reprise.broker.model.spi.management.Checklist;
 import io.reprise.broker.model.spi.management.DatabaseLatency;
 import io.reprise.broker.model.spi.management.DatabaseSettings;
 import io.reprise.broker.model.spi.management.Events;
@@ -129,6 +130,8 @@ public final class EngineBroker implements BrokerSpi {
                 () -> requireCatalog().serverSettings());
         shared.put(DatabaseLatency.Probe.class, (DatabaseLatency.Probe)
                 () -> requireCatalog().latency());
+        shared.put(
+                Checklist.class, new EngineAdvice(this::forClients, this::requireCatalog, context.clock()).checklist());
         shared.put(Events.class, events);
         shared.put(Alarms.class, alarms);
         shared.put(VpnDefinitions.Source.class, (VpnDefinitions.Source)

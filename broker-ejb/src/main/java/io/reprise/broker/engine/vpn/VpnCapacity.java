@@ -45,19 +45,6 @@ final class VpnCapacity {
         }
     }
 
-    /** Closes a VPN that was opened before the pool's size was known, if it turns out not to fit. */
-    synchronized void recheck(VpnSupervisor supervisor) {
-        OwnedVpn ownedVpn = supervisor.epochOrNull();
-        if (ownedVpn == null || supervisor.isDeleted()) {
-            return;
-        }
-        try {
-            reserve(supervisor.vpn());
-        } catch (BrokerException full) {
-            ownedVpn.stepDown(String.valueOf(full.getMessage()));
-        }
-    }
-
     synchronized void release(String vpn) {
         reserved.remove(vpn);
     }

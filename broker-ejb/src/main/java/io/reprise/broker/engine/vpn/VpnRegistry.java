@@ -263,8 +263,6 @@ final class VpnRegistry {
                 VpnAlarmMonitor.Thresholds.DEFAULTS,
                 ownership.directory());
         FaultTolerantTask task = new FaultTolerantTask("alarm watch of VPN '" + supervisor.vpn() + "'", () -> {
-            // On this thread, because an exhausted pool blocks the background tasks.
-            capacity.recheck(supervisor);
             monitor.runOnce();
             new TrafficSampler(supervisor).runOnce();
         });

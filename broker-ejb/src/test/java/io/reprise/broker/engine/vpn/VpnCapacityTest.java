@@ -59,16 +59,12 @@ class VpnCapacityTest {
     }
 
     @Test
-    void closesSurplusVpnsWhenTheServerReportsItsPoolAfterBooting() {
+    void opensAllVpnsIfTheServerDoesNotRevealItsPool() {
         InMemoryVpnCatalog catalog = new InMemoryVpnCatalog(InstantSource.system());
         catalog.createVpn(VpnName.of("second"), VpnSettings.DEFAULTS);
         catalog.poolSize(new PoolSize(4, true));
         try (BrokerNode node = new BrokerNode(() -> catalog).awaitReady()) {
-            catalog.poolSize(new PoolSize(4, false));
-
-            BrokerNode.await(
-                    "the refusal",
-                    () -> node.broker.supervisor("second").failure().contains("at least 6"));
+            BrokerNode.await("the second VPN", () -> node.serves("second"));
             assertThat(node.serves("default")).isTrue();
         }
     }

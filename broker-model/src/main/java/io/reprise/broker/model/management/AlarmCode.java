@@ -207,7 +207,12 @@ public enum AlarmCode {
     DELIVERY_THREADS_EXHAUSTED(
             "server",
             "The beans use all delivery threads. Each bean still gets one, and its other sessions wait.",
-            "See where the beans in the detail wait, with `reprise bean running --stacks`. Fix that, lower their `maxSession`, or raise the system property `reprise.maxDeliveryThreads` and restart the server.");
+            "See where the beans in the detail wait, with `reprise bean running --stacks`. Fix that, lower their `maxSession`, or raise the system property `reprise.maxDeliveryThreads` and restart the server."),
+    @SinceLevel(3)
+    SERVER_HOOK_FAILED(
+            "server",
+            "An internal part of WildFly that the broker uses is missing or has changed. The detail says what depends on it.",
+            "If you need what the detail names, run a supported version of WildFly. Report the failure with `reprise support-bundle`.");
 
     private final String scope;
     private final String text;

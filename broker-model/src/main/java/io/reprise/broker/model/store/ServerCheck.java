@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Checks all database settings at start-up, and afterwards those that affect durability [LOG.md L1, L9]. The installer
@@ -56,6 +57,20 @@ public final class ServerCheck {
      * @throws BrokerException listing each setting that could lose messages, with its actual and allowed values
      */
     public static List<String> run(Connection connection) throws SQLException {
+        ServerCheck check = checkAll(connection);
+        if (!check.problems.isEmpty()) {
+            throw new BrokerException(ErrorCode.BAD_DATABASE_SETTINGS, String.join("; ", check.problems));
+        }
+        return List.copyOf(check.warnings);
+    }
+
+    /** Returns the problems for which {@link #run} would throw, followed by its warnings. */
+    public static List<String> findings(Connection connection) throws SQLException {
+        ServerCheck check = checkAll(connection);
+        return Stream.concat(check.problems.stream(), check.warnings.stream()).toList();
+    }
+
+    private static ServerCheck checkAll(Connection connection) throws SQLException {
         ServerCheck check = new ServerCheck(connection);
         check.checkVersion();
         check.checkDurability();
@@ -63,10 +78,7 @@ public final class ServerCheck {
         check.checkReplication();
         check.checkStorageEngine(connection);
         check.checkDriver(connection.getMetaData());
-        if (!check.problems.isEmpty()) {
-            throw new BrokerException(ErrorCode.BAD_DATABASE_SETTINGS, String.join("; ", check.problems));
-        }
-        return List.copyOf(check.warnings);
+        return check;
     }
 
     public static boolean isGalera(Connection connection) throws SQLException {

@@ -8,6 +8,7 @@ import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.artemis.ArtemisServer;
 import io.reprise.broker.ra.artemis.DeclarationWatch;
+import io.reprise.broker.ra.artemis.EmbeddedArtemis;
 import io.reprise.broker.ra.core.drain.DrainWatch;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterEnvironmentProvider;
@@ -18,8 +19,10 @@ import io.reprise.broker.ra.environment.PendingSubscriptions;
 import io.reprise.broker.ra.environment.ServerTransactions;
 import io.reprise.broker.ra.environment.WorkManagerExecutor;
 import io.reprise.broker.ra.inbound.ActivationWatch;
+import io.reprise.broker.ra.inbound.BeanAdvice;
 import io.reprise.broker.ra.inbound.InboundDelivery;
 import io.reprise.broker.ra.inbound.RepriseActivationSpec;
+import io.reprise.broker.ra.server.AdapterHooks;
 import io.reprise.broker.ra.server.ApplicationDataSources;
 import io.reprise.broker.ra.server.ArtemisAdapter;
 import io.reprise.broker.ra.server.NarayanaLog;
@@ -82,6 +85,8 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
                 // Before any client gets the engine, or its first queue would miss the server's settings.
                 DeclarationWatch.start(locator.engine(), executor, InstantSource.system());
                 DrainWatch.start(locator.engine(), executor, InstantSource.system());
+                AdapterHooks.start(locator.engine(), executor::schedule, EmbeddedArtemis::probe);
+                BeanAdvice.register(locator.engine());
                 return locator;
             });
             ServerTransactions transactions = ServerTransactions.of(context.getTransactionSynchronizationRegistry());

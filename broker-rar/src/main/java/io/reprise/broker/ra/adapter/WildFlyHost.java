@@ -2,23 +2,18 @@ package io.reprise.broker.ra.adapter;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.server.ServerController;
 import io.reprise.broker.ra.server.ServerNaming;
 import io.reprise.broker.ra.server.ServerServices;
 import io.reprise.broker.ra.wire.WireHost;
-import java.lang.management.ManagementFactory;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
-import javax.management.JMException;
-import javax.management.JMRuntimeException;
 import javax.naming.NamingException;
 import javax.net.ssl.SSLContext;
 
 /** The server's threads, TLS contexts and state, reached without linking against a WildFly class. */
 final class WildFlyHost {
-    private static final System.Logger LOG = SafeLogger.of(WildFlyHost.class);
     private static final String THREAD_FACTORY = "java:jboss/ee/concurrency/factory/default";
 
     private WildFlyHost() {}
@@ -29,26 +24,10 @@ final class WildFlyHost {
                     (ThreadFactory) ServerNaming.lookup(THREAD_FACTORY),
                     Integer.getInteger("jboss.socket.binding.port-offset", 0),
                     WildFlyHost::sslContext,
-                    WildFlyHost::isSuspended,
+                    ServerController::isSuspended,
                     InstantSource.system());
         } catch (NamingException e) {
             throw new BrokerException(ErrorCode.NOT_FOUND, "The listeners need " + THREAD_FACTORY, e);
-        }
-    }
-
-    static boolean isSuspended() {
-        if (ServerController.isCertainlyRunning()) {
-            return false;
-        }
-        try {
-            return !"RUNNING"
-                    .equals(ManagementFactory.getPlatformMBeanServer()
-                            .getAttribute(
-                                    new javax.management.ObjectName("jboss.as:management-root=server"),
-                                    "suspendState"));
-        } catch (JMException | JMRuntimeException e) {
-            LOG.log(System.Logger.Level.DEBUG, "The jmx subsystem does not show whether the server is suspended", e);
-            return false;
         }
     }
 

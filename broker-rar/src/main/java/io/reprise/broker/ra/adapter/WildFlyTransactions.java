@@ -6,6 +6,7 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.ra.environment.AdapterExecutor;
 import io.reprise.broker.ra.server.NarayanaLog;
+import io.reprise.broker.ra.server.ServerController;
 import io.reprise.broker.ra.xa.TransactionHost;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -40,10 +41,10 @@ final class WildFlyTransactions implements TransactionHost {
 
     @Override
     public boolean isStopping() {
-        return isJvmExiting() || WildFlyHost.isSuspended();
+        return isJvmExiting() || ServerController.isSuspended();
     }
 
-    /** Needed because JMX stops early in a shutdown. Removing a hook that was never added returns false, but throws while the JVM exits. */
+    /** Needed because the server's services stop during a shutdown. Removing a hook that was never added returns false, but throws while the JVM exits. */
     private static boolean isJvmExiting() {
         try {
             return Runtime.getRuntime().removeShutdownHook(Thread.currentThread());

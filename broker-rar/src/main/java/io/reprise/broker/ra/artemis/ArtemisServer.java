@@ -2,10 +2,10 @@ package io.reprise.broker.ra.artemis;
 
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot.Destination;
+import io.reprise.broker.ra.server.ManagementResource;
 import io.reprise.broker.ra.server.ServerController;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,18 +14,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.management.JMException;
-import javax.management.ObjectName;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reads WildFly's messaging subsystem through JMX, so that the adapter links against no WildFly or Artemis class. Results are empty
- * outside WildFly and while its management model cannot be read. The model is read again only after a change. Thread-safe.
+ * Reads the messaging subsystem from WildFly's management model, and again only after a change. While the model cannot be read, the last
+ * result stands, which is empty at first. Thread-safe.
  */
 public final class ArtemisServer {
     private static final Logger LOG = SafeLogger.of(ArtemisServer.class);
-    private static final String SERVER = "";
-    private static final String[] DEPLOYMENTS = {"deployment=*,", "deployment=*,subdeployment=*,"};
+    private static final String SUBSYSTEM = "subsystem=messaging-activemq/";
 
     /** The names that the Reprise scripts give to Artemis's factories, and those for remote clients. */
     private static final List<String> INTENTIONAL_FACTORIES =
@@ -33,17 +29,32 @@ public final class ArtemisServer {
 
     private final Optional<RunningArtemis> running = RunningArtemis.find();
     private final CachedRead<Model> model = new CachedRead<>();
+    private boolean warned;
+    private ArtemisSnapshot last =
+            new ArtemisSnapshot(Map.of(), Map.of(), List.of(), List.of(), ArtemisNames.isReplaceMode());
 
     /** One version of the management model, and its snapshot for the bridges that ran last, without message counts. */
-    private record Model(List<ObjectName> bridges, Map<Set<String>, ArtemisSnapshot> byBridged) {}
+    private record Model(List<ManagementResource> bridges, Map<Set<String>, ArtemisSnapshot> byBridged) {}
 
     public synchronized ArtemisSnapshot snapshot() {
+        try {
+            last = current();
+            warned = false;
+        } catch (IllegalStateException e) {
+            boolean warn = !warned && ServerController.isCertainlyRunning();
+            warned |= warn;
+            LOG.log(warn ? Level.WARNING : Level.DEBUG, "Cannot read the messaging subsystem: " + e.getMessage());
+        }
+        return last.withMessages(messageCounts());
+    }
+
+    private ArtemisSnapshot current() {
         Model current = model.get(
                 ServerController.modelVersion(),
-                () -> new Model(resources("jms-bridge", SERVER).toList(), new HashMap<>()));
+                () -> new Model(configured("jms-bridge").toList(), new HashMap<>()));
         Set<String> bridged = sourcesOfRunning(current.bridges());
         current.byBridged().keySet().retainAll(Set.of(bridged));
-        return current.byBridged().computeIfAbsent(bridged, ArtemisServer::read).withMessages(messageCounts());
+        return current.byBridged().computeIfAbsent(bridged, ArtemisServer::read);
     }
 
     private Map<String, Long> messageCounts() {
@@ -55,12 +66,21 @@ public final class ArtemisServer {
         }
     }
 
-    private static Set<String> sourcesOfRunning(List<ObjectName> bridges) {
+    private static Set<String> sourcesOfRunning(List<ManagementResource> bridges) {
         return bridges.stream()
-                .filter(bridge -> Boolean.TRUE.equals(attribute(bridge, "started")))
-                .filter(bridge -> !Boolean.TRUE.equals(attribute(bridge, "paused")))
-                .map(bridge -> relative(String.valueOf(attribute(bridge, "sourceDestination"))))
+                .filter(ArtemisServer::isRunning)
+                .map(bridge -> relative(bridge.text("source-destination")))
                 .collect(Collectors.toSet());
+    }
+
+    /** A bridge whose service has not started cannot be asked. */
+    private static boolean isRunning(ManagementResource bridge) {
+        try {
+            return bridge.isTrue("started") && !bridge.isTrue("paused");
+        } catch (IllegalStateException e) {
+            LOG.log(Level.DEBUG, "Cannot read the state of the bridge " + bridge.name(), e);
+            return false;
+        }
     }
 
     private static ArtemisSnapshot read(Set<String> bridged) {
@@ -71,9 +91,9 @@ public final class ArtemisServer {
                 queues,
                 topics,
                 serverFactories(remote),
-                resources("server=*,pooled-connection-factory", DEPLOYMENTS)
+                deployed("server=*/pooled-connection-factory")
                         .filter(factory -> reachesThisServer(factory, remote))
-                        .map(factory -> key(factory, "deployment"))
+                        .map(ManagementResource::deployment)
                         .distinct()
                         .filter(deployment -> !isFullyBridged(deployment, queues, topics))
                         .sorted()
@@ -82,8 +102,8 @@ public final class ArtemisServer {
     }
 
     private static List<String> serverFactories(Set<String> remoteConnectors) {
-        return Stream.of("server=*,pooled-connection-factory", "server=*,connection-factory")
-                .flatMap(type -> resources(type, SERVER))
+        return Stream.of("server=*/pooled-connection-factory", "server=*/connection-factory")
+                .flatMap(type -> configured(type))
                 .filter(factory -> reachesThisServer(factory, remoteConnectors))
                 .flatMap(ArtemisServer::entries)
                 .filter(name -> INTENTIONAL_FACTORIES.stream().noneMatch(relative(name)::startsWith))
@@ -93,21 +113,20 @@ public final class ArtemisServer {
 
     /** Returns the connectors whose socket binding is an outbound one. */
     private static Set<String> remoteConnectors() {
-        String bindings = "remote-destination-outbound-socket-binding";
-        Set<String> outbound = query("jboss.as:socket-binding-group=*," + bindings + "=*")
-                .map(binding -> key(binding, bindings))
+        Set<String> outbound = ManagementResource.ROOT
+                .find("socket-binding-group=*/remote-destination-outbound-socket-binding=*")
+                .map(ManagementResource::name)
                 .collect(Collectors.toSet());
         return Stream.of("http-connector", "remote-connector")
-                .flatMap(type -> resources("server=*," + type, SERVER)
-                        .filter(connector -> outbound.contains(attribute(connector, "socketBinding")))
-                        .map(connector -> key(connector, type)))
+                .flatMap(type -> configured("server=*/" + type)
+                        .filter(connector -> outbound.contains(connector.text("socket-binding")))
+                        .map(ManagementResource::name))
                 .collect(Collectors.toSet());
     }
 
-    private static boolean reachesThisServer(ObjectName factory, Set<String> remoteConnectors) {
-        return !(attribute(factory, "connectors") instanceof String[] connectors
-                && connectors.length > 0
-                && remoteConnectors.containsAll(List.of(connectors)));
+    private static boolean reachesThisServer(ManagementResource factory, Set<String> remoteConnectors) {
+        List<String> connectors = factory.texts("connectors");
+        return connectors.isEmpty() || !remoteConnectors.containsAll(connectors);
     }
 
     /** Whether the deployment declares destinations, and all of them are bridged. */
@@ -122,34 +141,34 @@ public final class ArtemisServer {
     }
 
     private static Stream<String> declaredBy(String deployment, String type) {
-        return resources("server=*," + type, DEPLOYMENTS)
-                .filter(resource -> key(resource, "deployment").equals(deployment))
-                .map(resource -> destinationName(resource, type));
+        return deployed("server=*/" + type)
+                .filter(resource -> resource.deployment().equals(deployment))
+                .map(ArtemisServer::destinationName);
     }
 
     private static Map<String, Destination> destinations(String type, Set<String> bridged) {
         Map<String, Destination> found = new HashMap<>();
         String external = "external-" + type;
         everywhere(external)
-                .forEach(resource -> found.put(
-                        destinationName(resource, external), new Destination(true, 0, isAmong(resource, bridged))));
-        everywhere("server=*," + type).forEach(resource -> {
+                .forEach(resource ->
+                        found.put(destinationName(resource), new Destination(true, 0, isAmong(resource, bridged))));
+        everywhere("server=*/" + type).forEach(resource -> {
             // reprise-bridge.cli reaches a queue in java:app through an external queue of the same name.
             found.merge(
-                    destinationName(resource, type),
+                    destinationName(resource),
                     new Destination(false, 0, isAmong(resource, bridged)),
                     (other, local) -> new Destination(false, 0, other.bridged() || local.bridged()));
         });
         return found;
     }
 
-    private static boolean isAmong(ObjectName resource, Set<String> jndiNames) {
+    private static boolean isAmong(ManagementResource resource, Set<String> jndiNames) {
         return !jndiNames.isEmpty()
                 && entries(resource).map(ArtemisServer::relative).anyMatch(jndiNames::contains);
     }
 
-    private static Stream<String> entries(ObjectName resource) {
-        return attribute(resource, "entries") instanceof String[] names ? Stream.of(names) : Stream.empty();
+    private static Stream<String> entries(ManagementResource resource) {
+        return resource.texts("entries").stream();
     }
 
     /** WildFly treats {@code java:/a}, {@code /a} and {@code a} as one name. */
@@ -157,40 +176,19 @@ public final class ArtemisServer {
         return jndiName.replaceFirst("^(java:)?/?", "");
     }
 
-    private static String destinationName(ObjectName resource, String type) {
-        return ArtemisNames.withoutPrefix(key(resource, type));
+    private static String destinationName(ManagementResource resource) {
+        return ArtemisNames.withoutPrefix(resource.name());
     }
 
-    private static @Nullable Object attribute(ObjectName resource, String name) {
-        try {
-            return ManagementFactory.getPlatformMBeanServer().getAttribute(resource, name);
-        } catch (JMException | RuntimeException e) {
-            LOG.log(Level.DEBUG, "Cannot read " + name + " of " + resource, e);
-            return null;
-        }
+    private static Stream<ManagementResource> everywhere(String type) {
+        return Stream.concat(configured(type), deployed(type));
     }
 
-    private static Stream<ObjectName> everywhere(String type) {
-        return Stream.concat(resources(type, SERVER), resources(type, DEPLOYMENTS));
+    private static Stream<ManagementResource> configured(String type) {
+        return ManagementResource.ROOT.find(SUBSYSTEM + type + "=*");
     }
 
-    private static String key(ObjectName resource, String key) {
-        String value = resource.getKeyProperty(key);
-        return value.startsWith("\"") ? ObjectName.unquote(value) : value;
-    }
-
-    /** Each pattern lists all keys; with an open-ended one WildFly would walk its whole model. */
-    private static Stream<ObjectName> resources(String type, String... scopes) {
-        return Stream.of(scopes)
-                .flatMap(scope -> query("jboss.as:" + scope + "subsystem=messaging-activemq," + type + "=*"));
-    }
-
-    private static Stream<ObjectName> query(String pattern) {
-        try {
-            return ManagementFactory.getPlatformMBeanServer().queryNames(new ObjectName(pattern), null).stream();
-        } catch (JMException | RuntimeException e) {
-            LOG.log(Level.DEBUG, "Cannot query " + pattern, e);
-            return Stream.empty();
-        }
+    private static Stream<ManagementResource> deployed(String type) {
+        return ManagementResource.findInDeployments(SUBSYSTEM + type + "=*");
     }
 }

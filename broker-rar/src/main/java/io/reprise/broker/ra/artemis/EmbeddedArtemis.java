@@ -24,6 +24,15 @@ public final class EmbeddedArtemis {
         return RunningArtemis.find().map(EmbeddedArtemis::new);
     }
 
+    /** Reads what the broker reads of each active server, and throws if its classes are not as expected. Changes nothing. */
+    public static void probe() {
+        find().ifPresent(artemis -> {
+            artemis.running.messageCounts();
+            artemis.running.pausedAddresses();
+            artemis.servers().map(EmbeddedStore::new).forEach(ArtemisStore::queues);
+        });
+    }
+
     /** Returns those of the active servers. Throws {@code VPN_STARTING} while a server starts or stops. */
     public List<ArtemisStore> stores() {
         return running

@@ -7,7 +7,6 @@ import io.reprise.broker.model.spi.artemis.AddressSettings;
 import io.reprise.broker.model.spi.artemis.ConfigurationMapping;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.EnumSet;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -25,9 +24,9 @@ public record Rights(Map<String, Set<Right>> byMatch, boolean client) {
     public enum Right {
         SEND("send"),
         CONSUME("consume"),
-        CREATE_DURABLE_QUEUE("createDurableQueue"),
-        DELETE_DURABLE_QUEUE("deleteDurableQueue"),
-        CREATE_NON_DURABLE_QUEUE("createNonDurableQueue"),
+        CREATE_DURABLE_QUEUE("create-durable-queue"),
+        DELETE_DURABLE_QUEUE("delete-durable-queue"),
+        CREATE_NON_DURABLE_QUEUE("create-non-durable-queue"),
         MANAGE("manage");
 
         private final String attribute;
@@ -92,7 +91,6 @@ public record Rights(Map<String, Set<Right>> byMatch, boolean client) {
     private static BrokerException denied(Right right, String address) {
         return new BrokerException(
                 ErrorCode.ACCESS_DENIED,
-                "No security-setting gives this user the right '"
-                        + right.name().toLowerCase(Locale.ROOT).replace('_', '-') + "' on '" + address + "'");
+                "No security-setting gives this user the right '" + right.attribute() + "' on '" + address + "'");
     }
 }

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.environment;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.server.NamedResource;
 import io.reprise.broker.ra.server.ServerNaming;
+import io.reprise.broker.ra.server.ServerServices;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
@@ -28,7 +29,7 @@ public record ServerTransactions(
     private static final String RECOVERY_JNDI_NAME = "java:/jms/RepriseConnectionFactory";
 
     /** The interface is an optional dependency. A server without it does not identify XA resources by name. */
-    private static final boolean SUPPORTS_RESOURCE_NAMES = isPresent("org.jboss.tm.XAResourceWrapper");
+    private static final boolean SUPPORTS_RESOURCE_NAMES = ServerServices.provides("org.jboss.tm.XAResourceWrapper");
 
     /** Creates an instance with the transaction manager found in JNDI. */
     public static ServerTransactions of(@Nullable TransactionSynchronizationRegistry registry) {
@@ -142,15 +143,6 @@ public record ServerTransactions(
             }
         } catch (SystemException | RuntimeException e) {
             LOG.log(Level.ERROR, "a transaction left on the delivery thread could not be detached", e);
-        }
-    }
-
-    private static boolean isPresent(String className) {
-        try {
-            Class.forName(className, false, ServerTransactions.class.getClassLoader());
-            return true;
-        } catch (ClassNotFoundException absent) {
-            return false;
         }
     }
 }

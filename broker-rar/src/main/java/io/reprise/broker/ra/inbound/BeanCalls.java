@@ -5,10 +5,12 @@ import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.logging.FailureLog;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.management.ManagedActivation;
+import io.reprise.broker.ra.server.UsedResources;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,7 @@ final class BeanCalls {
     private static final System.Logger LOG = SafeLogger.of(BeanCalls.class);
 
     private final Map<Thread, Running> running = new ConcurrentHashMap<>();
+    private final UsedResources resources = new UsedResources();
     private final FailureLog failures;
     private final InstantSource clock;
 
@@ -29,10 +32,12 @@ final class BeanCalls {
 
     /** Records that the calling thread passes a message to the bean. */
     void begin(Delivery delivery) {
+        resources.enter();
         running.put(Thread.currentThread(), new Running(delivery, clock.millis()));
     }
 
     void end() {
+        resources.leave();
         running.remove(Thread.currentThread());
     }
 
@@ -67,5 +72,9 @@ final class BeanCalls {
                                 Math.max(0, clock.millis() - each.getValue().startMillis())),
                         each.getKey()))
                 .toList();
+    }
+
+    Set<String> usedResources() {
+        return resources.names();
     }
 }

@@ -137,6 +137,15 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         LOG.log(Level.INFO, "{0} is deactivated", name);
     }
 
+    BeanProfile profile() {
+        return new BeanProfile(
+                name,
+                endpoint.destination(),
+                settings,
+                presenters.sharedDataSource().map(SharedDataSource::settings),
+                calls.usedResources());
+    }
+
     private void stop(FlowDelivery stopping) {
         stopping.stop();
         Duration timeout = settings.delivery().stopTimeout();

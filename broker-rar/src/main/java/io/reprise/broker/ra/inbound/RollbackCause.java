@@ -5,7 +5,6 @@ import io.reprise.broker.ra.environment.ServerTransactions;
 import io.reprise.broker.ra.server.EnlistedResources;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.SystemException;
-import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -50,17 +49,11 @@ final class RollbackCause {
         return create("The commit was interrupted, and a resource did not confirm it");
     }
 
-    /** Only Narayana's own transaction knows who marked it [WILDFLY.md 55]. */
     private static StackTraceElement[] stackOfMark(ServerTransactions transactions) {
         try {
-            Object transaction = EnlistedResources.provided(
+            return EnlistedResources.stackOfMark(
                     Objects.requireNonNull(transactions.manager()).getTransaction());
-            Field caller = transaction.getClass().getDeclaredField("_rollbackOnlyCallerStacktrace");
-            caller.setAccessible(true);
-            if (caller.get(transaction) instanceof Throwable mark) {
-                return mark.getStackTrace();
-            }
-        } catch (ReflectiveOperationException | SystemException | RuntimeException e) {
+        } catch (SystemException | RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "Cannot tell who marked a transaction for rollback", e);
         }
         return new StackTraceElement[0];

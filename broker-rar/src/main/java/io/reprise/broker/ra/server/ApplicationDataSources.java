@@ -4,6 +4,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,9 @@ public final class ApplicationDataSources {
             Transaction transaction = manager == null ? null : manager.getTransaction();
             if (transaction != null) {
                 xaHook.install(transaction);
-                validation.check(transaction);
+                List<String> names = EnlistedResources.names(transaction);
+                UsedResources.record(names);
+                validation.check(names);
             }
         } catch (SystemException | ReflectiveOperationException | RuntimeException e) {
             if (!warned.getAndSet(true)) {

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 /** Activates beans on WildFly's adapter {@code activemq-ra} in the way that the server does [WILDFLY.md 41]. Thread-safe. */
 public final class ArtemisAdapter {
     private static final Logger LOG = SafeLogger.of(ArtemisAdapter.class);
+    private static final String MODULE = "org.jboss.as.connector";
+    private static final String NAMES = MODULE + ".util.ConnectorServices";
     private static final String SPI = "org.jboss.jca.core.spi.rar.";
 
     private ArtemisAdapter() {}
@@ -31,7 +33,7 @@ public final class ArtemisAdapter {
     public static AutoCloseable activate(MessageEndpointFactory bean, Map<String, String> properties)
             throws ResourceException {
         try {
-            ClassLoader connector = ServerServices.classLoader("org.jboss.as.connector");
+            ClassLoader connector = ServerServices.classLoader(MODULE);
             String identifier = identifier(connector);
             Object repository = ServerServices.value("jboss", "rarepository");
             Class<?> repositoryType = connector.loadClass(SPI + "ResourceAdapterRepository");
@@ -52,9 +54,8 @@ public final class ArtemisAdapter {
 
     /** The web module registers the second name before it redirects the first, so they are read in the opposite order. */
     private static String identifier(ClassLoader connector) throws ReflectiveOperationException, ResourceException {
-        Method registered = connector
-                .loadClass("org.jboss.as.connector.util.ConnectorServices")
-                .getMethod("getRegisteredResourceAdapterIdentifier", String.class);
+        Method registered =
+                connector.loadClass(NAMES).getMethod("getRegisteredResourceAdapterIdentifier", String.class);
         Object original = registered.invoke(null, "activemq-ra");
         Object moved = registered.invoke(null, "artemis:activemq-ra");
         if (original == null) {
@@ -105,6 +106,22 @@ public final class ArtemisAdapter {
                             : type.getMethod("valueOf", String.class).invoke(null, text.strip()));
         } catch (ReflectiveOperationException e) {
             throw new InvalidPropertyException(name + ": " + Objects.requireNonNullElse(e.getCause(), e), e);
+        }
+    }
+
+    /** Also covers the methods with which the web module redirects the adapter's name. */
+    static void probe() throws ReflectiveOperationException {
+        if (isRedirected()) {
+            ServerClass.of(MODULE, NAMES)
+                    .requireMethods(
+                            "getRegisteredResourceAdapterIdentifier",
+                            "registerResourceAdapterIdentifier",
+                            "unregisterResourceAdapterIdentifier");
+            new ServerClass(ServerServices.value("jboss", "rarepository").getClass())
+                    .requireMethods("getMessageListeners", "getEndpoint");
+            ServerClass.of(MODULE, SPI + "Endpoint").requireMethods("activate", "deactivate");
+            ServerClass.of(MODULE, SPI + "MessageListener").requireMethods("getActivation");
+            ServerClass.of(MODULE, SPI + "Activation").requireMethods("createInstance");
         }
     }
 }

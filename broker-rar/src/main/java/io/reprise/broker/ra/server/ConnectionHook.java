@@ -192,4 +192,20 @@ public final class ConnectionHook implements InvocationHandler {
             }
         }
     }
+
+    static void probe(DataSource dataSource) throws ReflectiveOperationException {
+        ServerClass factory = ServerClass.of("org.jboss.ironjacamar.jdbcadapters", FACTORY);
+        new ServerObject(partOf(dataSource, "mcf")).as(factory.type());
+        factory.requireMethods("getConnectionListenerPlugin")
+                .requireField("connectionListenerPlugin")
+                .requireMethods("activated");
+    }
+
+    static void probeAgroal() throws ReflectiveOperationException {
+        ServerClass.of("io.agroal", "io.agroal.pool.DataSource").requireField("connectionPool");
+        ServerClass.of("io.agroal", AGROAL_POOL)
+                .requireMethods("setPoolInterceptors")
+                .requireField("interceptors");
+        ServerClass.of("io.agroal", "io.agroal.api.AgroalPoolInterceptor").requireMethods("onConnectionAcquire");
+    }
 }

@@ -60,8 +60,24 @@ public final class EnlistedResources {
                 && resources.size() == 2;
     }
 
+    /** Returns where a transaction was first marked for rollback [WILDFLY.md 55]; no frames if it was not. */
+    public static StackTraceElement[] stackOfMark(Transaction transaction) {
+        return new ServerObject(provided(transaction))
+                                .field("_rollbackOnlyCallerStacktrace")
+                                .value()
+                        instanceof Throwable mark
+                ? mark.getStackTrace()
+                : new StackTraceElement[0];
+    }
+
+    static void probe(Transaction transaction) throws ReflectiveOperationException {
+        new ServerClass(provided(transaction).getClass()).requireMethods("getResources", "getDeferredThrowables");
+        new ServerClass(Class.forName("org.jboss.tm.XAResourceWrapper")).requireMethods("getJndiName", "getResource");
+        Class.forName("org.jboss.tm.LastResource");
+    }
+
     /** Returns Narayana's own object for a transaction, which WildFly wraps. */
-    public static Object provided(Transaction transaction) {
+    private static Object provided(Transaction transaction) {
         return Objects.requireNonNullElse(call(PROVIDER, transaction, Transaction.class), transaction);
     }
 

@@ -14,6 +14,7 @@ import javax.transaction.xa.XAResource;
 final class MariaDbXaHook {
     private static final System.Logger LOG = SafeLogger.of(MariaDbXaHook.class);
     private static final String POOLED_CONNECTION = "org.jboss.jca.adapters.jdbc.xa.XAManagedConnection";
+    private static final String DRIVER_FIELD = "xaResource";
     private static final String DRIVER_PACKAGE = "org.mariadb.jdbc";
 
     /** The connections seen so far, each with the field that holds its driver's resource. The sizes of the pools bound it. */
@@ -34,7 +35,7 @@ final class MariaDbXaHook {
         if (removed || connections.containsKey(connection)) {
             return;
         }
-        Field field = connection.getClass().getDeclaredField("xaResource");
+        Field field = connection.getClass().getDeclaredField(DRIVER_FIELD);
         field.setAccessible(true);
         if (field.get(connection) instanceof XAResource driver
                 && driver.getClass().getPackageName().equals(DRIVER_PACKAGE)) {
@@ -56,5 +57,11 @@ final class MariaDbXaHook {
             }
         });
         connections.clear();
+    }
+
+    static void probe() throws ReflectiveOperationException {
+        ServerClass connection = ServerClass.of("org.jboss.ironjacamar.jdbcadapters", POOLED_CONNECTION);
+        connection.requireField(DRIVER_FIELD);
+        connection.requireField("xaConnection");
     }
 }

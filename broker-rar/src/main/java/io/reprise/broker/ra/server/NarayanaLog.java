@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.server;
 
 import io.reprise.broker.model.logging.SafeLogger;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /**
@@ -20,17 +21,35 @@ public record NarayanaLog(Callable<ClassLoader> narayana) {
     /** If the log cannot be read, the record is assumed to exist. */
     public boolean contains(String record) {
         try {
-            ClassLoader classes = narayana.call();
-            Class<?> uid = classes.loadClass(PACKAGE + "common.Uid");
-            Object store = classes.loadClass(PACKAGE + "objectstore.StoreManager")
-                    .getMethod("getRecoveryStore")
-                    .invoke(null);
-            return !ABSENT.equals(classes.loadClass(PACKAGE + "objectstore.RecoveryStore")
-                    .getMethod("currentState", uid, String.class)
-                    .invoke(store, uid.getConstructor(String.class).newInstance(record), RECORD_TYPE));
+            return lookUp(record);
         } catch (Exception e) {
             LOG.log(System.Logger.Level.DEBUG, "Cannot read the transaction log", e);
             return true;
         }
+    }
+
+    private boolean lookUp(String record) throws Exception {
+        Object uid = load("common.Uid").type().getConstructor(String.class).newInstance(record);
+        return !ABSENT.equals(load("objectstore.StoreManager")
+                .call("getRecoveryStore")
+                .call("currentState", uid, RECORD_TYPE)
+                .value());
+    }
+
+    /** Returns the time between two recovery scans. */
+    public Duration recoveryPeriod() throws Exception {
+        return Duration.ofSeconds(load("common.recoveryPropertyManager")
+                .call("getRecoveryEnvironmentBean")
+                .call("getPeriodicRecoveryPeriod")
+                .as(Integer.class));
+    }
+
+    void probe() throws Exception {
+        lookUp("0:0:0:0:1");
+        recoveryPeriod();
+    }
+
+    private ServerClass load(String name) throws Exception {
+        return new ServerClass(narayana.call().loadClass(PACKAGE + name));
     }
 }

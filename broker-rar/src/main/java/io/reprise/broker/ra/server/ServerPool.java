@@ -88,4 +88,43 @@ public record ServerPool(DataSource dataSource) {
         }
         throw new NoSuchMethodException(target.getClass().getName() + "." + getter);
     }
+
+    /** Returns the most connections that the pool opens. */
+    public int maxSize() throws ReflectiveOperationException {
+        return (int)
+                (isAgroal()
+                        ? require(
+                                require(require(dataSource, "getConfiguration"), "connectionPoolConfiguration"),
+                                "maxSize")
+                        : require(require(ironJacamarPool(), "getPoolConfiguration"), "getMaxSize"));
+    }
+
+    void probe() throws ReflectiveOperationException {
+        maxSize();
+        Object pool = ironJacamarPool();
+        new ServerClass(require(pool, "getPoolConfiguration").getClass())
+                .requireMethods("isValidateOnMatch", "isBackgroundValidation", "getBackgroundValidationMillis");
+        new ServerClass(ConnectionHook.partOf(dataSource, "mcf").getClass())
+                .requireMethods(
+                        "getValidConnectionCheckerClassName",
+                        "getCheckValidConnectionSQL",
+                        "getExceptionSorterClassName");
+        probeFlush(pool.getClass(), "org.jboss.jca.core.api.connectionmanager.pool.FlushMode", "IDLE");
+    }
+
+    static void probeAgroal() throws ReflectiveOperationException {
+        Class<?> type =
+                ServerClass.of("io.agroal", "io.agroal.api.AgroalDataSource").type();
+        new ServerClass(type.getMethod("getConfiguration")
+                        .getReturnType()
+                        .getMethod("connectionPoolConfiguration")
+                        .getReturnType())
+                .requireMethods("validationTimeout", "maxSize");
+        probeFlush(type, type.getName() + "$FlushMode", "GRACEFUL");
+    }
+
+    private static void probeFlush(Class<?> pool, String modeType, String mode) throws ReflectiveOperationException {
+        new ServerClass(pool).requireMethods("flush");
+        new ServerClass(pool.getClassLoader().loadClass(modeType)).requireField(mode);
+    }
 }

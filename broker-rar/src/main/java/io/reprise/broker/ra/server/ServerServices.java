@@ -6,6 +6,21 @@ import java.util.Objects;
 public final class ServerServices {
     private ServerServices() {}
 
+    /** Whether the adapter is deployed in a server that is built on JBoss Modules. */
+    public static boolean isInServer() {
+        return ServerServices.class.getClassLoader().getClass().getName().startsWith("org.jboss.modules.");
+    }
+
+    /** Whether the server has made one of its optional classes visible to the adapter. */
+    public static boolean provides(String className) {
+        try {
+            Class.forName(className, false, ServerServices.class.getClassLoader());
+            return true;
+        } catch (ClassNotFoundException absent) {
+            return false;
+        }
+    }
+
     /** Returns the value of the running service whose name has these parts. */
     public static Object value(String... name) throws ReflectiveOperationException {
         return Objects.requireNonNull(
@@ -17,7 +32,7 @@ public final class ServerServices {
     }
 
     /** Returns the {@code ServiceController} of the service whose name has these parts. */
-    public static Object controller(String... name) throws ReflectiveOperationException {
+    static Object controller(String... name) throws ReflectiveOperationException {
         ClassLoader server = classLoader("org.jboss.as.server");
         Object container = container();
         Class<?> names = server.loadClass("org.jboss.msc.service.ServiceName");
@@ -35,7 +50,7 @@ public final class ServerServices {
                 .invoke(null);
     }
 
-    public static ClassLoader classLoader(String moduleName) throws ReflectiveOperationException {
+    static ClassLoader classLoader(String moduleName) throws ReflectiveOperationException {
         Class<?> modules = ClassLoader.getSystemClassLoader().loadClass("org.jboss.modules.Module");
         Object loader = modules.getMethod("getBootModuleLoader").invoke(null);
         Object module = loader.getClass().getMethod("loadModule", String.class).invoke(loader, moduleName);

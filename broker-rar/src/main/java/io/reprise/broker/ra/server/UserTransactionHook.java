@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs an action in each {@code UserTransaction.begin()}, after WildFly has enlisted the thread's open connections [WILDFLY.md 52]. */
 public record UserTransactionHook(Object registry, Class<?> listenerType, Object listener) {
+    private static final String LISTENER = "org.jboss.jca.core.spi.transaction.usertx.UserTransactionListener";
+
     /** Returns null for a datasource with {@code jta=false}, and for Agroal, which enlists no connection that is already open. */
     public static @Nullable UserTransactionHook install(DataSource dataSource, Runnable action)
             throws ReflectiveOperationException {
@@ -17,7 +19,7 @@ public record UserTransactionHook(Object registry, Class<?> listenerType, Object
         }
         Object registry = get(integration, "getUserTransactionRegistry");
         ClassLoader loader = registry.getClass().getClassLoader();
-        Class<?> type = loader.loadClass("org.jboss.jca.core.spi.transaction.usertx.UserTransactionListener");
+        Class<?> type = loader.loadClass(LISTENER);
         Object listener = Proxy.newProxyInstance(loader, new Class<?>[] {type}, (proxy, method, arguments) -> {
             if (method.getDeclaringClass() == Object.class) {
                 return method.getName().equals("equals") ? proxy == arguments[0] : method.invoke(action);
@@ -35,5 +37,16 @@ public record UserTransactionHook(Object registry, Class<?> listenerType, Object
 
     public void remove() throws ReflectiveOperationException {
         registry.getClass().getMethod("removeListener", listenerType).invoke(registry, listener);
+    }
+
+    static void probe(DataSource dataSource) throws ReflectiveOperationException {
+        Class<?> registry = ConnectionHook.partOf(dataSource, "cm")
+                .getClass()
+                .getMethod("getTransactionIntegration")
+                .getReturnType()
+                .getMethod("getUserTransactionRegistry")
+                .getReturnType();
+        new ServerClass(registry).requireMethods("addListener", "removeListener");
+        registry.getClassLoader().loadClass(LISTENER);
     }
 }

@@ -1,12 +1,10 @@
 package io.reprise.broker.ra.server;
 
 import io.reprise.broker.model.logging.SafeLogger;
-import jakarta.transaction.Transaction;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import javax.naming.NamingException;
-import javax.sql.DataSource;
 
 /**
  * Warns once of each datasource that takes part in a transaction with the broker, and would keep broken connections. It is no alarm, because
@@ -24,9 +22,9 @@ final class ValidationWarnings {
         this.executor = executor;
     }
 
-    /** Checks the transaction's datasources in the background. */
-    void check(Transaction transaction) {
-        for (String jndiName : EnlistedResources.names(transaction)) {
+    /** Checks the datasources among a transaction's resources in the background. */
+    void check(List<String> jndiNames) {
+        for (String jndiName : jndiNames) {
             if (checked.add(jndiName)) {
                 executor.execute(() -> warnIfUnvalidated(jndiName));
             }
@@ -34,17 +32,11 @@ final class ValidationWarnings {
     }
 
     private static void warnIfUnvalidated(String jndiName) {
-        try {
-            String missing = ServerNaming.lookup(jndiName) instanceof DataSource dataSource
-                    ? new ServerPool(dataSource).missingValidation()
-                    : "";
-            if (!missing.isEmpty()) {
-                LOG.log(
+        ConfiguredPools.named(jndiName)
+                .map(ServerPool::missingValidation)
+                .filter(missing -> !missing.isEmpty())
+                .ifPresent(missing -> LOG.log(
                         System.Logger.Level.WARNING,
-                        jndiName + " keeps broken connections after a restart of its database. Set " + missing);
-            }
-        } catch (NamingException e) {
-            LOG.log(System.Logger.Level.DEBUG, "Cannot look up " + jndiName, e);
-        }
+                        jndiName + " keeps broken connections after a restart of its database. Set " + missing));
     }
 }

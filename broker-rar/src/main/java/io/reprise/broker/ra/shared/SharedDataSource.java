@@ -102,6 +102,10 @@ public final class SharedDataSource implements SlotWriter {
         guard.close();
     }
 
+    public SharingSettings settings() {
+        return new SharingSettings(jndiName, required);
+    }
+
     /** Whether the datasource is required, and its latest test has not passed. */
     public boolean holdsUpDelivery() {
         return required && (!check.hasResult() || refusal().isPresent());

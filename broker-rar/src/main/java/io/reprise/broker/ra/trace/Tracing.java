@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.trace;
 
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.ra.server.ServerServices;
 import org.jspecify.annotations.Nullable;
 
 /** Starts the spans of the calling application, by OpenTelemetry's messaging conventions. Thread-safe. */
@@ -26,11 +27,8 @@ public interface Tracing {
 
     /** The subsystem adds its modules to every deployment that uses CDI, as the broker's does. */
     private static @Nullable Tracing detect() {
-        try {
-            Class.forName("io.smallrye.opentelemetry.api.OpenTelemetryConfig", false, Tracing.class.getClassLoader());
-        } catch (ClassNotFoundException absent) {
-            return null;
-        }
-        return new OpenTelemetryTracing();
+        return ServerServices.provides("io.smallrye.opentelemetry.api.OpenTelemetryConfig")
+                ? new OpenTelemetryTracing()
+                : null;
     }
 }

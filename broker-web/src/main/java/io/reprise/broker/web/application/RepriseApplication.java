@@ -45,6 +45,7 @@ import io.reprise.broker.web.management.replay.ReplayLogActions;
 import io.reprise.broker.web.management.replay.RestorePointResource;
 import io.reprise.broker.web.management.spool.ConfigSpools;
 import io.reprise.broker.web.management.spool.Subscriptions;
+import io.reprise.broker.web.management.vpn.AdviceResource;
 import io.reprise.broker.web.management.vpn.AlarmResource;
 import io.reprise.broker.web.management.vpn.ClearStats;
 import io.reprise.broker.web.management.vpn.ConfigVpns;
@@ -115,6 +116,7 @@ public final class RepriseApplication extends Application {
                 new AlarmResource(),
                 new NodeResource(),
                 new DiagnosticsResource(),
+                new AdviceResource(),
                 new HandoverResource(),
                 new UpgradeResource(),
                 new DrainResource(),

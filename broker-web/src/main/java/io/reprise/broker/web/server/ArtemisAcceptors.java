@@ -19,17 +19,21 @@ public final class ArtemisAcceptors {
 
     /** Returns their management addresses, separated by commas, or {@code unknown} if Artemis's classes are not as expected. */
     public static String describe() {
-        Set<String> addresses = new TreeSet<>();
         try {
-            for (ServiceName name : ServerServices.names()) {
-                if (name.getSimpleName().equals("manager")
-                        && name.getCanonicalName().matches(".*activemq.*[.]jms[.]manager")) {
-                    collect(name.getParent().getParent(), addresses);
-                }
-            }
+            return read();
         } catch (ReflectiveOperationException | RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "Cannot read Artemis's acceptors", e);
             return "unknown";
+        }
+    }
+
+    static String read() throws ReflectiveOperationException {
+        Set<String> addresses = new TreeSet<>();
+        for (ServiceName name : ServerServices.names()) {
+            if (name.getSimpleName().equals("manager")
+                    && name.getCanonicalName().matches(".*activemq.*[.]jms[.]manager")) {
+                collect(name.getParent().getParent(), addresses);
+            }
         }
         return String.join(",", addresses);
     }

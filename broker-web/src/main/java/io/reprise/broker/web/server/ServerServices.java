@@ -1,5 +1,7 @@
 package io.reprise.broker.web.server;
 
+import io.undertow.server.ListenerRegistry;
+import io.undertow.server.handlers.ChannelUpgradeHandler;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +53,19 @@ public final class ServerServices implements ServiceActivator {
         return value == null ? null : value.get();
     }
 
+    /** Throws unless each of the {@link #HTTP_LISTENERS} that the server has offers its upgrade handler. */
+    public static void probeUpgrades() {
+        if (!(injected(LISTENER_REGISTRY) instanceof ListenerRegistry listeners)) {
+            throw new IllegalStateException("The server has no service " + LISTENER_REGISTRY);
+        }
+        for (String name : HTTP_LISTENERS) {
+            if (listeners.getListener(name) != null
+                    && !(injected(UPGRADE_HANDLER + name) instanceof ChannelUpgradeHandler)) {
+                throw new IllegalStateException("The server has no service " + UPGRADE_HANDLER + name);
+            }
+        }
+    }
+
     /** Returns the value of a running service, or null. */
     @SuppressWarnings("deprecation") // A service dependency would make the service mandatory.
     public static @Nullable Object find(String name) {
@@ -59,7 +74,7 @@ public final class ServerServices implements ServiceActivator {
     }
 
     /** Returns the names of all services; none outside WildFly. */
-    public static List<ServiceName> names() {
+    static List<ServiceName> names() {
         ServiceRegistry services = registry;
         return services == null ? List.of() : services.getServiceNames();
     }

@@ -6,8 +6,11 @@ import io.undertow.servlet.api.Deployment;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** WildFly's default HTTP host. Its classes are in a private module, so all access is by reflection. */
@@ -25,6 +28,29 @@ public final class UndertowHost {
     public static @Nullable UndertowHost find() {
         Object host = ServerServices.find(SERVICE);
         return host == null ? null : new UndertowHost(host);
+    }
+
+    /** Reaches everything that this class uses, without changing the host. */
+    static void probe() throws ReflectiveOperationException {
+        UndertowHost found = find();
+        if (found == null) {
+            throw new IllegalStateException("The server default-server has no running host default-host");
+        }
+        found.deployments();
+        found.runningHosts();
+        found.frontHandler();
+        requireMethods(found.host.getClass(), "registerHandler", "unregisterHandler", "addFilter", "removeFilter");
+        requireMethods(found.filterType(), "wrap", "getPriority");
+        requireMethods(found.undertowService().getClass(), "registerListener", "unregisterListener");
+        requireMethods(found.host.getClass().getClassLoader().loadClass(EVENT_LISTENER), "onDeploymentStop");
+    }
+
+    private static void requireMethods(Class<?> type, String... names) throws NoSuchMethodException {
+        Set<String> missing = new TreeSet<>(List.of(names));
+        Stream.of(type.getMethods()).map(Method::getName).forEach(missing::remove);
+        if (!missing.isEmpty()) {
+            throw new NoSuchMethodException(type.getName() + " lacks " + missing);
+        }
     }
 
     public void registerHandler(String path, HttpHandler handler) throws ReflectiveOperationException {
@@ -51,9 +77,7 @@ public final class UndertowHost {
 
     /** Runs an action just before a deployment leaves the host and stops its servlets. Close the result to cancel it. */
     public AutoCloseable beforeStopOf(Deployment deployment, Runnable action) throws ReflectiveOperationException {
-        Method getService = get(host, "getServer").getClass().getDeclaredMethod("getUndertowService");
-        getService.setAccessible(true);
-        Object service = getService.invoke(get(host, "getServer"));
+        Object service = undertowService();
         Class<?> type = host.getClass().getClassLoader().loadClass(EVENT_LISTENER);
         Object listener = proxy(type, "Reprise's stop listener", (method, arguments) -> {
             if (method.equals("onDeploymentStop") && arguments[0] == deployment) {
@@ -63,6 +87,12 @@ public final class UndertowHost {
         });
         service.getClass().getMethod("registerListener", type).invoke(service, listener);
         return () -> service.getClass().getMethod("unregisterListener", type).invoke(service, listener);
+    }
+
+    private Object undertowService() throws ReflectiveOperationException {
+        Method getter = get(host, "getServer").getClass().getDeclaredMethod("getUndertowService");
+        getter.setAccessible(true);
+        return getter.invoke(get(host, "getServer"));
     }
 
     /** Implements one of WildFly's private interfaces with a function of the method's name and arguments. */

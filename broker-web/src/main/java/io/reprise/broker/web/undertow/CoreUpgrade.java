@@ -3,6 +3,9 @@ package io.reprise.broker.web.undertow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.management.ServerHook;
+import io.reprise.broker.model.spi.management.ServerHooks;
 import io.reprise.broker.model.spi.wire.HttpUpgrades;
 import io.reprise.broker.model.spi.wire.ListenerView;
 import io.reprise.broker.model.spi.wire.Protocol;
@@ -55,11 +58,11 @@ public final class CoreUpgrade implements ServletContextListener {
             return;
         }
         try {
-            HttpUpgrades upgrades = new JndiBrokerSource()
-                    .broker()
-                    .shared(WireRegistry.class, WireRegistry::new)
-                    .upgrades();
+            BrokerSpi broker = new JndiBrokerSource().broker();
+            HttpUpgrades upgrades =
+                    broker.shared(WireRegistry.class, WireRegistry::new).upgrades();
             ServerServices.HTTP_LISTENERS.forEach(name -> register(name, upgrades));
+            ServerHooks.of(broker).check(ServerHook.HTTP_UPGRADE, ServerServices::probeUpgrades);
         } catch (BrokerException | IllegalStateException notStarted) {
             unregister();
             var unused = timer.schedule(() -> register(timer), RETRY_MILLIS, TimeUnit.MILLISECONDS);

@@ -1,17 +1,14 @@
 package io.reprise.broker.web.undertow;
 
-import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.web.server.Http2Channels;
 import io.undertow.protocols.http2.Http2Channel;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
-import io.undertow.server.protocol.http2.Http2ServerConnection;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.xnio.Options;
 
 /**
@@ -20,9 +17,6 @@ import org.xnio.Options;
  * time-out closes only connections whose client is gone.
  */
 final class Http2KeepAlive implements HttpHandler {
-    private static final System.Logger LOG = SafeLogger.of(Http2KeepAlive.class);
-    private static final @Nullable Field CHANNEL = channelField();
-
     /** Allows for a late reply to a ping. */
     private static final int PINGS_PER_TIMEOUT = 4;
 
@@ -40,10 +34,9 @@ final class Http2KeepAlive implements HttpHandler {
 
     @Override
     public void handleRequest(HttpServerExchange exchange) throws Exception {
-        if (CHANNEL != null
-                && !exchange.isComplete()
-                && exchange.getConnection() instanceof Http2ServerConnection stream) {
-            watch((Http2Channel) CHANNEL.get(stream), exchange);
+        Http2Channel channel = Http2Channels.of(exchange);
+        if (channel != null && !exchange.isComplete()) {
+            watch(channel, exchange);
         }
         next.handleRequest(exchange);
     }
@@ -74,21 +67,6 @@ final class Http2KeepAlive implements HttpHandler {
         if (requests.computeIfPresent(channel, (same, count) -> count > 0 && channel.isOpen() ? count : null) != null) {
             channel.sendPing(new byte[8]);
             schedule(channel, intervalMillis);
-        }
-    }
-
-    /** Undertow offers no accessor for the connection of an HTTP/2 request. */
-    private static @Nullable Field channelField() {
-        try {
-            Field field = Http2ServerConnection.class.getDeclaredField("channel");
-            field.setAccessible(true);
-            return field;
-        } catch (NoSuchFieldException | RuntimeException unsupported) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "Cannot ping HTTP/2 clients; the read-timeout ends their streams",
-                    unsupported);
-            return null;
         }
     }
 }

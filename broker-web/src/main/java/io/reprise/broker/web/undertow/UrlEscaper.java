@@ -3,6 +3,7 @@ package io.reprise.broker.web.undertow;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.web.request.RequestTarget;
+import io.reprise.broker.web.server.UndertowVersion;
 import io.undertow.UndertowOptions;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
@@ -10,7 +11,6 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Percent-encodes the characters that the listener lets through but {@link java.net.URI}, and so Jakarta REST, rejects. */
 record UrlEscaper(HttpHandler next) implements HttpHandler {
@@ -23,15 +23,11 @@ record UrlEscaper(HttpHandler next) implements HttpHandler {
     private static final HexFormat ESCAPE = HexFormat.of().withPrefix("%").withUpperCase();
 
     /** The Undertow of older WildFly versions has one query string only. */
-    private static final boolean KEEPS_DECODED_QUERY = hasMethod("setDecodedQueryString");
+    private static final boolean KEEPS_DECODED_QUERY = UndertowVersion.exchangeHas("setDecodedQueryString");
 
     /** The Undertow of WildFly Preview 39 decodes the query string itself, and keeps the original beside it. */
-    private static final boolean REPLACES_QUERY = !KEEPS_DECODED_QUERY && hasMethod("getNonDecodedQueryString");
-
-    private static boolean hasMethod(String name) {
-        return Stream.of(HttpServerExchange.class.getMethods())
-                .anyMatch(method -> method.getName().equals(name));
-    }
+    private static final boolean REPLACES_QUERY =
+            !KEEPS_DECODED_QUERY && UndertowVersion.exchangeHas("getNonDecodedQueryString");
 
     @Override
     public void handleRequest(HttpServerExchange exchange) throws Exception {

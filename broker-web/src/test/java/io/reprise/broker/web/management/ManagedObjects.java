@@ -30,6 +30,7 @@ import io.reprise.broker.web.management.replay.LoggedMessageRows;
 import io.reprise.broker.web.management.replay.MonitorReplayLogs;
 import io.reprise.broker.web.management.replay.ReplayLogCall;
 import io.reprise.broker.web.management.replay.RestorePointResource;
+import io.reprise.broker.web.management.vpn.AdviceResource;
 import io.reprise.broker.web.management.vpn.AlarmResource;
 import io.reprise.broker.web.management.vpn.ConfigVpns;
 import io.reprise.broker.web.management.vpn.MonitorVpns;
@@ -110,6 +111,7 @@ public final class ManagedObjects {
         objects.put("MonitorMsgVpnSnapshot", readOnly(SnapshotListing.columns(true)));
         objects.put("MonitorMsgVpnMqttSession", readOnly(MqttSessionResource.COLUMNS));
         objects.put("MonitorMsgVpnMqttSessionSubscription", readOnly(MqttSessionResource.SUBSCRIPTION_COLUMNS));
+        objects.put("MonitorMsgVpnAdvice", readOnly(AdviceResource.COLUMNS));
         objects.put("MonitorMsgVpnAlarm", readOnly(AlarmResource.COLUMNS));
         objects.put("MonitorMsgVpnQueueDeadLetterGroup", readOnly(DeadLetterGroupResource.COLUMNS));
         objects.put("MonitorNode", readOnly(NodeResource.COLUMNS));

@@ -239,6 +239,10 @@ final class ActionOperations {
                                 new ObjectSchema(),
                                 "Those of the broker, and the versions of Java and the system.")
                         .text("threads", "A dump of up to 2,000 threads, with 100 frames each.")
+                        .add(
+                                "serverHooks",
+                                new ObjectSchema(),
+                                "For each hook into the server, ok or why its check failed.")
                         .add("databaseSettings", new ObjectSchema(), "MariaDB's variables. Absent during an outage.")
                         .schema());
         schemas.put(

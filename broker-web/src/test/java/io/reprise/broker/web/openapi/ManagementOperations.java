@@ -382,6 +382,10 @@ final class ManagementOperations {
                         .returns("RecentTraffic"),
                 Description.of("RecentTrafficResource.ofEndpoint", "The last hour of a {endpoint}'s traffic.")
                         .returns("RecentTraffic"),
+                Description.of(
+                                "AdviceResource.list",
+                                "Lists where this server and a VPN depart from the production checklist.")
+                        .list("MonitorMsgVpnAdvice"),
                 Description.of("RetentionResource.read", "A VPN's oldest message, and the reach of its replay log.")
                         .object("MonitorMsgVpnRetention"),
                 Description.of(

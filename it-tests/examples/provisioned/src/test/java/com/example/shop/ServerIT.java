@@ -3,6 +3,7 @@ package com.example.shop;
 import static com.example.shop.ShopServer.TIMEOUT;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -35,6 +36,7 @@ class ServerIT {
 
             server.stop();
             String log = server.log();
+            assertFalse(log.contains("server-hook-failed"), log);
             assertTrue(log.contains("commit in one database transaction"), log);
             assertTrue(log.contains("Suspending server with 30000 ms timeout") && log.contains("stopped in"), log);
         }

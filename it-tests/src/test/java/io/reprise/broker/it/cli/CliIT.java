@@ -109,7 +109,8 @@ class CliIT {
 
         eventually(() -> assertThat(onCall.run("queue show invoices").ok())
                 .containsPattern("(?s)Acknowledged: +137.*Condition: +ok"));
-        eventually(() -> assertThat(onCall.run("status").ok()).doesNotContain("invoices"));
+        eventually(() ->
+                assertThat(onCall.run("status").ok()).doesNotContain("invoices", "server-hook-failed", "not-checked"));
         assertThat(onCall.run("dead causes invoices").ok()).contains("Could not book; caused by java.sql.SQLException");
         onCall.run("dead retry invoices --cause 0123456789ab").failed(5);
         String cause = onCall.rows("dead causes invoices").get(0).getString("groupId");

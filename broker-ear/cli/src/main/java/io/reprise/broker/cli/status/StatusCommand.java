@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "status",
         description =
-                "Show health, versions, the format level, totals, endpoints in trouble and the active alarms of all VPNs. Exits with 4 if the broker or the VPN is not ready.")
+                "Show health, versions, the format level, totals, endpoints in trouble, the active alarms of all VPNs and advice for production. Exits with 4 if the broker or the VPN is not ready.")
 public record StatusCommand(Session session) implements Callable<Integer> {
 
     private static final int MAX_ENDPOINTS = 100;
@@ -43,6 +43,10 @@ public record StatusCommand(Session session) implements Callable<Integer> {
             fields.put("topicEndpoints", session.semp().list("/topicEndpoints", "condition!=ok", MAX_ENDPOINTS));
             if (ready) {
                 DatabaseTimes.measure(session.http()).ifPresent(times -> fields.put("databaseLatency", times.fields()));
+            }
+            if (!isDown(health, "database")
+                    && !isDown(health, "committer." + session.semp().vpn())) {
+                ProductionAdvice.read(session).ifPresent(advice -> fields.put("advice", advice));
             }
         } catch (CommandFailure failure) {
             if (ready) {
@@ -82,7 +86,11 @@ public record StatusCommand(Session session) implements Callable<Integer> {
         new Table()
                 .column("CHECK", "name")
                 .column("STATUS", "status")
-                .column("DETAIL", check -> Fields.text(check, "status").equals("UP") ? "" : Fields.text(check, "data"))
+                .column(
+                        "DETAIL",
+                        check -> Fields.text(check, "status").equals("UP")
+                                ? ""
+                                : Fields.text(Fields.child(check, "data"), "detail"))
                 .append(Fields.rows(status, "checks"), terminal);
         if (status.containsKey("vpn")) {
             new Table()
@@ -110,6 +118,7 @@ public record StatusCommand(Session session) implements Callable<Integer> {
                     .column("Link", "subjectUri")
                     .describe(alarm, terminal);
         }
+        new ProductionAdvice(Fields.rows(status, "advice")).describe(terminal);
         describeAcceptors(Fields.text(status, "artemisAcceptors"), terminal);
     }
 

@@ -40,6 +40,11 @@ public final class Activations {
                 .toList();
     }
 
+    /** Returns the activations that are of an adapter's own type, sorted by name. */
+    public <T> List<T> ofType(Class<T> type) {
+        return byName.values().stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
     /** Returns a VPN's longest-running deliveries on this server, whose name is {@code node}. */
     public List<RunningDelivery> running(String node, String vpnName, boolean withStacks) {
         List<Map.Entry<ActivationView, ManagedActivation.Call>> calls = new ArrayList<>();

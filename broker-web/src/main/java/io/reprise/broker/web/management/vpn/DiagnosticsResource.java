@@ -3,6 +3,7 @@ package io.reprise.broker.web.management.vpn;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.spi.management.DatabaseLatency;
 import io.reprise.broker.model.spi.management.DatabaseSettings;
+import io.reprise.broker.model.spi.management.ServerHooks;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.security.Roles;
@@ -46,6 +47,7 @@ public final class DiagnosticsResource extends EngineResource {
         data.put("maxHeapBytes", Runtime.getRuntime().maxMemory());
         data.put("systemProperties", systemProperties());
         data.put("threads", threads());
+        data.put("serverHooks", ServerHooks.of(broker()).results());
         try {
             data.put("databaseSettings", DatabaseSettings.of(broker()).read());
         } catch (BrokerException outage) {

@@ -1,0 +1,55 @@
+package io.reprise.broker.model.spi.management;
+
+import java.util.Locale;
+
+/** The items of docs/production.md that the broker can check. Unlike an alarm, advice may describe a deliberate choice. */
+public enum AdviceCode {
+    DATABASE_SETTING("Use the recommended settings of MariaDB and its driver.", "operations.md#mariadb-settings"),
+    NO_REPLICA(
+            "Run a semi-synchronous replica with a long time-out, or Galera.",
+            "backup.md#survive-the-loss-of-the-primary"),
+    READ_ONLY_ADMIN("Revoke READ_ONLY ADMIN from the broker's database user.", "backup.md#switch-over-to-a-replica"),
+    TOO_FEW_CONNECTIONS("Set max_connections above all servers' pools together.", "operations.md#mariadb-settings"),
+    DEFAULT_NODE_IDENTIFIER("Give each server its own jboss.tx.node.id.", "installation.md#configure-wildfly"),
+    SMALL_HEAP("Start with a heap of 1 GB.", "memory.md"),
+    DATASOURCE_UNVALIDATED(
+            "Let the datasource validate its connections.", "shared-transactions.md#when-the-database-restarts"),
+    SLOW_XA_RECOVERY(
+            "Set RecoveryEnvironmentBean.periodicRecoveryPeriod to 10.",
+            "redelivery.md#a-restart-of-the-applications-database"),
+    SHARED_DATASOURCE_OPTIONAL(
+            "Set sharedDataSourceRequired to true.", "shared-transactions.md#if-the-datasource-is-unusable"),
+    DATASOURCE_TOO_SMALL(
+            "Size the datasource for the sum of its beans' maxSession.", "jakarta-messaging.md#slow-beans"),
+    BEAN_POOL_TOO_SMALL("Enlarge the bean's pool, or lower its maxSession.", "operations.md#sizing"),
+    NO_DELIVERY_LIMIT("Set maxRedelivery on the bean or its endpoint.", "redelivery.md#limits-and-delays"),
+    NO_OUTAGE_SETTINGS(
+            "Set outageExceptions, maxSequentialDeliveryFailures and failurePauseInterval.",
+            "redelivery.md#the-same-settings-for-all-beans"),
+    OPEN_ACL_PROFILE("Restrict the ACL profile default.", "security.md#client-usernames"),
+    LISTENER_WITHOUT_TLS("Use TLS on each listener that other hosts reach.", "listeners.md#tls-and-other-hosts"),
+    NO_REPLAY_LOG("Create a replay log, and keep it enabled.", "replay.md#create-a-replay-log"),
+    NO_RECENT_RESTORE_POINT("Take each backup of an application with a restore point.", "recovery.md#back-up"),
+    NOT_CHECKED("Ask again when the cause is gone, or check these items yourself.", "production.md");
+
+    private final String whatToDo;
+    private final String page;
+
+    AdviceCode(String whatToDo, String page) {
+        this.whatToDo = whatToDo;
+        this.page = page;
+    }
+
+    public String slug() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public String whatToDo() {
+        return whatToDo;
+    }
+
+    /** Returns the instructions' place in the manual, relative to its folder. */
+    public String page() {
+        return page;
+    }
+}

@@ -1,0 +1,94 @@
+package io.reprise.broker.ra.inbound;
+
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.management.Activations;
+import io.reprise.broker.model.spi.management.AdviceCode;
+import io.reprise.broker.model.spi.management.Checklist;
+import io.reprise.broker.model.spi.management.Checklist.Report;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.ra.server.ServerServices;
+import io.reprise.broker.ra.shared.SharingSettings;
+import java.util.List;
+import java.util.Optional;
+
+/** The items of the production checklist that concern the settings of this server's beans. Thread-safe. */
+public final class BeanAdvice {
+    private final BrokerSpi broker;
+
+    private BeanAdvice(BrokerSpi broker) {
+        this.broker = broker;
+    }
+
+    /** Adds all of the adapter's checks. Pools are checked against the beans of all VPNs, which share them. */
+    public static void register(BrokerSpi broker) {
+        BeanAdvice advice = new BeanAdvice(broker);
+        Checklist checklist = Checklist.of(broker);
+        checklist.register("beans", advice::check);
+        if (ServerServices.isInServer()) {
+            checklist.register("pools", (vpn, report) -> new PoolAdvice(advice.beans(), report).check());
+        }
+    }
+
+    private List<BeanProfile> beans() {
+        return broker.shared(Activations.class, Activations::new).ofType(EndpointActivation.class).stream()
+                .map(EndpointActivation::profile)
+                .toList();
+    }
+
+    private void check(String vpn, Report report) {
+        checkSharing("senders", SharingSettings.ofSenders(), report);
+        for (BeanProfile bean : beans()) {
+            // A live subscriber has no redelivery.
+            if (bean.destination().vpnName().equals(vpn)
+                    && bean.settings().flow().live().isEmpty()) {
+                checkSharing(bean.className(), bean.sharing(), report);
+                checkOutages(bean, report);
+                if (lacksDeliveryLimit(bean)) {
+                    report.add(
+                            AdviceCode.NO_DELIVERY_LIMIT,
+                            bean.className(),
+                            "A poison message is redelivered for ever.");
+                }
+            }
+        }
+    }
+
+    private static void checkSharing(String subject, Optional<SharingSettings> sharing, Report report) {
+        sharing.filter(settings -> !settings.required())
+                .ifPresent(settings -> report.add(
+                        AdviceCode.SHARED_DATASOURCE_OPTIONAL,
+                        subject,
+                        "Rows and messages commit separately while " + settings.jndiName() + " is unusable."));
+    }
+
+    private static void checkOutages(BeanProfile bean, Report report) {
+        ActivationSettings.Pause pause = bean.settings().pause();
+        if (pause.failures() == 0 && pause.outageExceptions().names().isEmpty()) {
+            report.add(
+                    AdviceCode.NO_OUTAGE_SETTINGS,
+                    bean.className(),
+                    "It does not pause when a service that it calls is down.");
+        } else if (pause.failures() > 0 && pause.interval().isZero()) {
+            report.add(
+                    AdviceCode.NO_OUTAGE_SETTINGS,
+                    bean.className(),
+                    "After failures in a row, it stays paused until an operator resumes it.");
+        }
+    }
+
+    /** Returns false while the bean has no durable endpoint. */
+    private boolean lacksDeliveryLimit(BeanProfile bean) {
+        ResolvedDestination source = bean.destination();
+        return !source.endpointName().isEmpty()
+                && broker.routing()
+                        .endpoints(Caller.management(source.vpnName()))
+                        .endpoint(source.kind(), source.endpointName())
+                        .map(endpoint -> endpoint.settings().maxRedelivery())
+                        .filter(limit -> bean.settings()
+                                        .redelivery(limit > 0)
+                                        .maxRedelivery()
+                                        .orElse(limit)
+                                <= 0)
+                        .isPresent();
+    }
+}

@@ -1,0 +1,70 @@
+package io.reprise.broker.ra.server;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
+
+/** The datasources and bean pools in the management model. Datasources are given by their JNDI names. Stateless. */
+public final class ConfiguredPools {
+    private static final String PLAIN = "subsystem=datasources/data-source=*";
+    private static final String XA = "subsystem=datasources/xa-data-source=*";
+    private static final String AGROAL_PLAIN = "subsystem=datasources-agroal/datasource=*";
+    private static final String AGROAL_XA = "subsystem=datasources-agroal/xa-datasource=*";
+
+    private ConfiguredPools() {}
+
+    /** Returns those of the server's configuration, without the broker's own. */
+    public static Set<String> dataSources() {
+        return namesOf(Stream.of(PLAIN, XA, AGROAL_PLAIN, AGROAL_XA)
+                .flatMap(ManagementResource.ROOT::find)
+                .filter(pool -> !pool.name().equals("RepriseDS")));
+    }
+
+    /** Returns those whose connections cannot break, such as WildFly's example. */
+    public static Set<String> inMemoryDataSources() {
+        return namesOf(ManagementResource.ROOT
+                .find(PLAIN)
+                .filter(pool -> pool.text("connection-url").matches("jdbc:\\w+:mem(ory)?:.*")));
+    }
+
+    private static Set<String> namesOf(Stream<ManagementResource> pools) {
+        return pools.map(pool -> pool.text("jndi-name")).collect(Collectors.toSet());
+    }
+
+    public static boolean hasXaDataSource() {
+        return Stream.concat(
+                        Stream.of(XA, AGROAL_XA).flatMap(ManagementResource.ROOT::find),
+                        ManagementResource.findInDeployments(XA))
+                .findAny()
+                .isPresent();
+    }
+
+    /** Returns empty for a connection factory, a disabled datasource, and a name that only its application can resolve. */
+    public static Optional<ServerPool> named(String jndiName) {
+        try {
+            return ServerNaming.lookup(jndiName) instanceof DataSource dataSource
+                    ? Optional.of(new ServerPool(dataSource))
+                    : Optional.empty();
+        } catch (NamingException unbound) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the limit on the instances of each pooled message-driven bean, by its class. Of several deployments, the largest counts. */
+    public static Map<String, Integer> beanPoolSizes() {
+        Map<String, Integer> sizes = new HashMap<>();
+        ManagementResource.findInDeployments("subsystem=ejb3/message-driven-bean=*")
+                .forEach(bean -> {
+                    String size = bean.text("pool-max-size");
+                    if (size.matches("[1-9]\\d*")) {
+                        sizes.merge(bean.text("component-class-name"), Integer.parseInt(size), Math::max);
+                    }
+                });
+        return sizes;
+    }
+}
