@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.cli.Cli;
+import io.reprise.broker.it.console.Playwright;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.ManagementSuite;
@@ -21,18 +22,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command, the API, live streams and the console's session, through real proxies. */
 @Tag("system")
-@Timeout(60)
 class BehindProxyIT extends ManagementSuite {
     private final String authorization = Api.as("admin").authorization();
     private Path folder;
@@ -98,6 +98,15 @@ class BehindProxyIT extends ManagementSuite {
                                 .header("X-CSRF-Token", signIn.json().getString("csrfToken")))
                         .status())
                 .isEqualTo(200);
+    }
+
+    @Test
+    void theConsoleWorksInABrowser() throws IOException {
+        for (String url : List.of(base, proxies.nginxUrl())) {
+            Playwright.test(
+                    "src/test/browser/behind-proxy.config.js",
+                    Map.of("REPRISE_URL", url, "REPRISE_PASSWORD_client", SuiteUsers.password("client")));
+        }
     }
 
     @Test

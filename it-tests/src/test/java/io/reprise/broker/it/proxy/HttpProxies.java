@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 
 /** Three proxies before one server: nginx as the manual configures it, and nginx and HAProxy with their defaults. */
-public final class HttpProxies implements AutoCloseable {
+final class HttpProxies implements AutoCloseable {
     private final int manualPort = FreePort.any();
     private final int nginxPort = FreePort.any();
     private final int haproxyPort = FreePort.any();
@@ -17,7 +17,7 @@ public final class HttpProxies implements AutoCloseable {
     private final ProxyProcess nginx;
     private final ProxyProcess haproxy;
 
-    public HttpProxies(Path folder, URI server) throws IOException, GeneralSecurityException {
+    HttpProxies(Path folder, URI server) throws IOException, GeneralSecurityException {
         certificate = LoopbackCertificate.create(folder.resolve("example.p12"));
         certificate.writePem(folder.resolve("example.crt"), folder.resolve("example.key"));
         String manual = ManualPage.named("installation.md")
@@ -39,11 +39,11 @@ public final class HttpProxies implements AutoCloseable {
                 """.formatted(haproxyPort, server.getAuthority()));
     }
 
-    public String manualUrl() {
+    String manualUrl() {
         return "https://127.0.0.1:" + manualPort + "/broker";
     }
 
-    public String nginxUrl() {
+    String nginxUrl() {
         return "http://127.0.0.1:" + nginxPort + "/tools/broker";
     }
 
