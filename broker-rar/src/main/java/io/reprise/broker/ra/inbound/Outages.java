@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.ra.server.ReadOnlyServer;
 import io.reprise.broker.ra.shared.SharedDataSource;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,11 @@ record Outages(OutageExceptions exceptions, Optional<SharedDataSource> sharedDat
         // The datasource comes first, because it also closes broken connections.
         return sharedDataSource
                 .flatMap(dataSource -> dataSource.findOutage(causes, first.msgId()))
+                // The driver has no exception class for this, so a bean could not name it.
+                .or(() -> causes.stream()
+                        .filter(cause -> canOccur() && ReadOnlyServer.isRefusal(cause))
+                        .findAny()
+                        .map(refusal -> "the database is read-only"))
                 .or(() -> exceptions
                         .match(causes)
                         .map(name -> "a delivery failed with " + name + ", which means an outage"));

@@ -3,8 +3,10 @@ package io.reprise.broker.ra.server;
 import io.reprise.broker.model.logging.SafeLogger;
 import jakarta.transaction.Transaction;
 import java.lang.reflect.Field;
+import java.time.Duration;
 import java.util.Map;
 import java.util.WeakHashMap;
+import javax.sql.XAConnection;
 import javax.transaction.xa.XAResource;
 
 /**
@@ -16,6 +18,7 @@ final class MariaDbXaHook {
     private static final String POOLED_CONNECTION = "org.jboss.jca.adapters.jdbc.xa.XAManagedConnection";
     private static final String DRIVER_FIELD = "xaResource";
     private static final String DRIVER_PACKAGE = "org.mariadb.jdbc";
+    private static final Duration PRIMARY_TIMEOUT = Duration.ofSeconds(30);
 
     /** The connections seen so far, each with the field that holds its driver's resource. The sizes of the pools bound it. */
     private final Map<XAResource, Field> connections = new WeakHashMap<>();
@@ -39,7 +42,10 @@ final class MariaDbXaHook {
         field.setAccessible(true);
         if (field.get(connection) instanceof XAResource driver
                 && driver.getClass().getPackageName().equals(DRIVER_PACKAGE)) {
-            field.set(connection, new RetriableXaResource(driver));
+            Field source = connection.getClass().getDeclaredField("xaConnection");
+            source.setAccessible(true);
+            SwitchoverGuard guard = new SwitchoverGuard((XAConnection) source.get(connection), driver, PRIMARY_TIMEOUT);
+            field.set(connection, new RetriableXaResource(driver, guard));
         }
         connections.put(connection, field);
     }

@@ -8,7 +8,7 @@ import javax.transaction.xa.Xid;
  * Reports a driver's failure that has no error code as {@code XAER_RMFAIL}, so that recovery completes the branch. Narayana would otherwise
  * record a heuristic outcome, and leave the branch's rows locked [WILDFLY.md 59].
  */
-record RetriableXaResource(XAResource driver) implements XAResource {
+record RetriableXaResource(XAResource driver, SwitchoverGuard guard) implements XAResource {
     @Override
     public void end(Xid xid, int flags) throws XAException {
         try {
@@ -21,7 +21,7 @@ record RetriableXaResource(XAResource driver) implements XAResource {
     @Override
     public int prepare(Xid xid) throws XAException {
         try {
-            return driver.prepare(xid);
+            return guard.prepare(xid);
         } catch (XAException e) {
             throw withCode(e);
         }
@@ -31,7 +31,7 @@ record RetriableXaResource(XAResource driver) implements XAResource {
     @Override
     public void commit(Xid xid, boolean onePhase) throws XAException {
         try {
-            driver.commit(xid, onePhase);
+            guard.commit(xid, onePhase);
         } catch (XAException e) {
             throw onePhase ? e : withCode(e);
         }
@@ -51,7 +51,7 @@ record RetriableXaResource(XAResource driver) implements XAResource {
 
     @Override
     public void rollback(Xid xid) throws XAException {
-        driver.rollback(xid);
+        guard.rollback(xid);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.shared;
 
 import io.reprise.broker.ra.server.ConnectionHook.State;
+import io.reprise.broker.ra.server.ReadOnlyServer;
 import io.reprise.broker.ra.server.ServerPool;
 import io.reprise.broker.ra.shared.SlotStatements.UnusableException;
 import jakarta.resource.ResourceException;
@@ -86,8 +87,8 @@ final class ConnectionFailures {
     }
 
     /**
-     * Returns whether the first database error among the causes concerns the connection; empty if there is none. Its class says nothing:
-     * the driver throws {@code SQLTransientConnectionException} for every SQL state that it does not know, such as a trigger's.
+     * Returns whether the first database error among the causes concerns the connection or a read-only server; empty if there is none.
+     * Its class says nothing: the driver throws {@code SQLTransientConnectionException} for every SQL state that it does not know, such as a trigger's.
      */
     static Optional<Boolean> reportedBy(List<Throwable> causes) {
         for (Throwable cause : causes) {
@@ -97,8 +98,10 @@ final class ConnectionFailures {
             }
             if (cause instanceof SQLException error && error.getSQLState() != null) {
                 String state = error.getSQLState();
-                return Optional.of(
-                        state.startsWith("08") || state.equals(RECONNECTED) || error.getErrorCode() == KILLED);
+                return Optional.of(state.startsWith("08")
+                        || state.equals(RECONNECTED)
+                        || error.getErrorCode() == KILLED
+                        || ReadOnlyServer.isRefusal(error));
             }
         }
         return Optional.empty();

@@ -1,0 +1,36 @@
+package io.reprise.broker.ra.server;
+
+import io.reprise.broker.model.store.ServerCheck;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.jspecify.annotations.Nullable;
+
+/** Recognises a MariaDB server that is read-only, as the old primary is in a switchover. Stateless. */
+public final class ReadOnlyServer {
+    /** ER_OPTION_PREVENTS_STATEMENT, whose text names the option in every language. */
+    private static final int PREVENTED_BY_OPTION = 1290;
+
+    private static final String OPTION = "--read-only";
+
+    private ReadOnlyServer() {}
+
+    /** Whether this is the error with which such a server refuses a write. */
+    public static boolean isRefusal(@Nullable Throwable failure) {
+        return failure instanceof SQLException error
+                && error.getErrorCode() == PREVENTED_BY_OPTION
+                && String.valueOf(error.getMessage()).contains(OPTION);
+    }
+
+    static SQLException refusal() {
+        return new SQLException("MariaDB is now running with " + OPTION, "HY000", PREVENTED_BY_OPTION);
+    }
+
+    static boolean isReachedBy(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SELECT " + ServerCheck.IS_READ_ONLY)) {
+            return row.next() && row.getBoolean(1);
+        }
+    }
+}
