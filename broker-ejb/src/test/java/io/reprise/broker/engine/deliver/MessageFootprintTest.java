@@ -3,12 +3,14 @@ package io.reprise.broker.engine.deliver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.engine.fixture.ScalingBroker;
 import io.reprise.broker.engine.state.EntryIndex;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
@@ -80,6 +82,33 @@ class MessageFootprintTest {
         assertThat(broker.administration.messages(EndpointKind.QUEUE, "q").deadLetter(""))
                 .isEqualTo(MESSAGES);
         assertThat(footprint() - plain).isLessThan(32L * MESSAGES);
+    }
+
+    @Test
+    void deadLettersWithDistantIdsCostAtMost64Bytes() {
+        int letters = 500;
+        broker.createQueue("q");
+        broker.createQueue("busy", TestVpn.queue().with(EndpointAttributes.DEAD_MSG_QUEUE, "q"));
+        leaveDeadLetters(10);
+        long before = footprint();
+
+        leaveDeadLetters(letters);
+
+        assertThat(broker.spooled("q")).isEqualTo(10 + letters);
+        assertThat(footprint() - before).isLessThan(64L * letters);
+    }
+
+    private void leaveDeadLetters(int count) {
+        EndpointMessages busy = broker.administration.messages(EndpointKind.QUEUE, "busy");
+        Message message = ScalingBroker.toQueue("busy", 1).build();
+        for (int i = 0; i < count; i++) {
+            broker.publish(message).orThrow();
+            busy.deadLetter("");
+            WorkUnit others = new WorkUnit();
+            Collections.nCopies(ScalingBroker.CONSUMED_PER_SURVIVOR, message).forEach(others::publish);
+            broker.vpn.commit(others).orThrow();
+            busy.delete("");
+        }
     }
 
     @Test
