@@ -25,6 +25,7 @@
     <class>io.reprise.broker.model.store.KeyBlock</class>
     <class>io.reprise.broker.model.store.AckBlock</class>
     <class>io.reprise.broker.model.store.RestorePointRow</class>
+    <class>io.reprise.broker.model.store.RecoveryRow</class>
     <class>io.reprise.broker.model.store.ErasureRow</class>
     <class>io.reprise.broker.model.store.PreparedBranch</class>
     <class>io.reprise.broker.model.store.EntryBlock</class>

@@ -434,7 +434,7 @@ final class Committer implements Runnable {
     }
 
     private EntryHead head(Draft draft) {
-        return new AckMarker(state, directory).mark(draft.head(), draft.formatLevel());
+        return new AckMarker(state, directory).mark(draft);
     }
 
     private LogEntry entry(EntryHead head, byte[] body) {

@@ -4,6 +4,7 @@ import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.deliver.VpnDispatch;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.BodyLocation;
+import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Delayed;
 import io.reprise.broker.engine.log.Effect.Presented;
@@ -55,6 +56,7 @@ public final class Draft {
     private final List<MessageSlot> messages = new ArrayList<>();
     private final List<Effect> effects = new ArrayList<>();
     private final DraftRemovals removals = new DraftRemovals();
+    private final List<Consumption> consumed = new ArrayList<>(0);
     private final DraftHorizons horizons;
     private final DraftSubjects subjects;
     private final DraftKeys keys;
@@ -140,6 +142,7 @@ public final class Draft {
         return messages.isEmpty()
                 && effects.isEmpty()
                 && removals.isEmpty()
+                && consumed.isEmpty()
                 && horizons.isEmpty()
                 && history.bytes() == 0
                 && trimmed.messages() == 0;
@@ -181,6 +184,22 @@ public final class Draft {
     /** Returns the maximum number of bytes that this many delivery delays add to an entry. */
     public static long delayBytes(long delays) {
         return delays * DELAY_BYTES;
+    }
+
+    /** Returns about how many bytes these acknowledgements add to an entry. */
+    public static int consumedBytes(List<Consumption> acknowledgements) {
+        int bytes = 0;
+        for (Consumption each : acknowledgements) {
+            bytes += each.deadLetter() == null
+                    ? 16
+                    : 32 + 3 * each.deadLetter().endpointName().length();
+        }
+        return bytes;
+    }
+
+    /** Returns the modifiable list of what this entry adds to the record of acknowledgements [LOG.md L44]. */
+    public List<Consumption> consumed() {
+        return consumed;
     }
 
     /** Counts the bytes that the keys of a placed message add to the entry. */

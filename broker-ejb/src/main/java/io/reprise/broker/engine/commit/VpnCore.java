@@ -180,6 +180,11 @@ public final class VpnCore {
         return state.entries();
     }
 
+    /** Returns a number that changes whenever messages are erased. Never blocks. */
+    public long erasures() {
+        return state.keys().erasures();
+    }
+
     public SessionRecords sessionRecords() {
         return state.sessions();
     }

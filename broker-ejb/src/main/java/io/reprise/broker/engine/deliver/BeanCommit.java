@@ -21,6 +21,7 @@ public final class BeanCommit {
             BeanCommit commit = own.beanCommit();
             commit.isLinked = true;
             commit.ended();
+            own.dispatch().redo().wakeNext();
             if (readsAhead) {
                 commit.markBean();
             }
@@ -30,6 +31,15 @@ public final class BeanCommit {
     /** Only beans ask to read ahead. */
     void markBean() {
         isBean = true;
+    }
+
+    boolean isBean() {
+        return isBean;
+    }
+
+    /** Whether the session is certain to ask this node for its next message as soon as its transaction has ended. */
+    boolean isLocalBean() {
+        return isBean && !isLinked;
     }
 
     void prepared(long preparedMsgId) {

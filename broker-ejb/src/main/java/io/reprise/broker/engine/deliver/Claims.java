@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -266,6 +267,11 @@ final class Claims {
 
     boolean anySessionMatches(Predicate<EngineSession> sessions) {
         return inFlight.values().stream().anyMatch(claim -> sessions.test(claim.session));
+    }
+
+    /** Tests the session and the message id of each claim. */
+    boolean anyMatches(BiPredicate<EngineSession, Long> condition) {
+        return inFlight.entrySet().stream().anyMatch(claim -> condition.test(claim.getValue().session, claim.getKey()));
     }
 
     boolean areAllAmong(Set<AckRef> deliveries) {

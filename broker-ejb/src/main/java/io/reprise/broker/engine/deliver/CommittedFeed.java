@@ -64,6 +64,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
     /** Removes a message that has left the endpoint. */
     void removed(long msgId, Removal reason) {
         monitor.change(() -> remove(msgId, reason));
+        monitor.redo().wakeNext();
     }
 
     /** Removes several replaced messages in one change. One that is in flight would otherwise make room for the next. */
@@ -77,6 +78,13 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
 
     private void remove(long msgId, Removal reason) {
         monitor.counters().removed(reason);
+        EngineDelivery replaced =
+                reason == Removal.REPLACED ? monitor.messages().claims().deliveryOf(msgId) : null;
+        if (replaced != null) {
+            replaced.session().beanCommit().prepared(msgId); // A pause must still wait for its bean.
+        }
+        monitor.redo().removed(msgId, reason == Removal.ACKNOWLEDGED);
+
         monitor.removalRequests().removed(msgId);
         monitor.streak().removed(msgId, reason);
         monitor.pausedBeans().removed(msgId, reason == Removal.ACKNOWLEDGED);
@@ -118,6 +126,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
                         attempts,
                         delayedUntilMillis,
                         monitor.context().clock().millis());
+        monitor.redo().failed(msgId);
         if (delayedUntilMillis != 0) {
             timer.schedule();
         }
@@ -206,6 +215,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
         long[] msgIds = fed.msgIds();
         monitor.changeAndWakeAll(() -> {
             for (int i = 0; i < msgIds.length; i++) {
+                monitor.redo().expect(msgIds[i]);
                 monitor.messages().groups().add(msgIds[i], keys.group(fed.endpointId(), fed.generation(), msgIds[i]));
                 monitor.messages()
                         .copied(fed.lanes()[i], msgIds[i], fed.expirationMillis()[i], isDelayed.test(msgIds[i]));
@@ -218,6 +228,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
         BacklogGenerations before = monitor.backlogs();
         monitor.changeAndWakeAll(() -> {
             monitor.backlogs(state);
+            monitor.redo().joined(state);
             if (state.replay().scope().keepsBacklog()) {
                 monitor.messages().free().dropIndex();
             }
@@ -234,12 +245,12 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
     }
 
     void replayCompleted(EndpointState state) {
-        synchronized (monitor) {
+        monitor.changeAndWakeAll(() -> {
             monitor.backlogs(state);
             if (!state.replay().scope().keepsBacklog()) {
                 monitor.voided().clear();
             }
-        }
+        });
     }
 
     private void loadGroups(StoredKeys keys, int generation) {
@@ -248,6 +259,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
     }
 
     private void fill(EndpointState state, StoredKeys keys, InDoubtAcks inDoubtAcks) {
+        monitor.redo().reset(state);
         Set.copyOf(state.liveRanges().values()).forEach(generation -> loadGroups(keys, generation));
         if (state.replay().state().isRunning()) {
             loadGroups(keys, state.replay().generation());

@@ -69,8 +69,7 @@ public final class DeliveryTokens {
         entries.remove(token);
     }
 
-    @Nullable
-    EngineDelivery find(long token) {
+    public @Nullable EngineDelivery find(long token) {
         Entry entry = entries.get(token);
         return entry == null ? null : entry.get();
     }

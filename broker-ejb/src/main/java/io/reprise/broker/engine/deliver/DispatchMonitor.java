@@ -42,6 +42,7 @@ final class DispatchMonitor {
     private final PauseGate pauseGate = new PauseGate(this);
     private final FailurePauses pauses = new FailurePauses();
     private final PausedBeans pausedBeans = new PausedBeans(this);
+    private final EndpointRedo redo = new EndpointRedo(this);
     private volatile MessageStateTable messages;
     private volatile EndpointConfig config;
     private volatile BacklogGenerations backlogs = BacklogGenerations.FIRST;
@@ -55,6 +56,10 @@ final class DispatchMonitor {
 
     PauseGate pauseGate() {
         return pauseGate;
+    }
+
+    EndpointRedo redo() {
+        return redo;
     }
 
     PausedBeans pausedBeans() {
@@ -206,6 +211,7 @@ final class DispatchMonitor {
     /** Selectors, partitions and a session's own groups decide by themselves who gets a message. */
     private boolean mustYield(EngineSession session) {
         return turns.isContested()
+                && !redo.isActive()
                 && !partitions.areUsed()
                 && session.flow().scan() == null
                 && turns.mustYield(
@@ -229,6 +235,9 @@ final class DispatchMonitor {
     }
 
     private @Nullable WaitReason endpointWaitReason() {
+        if (redo.isStopped()) {
+            return WaitReason.RECOVERY;
+        }
         if (pauseGate.isClosed()) {
             return WaitReason.RESTORE_POINT;
         }
@@ -252,6 +261,9 @@ final class DispatchMonitor {
         OutageRule rule = session.flow().outageRule();
         if (rule != null && rule.blocks(session)) {
             return WaitReason.CONSUMER_PAUSED;
+        }
+        if (redo.blocks(session)) {
+            return WaitReason.RECOVERY;
         }
         if (messages.soloAttempts().blocks(session)) {
             return WaitReason.SOLO_ATTEMPT;

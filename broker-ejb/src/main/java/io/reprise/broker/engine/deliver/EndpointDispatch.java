@@ -92,6 +92,10 @@ public final class EndpointDispatch {
         return pausedBeans().judgeRollback(ack);
     }
 
+    public EndpointRedo redo() {
+        return monitor.redo();
+    }
+
     public PauseGate pauseGate() {
         return monitor.pauseGate();
     }
@@ -146,16 +150,17 @@ public final class EndpointDispatch {
     /** Whether a session could take a message and none is available to it. */
     public boolean hasStarvedConsumer() {
         synchronized (monitor) {
-            return monitor.flows().all().stream()
-                    .flatMap(flow -> flow.sessions().stream())
-                    .anyMatch(session ->
-                            monitor.mayTake(session) && !monitor.messages().hasAnyFor(session));
+            return monitor.messages().free().hiddenCopies().size() == 0
+                    && monitor.flows().all().stream()
+                            .flatMap(flow -> flow.sessions().stream())
+                            .anyMatch(session -> monitor.mayTake(session)
+                                    && !monitor.messages().hasAnyFor(session));
         }
     }
 
     /** Wakes a running replay, because a consumer may have capacity and no message to take. */
     void wakeReplay() {
-        if (backlogs().postpones()) {
+        if (backlogs().postpones() && !redo().isStocked()) {
             context().replays().demand(config().id());
         }
     }

@@ -8,6 +8,7 @@ import io.reprise.broker.engine.deliver.state.PendingDeliveryMark;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.Delivery;
@@ -67,6 +68,8 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
     private final long expirationMillis;
     private final int deliveryCount;
     private final ClaimInfo claimInfo;
+    private final ReplayScope replayScope;
+    private final @Nullable DeadLetter deadLetter;
 
     /** Set when it is sent to a remote consumer. */
     private volatile @Nullable Runnable onOutcome;
@@ -118,6 +121,8 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
         this.expirationMillis = expirationMillis;
         this.deliveryCount = claimInfo.attempts() + 1;
         this.claimInfo = claimInfo;
+        this.replayScope = session.dispatch().redo().replay().scopeOf(ref.generation());
+        this.deadLetter = session.dispatch().redo().deadLetter(slot);
     }
 
     @Override
@@ -169,7 +174,19 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
 
     @Override
     public Optional<DeadLetter> deadLetter() {
-        return Optional.ofNullable(slot.deadLetter());
+        return Optional.ofNullable(deadLetter);
+    }
+
+    /** Returns the scope of the replay that delivers it; the default one for other deliveries. */
+    public ReplayScope replayScope() {
+        return replayScope;
+    }
+
+    /** Notes that its shared transaction is reported as committed, although the slot has not been read yet. */
+    public void reportedCommitted() {
+        if (replayScope.isSerial()) {
+            session.dispatch().redo().reportedCommitted(this);
+        }
     }
 
     /** Changes the settlement atomically, and returns false if another thread changed it first. */
@@ -438,7 +455,8 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
 
     /** Whether another message may be waiting until this one's acknowledgement is stored. */
     public boolean holdsBackOthers() {
-        return session.dispatch().sessionDispatcher().awaitsAcknowledgements(session);
+        return session.dispatch().sessionDispatcher().awaitsAcknowledgements(session)
+                || session.dispatch().redo().awaits(msgId());
     }
 
     /** Whether its consumer is an AMQP or MQTT client. */

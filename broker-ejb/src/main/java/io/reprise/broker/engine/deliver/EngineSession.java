@@ -167,9 +167,13 @@ final class EngineSession implements ConsumerSession, Claimant {
             dispatcher.endFailurePause(flow);
         }
         OutageRule rule = flow.outageRule();
-        return rule != null && rule.isFailing()
+        EngineDelivery taken = rule != null && rule.isFailing()
                 ? dispatcher.untriedFirst(rule, this).take(timedOut)
                 : takeNext(timedOut, msgId -> false);
+        if (taken == null) {
+            dispatch.redo().wakeNext();
+        }
+        return taken;
     }
 
     /** @param skip gets each claimed message, and returns whether it has given up the claim */
@@ -333,7 +337,10 @@ final class EngineSession implements ConsumerSession, Claimant {
         if (expirationMillis != 0 && dispatch.context().clock().millis() >= expirationMillis) {
             return DeathReason.TTL;
         }
-        return flow.policy().isExhausted(claimInfo.attempts()) ? DeathReason.REDELIVERY : null;
+        return flow.policy().isExhausted(claimInfo.attempts())
+                        && !dispatch.redo().isSerial()
+                ? DeathReason.REDELIVERY
+                : null;
     }
 
     private @Nullable EngineDelivery take(MessageSlot slot, Placement placement, ClaimInfo claimInfo, Message message) {

@@ -17,7 +17,7 @@ record KeyOrderCheck(DispatchMonitor monitor) {
     /** Returns false if the message must wait for an earlier one of its key, or was removed. The session then no longer has it. */
     boolean admits(EngineSession session, long msgId, Message message) {
         Integer keyHash = monitor.config().settings().partitionCount() == 0 ? null : KeyHash.of(message);
-        if (keyHash == null) {
+        if (keyHash == null || monitor.redo().isSerial()) {
             return true;
         }
         while (true) {

@@ -245,6 +245,7 @@ final class MessageStateTable {
 
     /** Claims the next message. Partitioned queues do not prefetch, because that would tie partitions to the session. */
     long claimNext(EngineSession session, int prefetch, int idleSessions) {
+        revealFor(session);
         if (groups.isUsed()) {
             return claimNextInGroupOrder(session);
         }
@@ -258,6 +259,7 @@ final class MessageStateTable {
     /** Nothing is prefetched, because a message could then overtake an earlier one in another session's buffer. */
     private long claimNextInGroupOrder(EngineSession session) {
         for (int parked = 0; parked < MAX_PARKED_PER_CLAIM; parked++) {
+            revealFor(session);
             long own = groups.nextFor(session);
             long msgId = own != FreeMessages.NONE && !free.hasBefore(own) && free.take(own)
                     ? own
@@ -275,6 +277,7 @@ final class MessageStateTable {
 
     /** Returns the next message that a session's selector must examine, or null. The message stays free. */
     SelectorScan.@Nullable Step peek(EngineSession session, SelectorScan scan) {
+        revealFor(session);
         long own = groups.nextFor(session);
         SelectorScan.Step step = own == FreeMessages.NONE
                 ? scan.next(free)
@@ -287,7 +290,7 @@ final class MessageStateTable {
 
     /** Claims the given message, and returns whether it was free and need not wait for its group. */
     boolean claimFree(EngineSession session, long msgId) {
-        boolean taken = free.take(msgId) && groups.admit(session, msgId);
+        boolean taken = !free.isHidden(msgId) && free.take(msgId) && groups.admit(session, msgId);
         if (taken) {
             claim(session, msgId);
         }
@@ -302,6 +305,16 @@ final class MessageStateTable {
 
     /** Returns whether a message is available for a session, regardless of whether the session may take one now. */
     boolean hasAnyFor(EngineSession session) {
+        return free.hiddenCopies().canReveal() || hasVisibleFor(session);
+    }
+
+    private void revealFor(EngineSession session) {
+        while (free.hiddenCopies().canReveal() && !hasVisibleFor(session)) {
+            free.hiddenCopies().revealFirst();
+        }
+    }
+
+    private boolean hasVisibleFor(EngineSession session) {
         if (partitions.areUsed()) {
             return free.hasAnyFor(session);
         }
@@ -311,7 +324,9 @@ final class MessageStateTable {
     }
 
     boolean hasAny() {
-        return buffers.hasAvailable() || groups.hasNextForAny();
+        return buffers.hasAvailable()
+                || groups.hasNextForAny()
+                || free.hiddenCopies().canReveal();
     }
 
     void attachDelivery(EngineDelivery delivery) {
@@ -463,6 +478,7 @@ final class MessageStateTable {
         boolean present = free.contains(effectiveLane(lane), msgId)
                 || free.isParked(msgId)
                 || free.isSkipped(msgId)
+                || free.isHidden(msgId)
                 || deliveryState(msgId) != DeliveryState.FREE;
         return !present || free.index().add(Lanes.priority(lane), msgId, message);
     }

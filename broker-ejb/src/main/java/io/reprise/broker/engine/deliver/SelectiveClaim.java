@@ -92,7 +92,8 @@ record SelectiveClaim(EndpointDispatch dispatch, EngineSession session, Selector
             return stored == null
                     ? null
                     : new SelectorInput(
-                            MessageCodec.decode(stored.content()), stored.slot().deadLetter());
+                            MessageCodec.decode(stored.content()),
+                            dispatch.redo().deadLetter(stored.slot()));
         } catch (StoreUnavailableException e) {
             if (step.action() == Action.ROUTE) {
                 dispatch.sessionDispatcher().forwardSignal();

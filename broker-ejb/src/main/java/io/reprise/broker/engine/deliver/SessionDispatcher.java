@@ -62,7 +62,8 @@ final class SessionDispatcher {
                     monitor.turns().taken(session, !monitor.messages().hasAny());
                 }
             }
-            boolean affectsOthers = monitor.turns().isContested()
+            boolean affectsOthers = monitor.redo().isActive()
+                    || monitor.turns().isContested()
                     || !monitor.messages().buffers().isEmpty(session)
                     || monitor.messages().groups().isUsed();
             toWake = affectsOthers ? monitor.sessionsToWake() : List.of();
@@ -71,11 +72,13 @@ final class SessionDispatcher {
         return msgId;
     }
 
-    /** Prefetching is off while any flow has a selector, because selectors see only free messages, while sessions take turns, and for probes. */
+    /** Prefetching is off while any flow has a selector, because selectors see only free messages, while sessions take turns, for probes and in a redo. */
     private int prefetch(EngineSession session) {
         return monitor.messages().free().hasScans()
                         || monitor.turns().isContested()
                         || session.flow().isPaused()
+                        || monitor.redo().beansTakeTurns()
+                        || monitor.redo().isActive()
                 ? 0
                 : session.flow().prefetch(monitor.config());
     }
@@ -193,6 +196,7 @@ final class SessionDispatcher {
             monitor.waiting().remove(session);
             monitor.messages().sessionClosed(session);
         });
+        monitor.redo().wakeNext();
     }
 
     // ---- Delivering ----
@@ -201,7 +205,7 @@ final class SessionDispatcher {
     @Nullable
     StoredContent read(long msgId) {
         MessageReader reader = monitor.context().reader();
-        StoredContent stored = monitor.hasPriorities()
+        StoredContent stored = monitor.hasPriorities() || monitor.redo().isActive()
                 ? reader.scattered().read(monitor.config().id(), msgId, () -> upcoming(msgId))
                 : null;
         return stored == null ? reader.read(msgId) : stored;
@@ -214,6 +218,7 @@ final class SessionDispatcher {
             return Stream.of(
                             messages.claims().unread(),
                             messages.buffers().ids(),
+                            messages.free().hiddenCopies().ids(),
                             messages.free().following(msgId, ScatteredReader.MAX_MESSAGES))
                     .flatMap(ids -> ids)
                     .limit(ScatteredReader.MAX_MESSAGES)
@@ -241,6 +246,7 @@ final class SessionDispatcher {
             // is.
             boolean suspect = monitor.backlogs().isCopy(msgId)
                     ? msgId <= monitor.backlogs().suspectMsgId()
+                            || monitor.redo().mayHaveBeenDelivered(msgId)
                     : monitor.horizon().isSuspect(priority, msgId);
             return new ClaimInfo(
                     attempts,
@@ -302,12 +308,14 @@ final class SessionDispatcher {
                 return false;
             }
             monitor.messages().present(delivery, transition);
+            monitor.redo().handedOut(delivery);
             isFirstDelivery =
                     delivery.deliveryCount() == 1 && !monitor.backlogs().isCopy(delivery.msgId());
             boolean isRedelivery = delivery.deliveryCount() > 1;
             monitor.counters().redelivered += isRedelivery ? 1 : 0;
             session.flow().countPresented(isRedelivery);
         }
+        monitor.redo().wakeNext();
         SettlementSink sink = monitor.context().sink();
         long nowMillis = monitor.context().clock().millis();
         monitor.traffic().sent().add(nowMillis, delivery.ref().sizeBytes());

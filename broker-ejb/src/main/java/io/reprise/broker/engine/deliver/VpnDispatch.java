@@ -480,7 +480,8 @@ public final class VpnDispatch {
                 dispatch.feed().removed(msgId, removed.reason());
             }
         }
-        if (dispatch.backlogs().replayGeneration() == removed.generation()) {
+        if (dispatch.backlogs().replayGeneration() == removed.generation()
+                && !dispatch.redo().isStocked()) {
             context.replays().wake(removed.endpointId());
         }
     }

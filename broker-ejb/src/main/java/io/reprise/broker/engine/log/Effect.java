@@ -192,6 +192,14 @@ public sealed interface Effect {
     @SinceLevel(2)
     record AcksRecorded(long beginMillis, Map<Long, Long> rootMsgIds) implements Effect {}
 
+    /** Takes the place of {@link AcksRecorded}, and lists the acknowledgements with their order [LOG.md L44]. */
+    @SinceLevel(3)
+    record Consumed(long beginMillis, List<Consumption> acknowledgements) implements Effect {}
+
+    /** Sets a replay's {@link Redo#fedOrder}. */
+    @SinceLevel(3)
+    record RedoAdvanced(long endpointId, int generation, long fedOrder) implements Effect {}
+
     /** A change to the VPN's message keys [LOG.md L31]. */
     sealed interface KeyChange extends Effect {}
 
@@ -251,12 +259,23 @@ public sealed interface Effect {
      *     so these are numbered from 0
      * @param publishers the publisher sequences to mark as accepted
      * @param batch whether it acknowledges a batch, whose rollback does not count as a delivery attempt
+     * @param consumed what its commit adds to the record of acknowledgements
      */
     record PreparedWork(
             List<AckRef> acknowledgements,
             List<MessageSlot> messages,
             List<PublisherAccepted> publishers,
-            boolean batch) {
+            boolean batch,
+            @SinceLevel(3) List<Consumption> consumed) {
+
+        public PreparedWork(
+                List<AckRef> acknowledgements,
+                List<MessageSlot> messages,
+                List<PublisherAccepted> publishers,
+                boolean batch) {
+            this(acknowledgements, messages, publishers, batch, List.of());
+        }
+
         public PreparedWork(
                 List<AckRef> acknowledgements, List<MessageSlot> messages, List<PublisherAccepted> publishers) {
             this(acknowledgements, messages, publishers, false);

@@ -72,6 +72,8 @@ public final class EntryCodec {
     private static final int REPLAY_SKIPPED = 24;
     private static final int SCOPED_REPLAY_STARTED = 25;
     private static final int ACKS_RECORDED = 26;
+    private static final int CONSUMED = 27;
+    private static final int REDO_ADVANCED = 28;
     private static final int REPLAY_UNCONSUMED = 39;
     private static final int PUBLISHER_FORGOTTEN = 50;
     private static final int GROUPED = 60;
@@ -83,6 +85,9 @@ public final class EntryCodec {
 
     /** Precedes the work of a prepared batch. It cannot be a count of acknowledgements, with which other work begins. */
     private static final int BATCH_MARKER = Integer.MAX_VALUE;
+
+    /** Likewise precedes the {@link PreparedWork#consumed} of work that has any, which come first. */
+    private static final int CONSUMED_MARKER = BATCH_MARKER - 1;
 
     private EntryCodec() {}
 
@@ -227,6 +232,10 @@ public final class EntryCodec {
             HistoryNoteCodec.write(out.writeByte(HISTORY_NOTES), notes);
         } else if (effect instanceof Effect.AcksRecorded recorded) {
             writeRecorded(out, recorded);
+        } else if (effect instanceof Effect.Consumed consumed) {
+            writeConsumed(out, consumed);
+        } else if (effect instanceof Effect.RedoAdvanced advanced) {
+            ReplayCodec.writeAdvanced(out, REDO_ADVANCED, advanced);
         } else if (effect instanceof Effect.Erased erased) {
             writeErased(out, erased);
         } else if (effect instanceof EpochOpened opened) {
@@ -269,6 +278,8 @@ public final class EntryCodec {
             case REPLAY_JOINED -> ReplayCodec.readJoined(in);
             case REPLAY_ENDED -> ReplayCodec.readEnded(in);
             case ACKS_RECORDED -> readRecorded(in);
+            case CONSUMED -> new Effect.Consumed(in.readVarLong(), new ConsumptionCodec().readAll(in));
+            case REDO_ADVANCED -> new Effect.RedoAdvanced(in.readVarLong(), in.readVarInt(), in.readVarLong());
             case GROUPED -> KeyCodec.readGrouped(in);
             case REPLACEABLE -> KeyCodec.readReplaceable(in);
             case WITHDRAWN -> new Effect.Withdrawn(in.readVarLong());
@@ -285,6 +296,17 @@ public final class EntryCodec {
                 .writeVarLong(recorded.beginMillis())
                 .writeVarInt(recorded.rootMsgIds().size());
         recorded.rootMsgIds().forEach((msgId, root) -> out.writeVarLong(msgId).writeVarLong(root));
+    }
+
+    @SinceLevel(3)
+    private static void writeConsumed(WireWriter out, Effect.Consumed consumed) {
+        out.writeByte(CONSUMED).writeVarLong(consumed.beginMillis());
+        new ConsumptionCodec().writeAll(out, consumed.acknowledgements());
+    }
+
+    @SinceLevel(3)
+    private static void writeConsumed(WireWriter out, PreparedWork work) {
+        new ConsumptionCodec().writeAll(out.writeVarInt(CONSUMED_MARKER), work.consumed());
     }
 
     private static Effect readRecorded(WireReader in) {
@@ -375,6 +397,9 @@ public final class EntryCodec {
     }
 
     private static void writeWork(WireWriter out, PreparedWork work) {
+        if (!work.consumed().isEmpty()) {
+            writeConsumed(out, work);
+        }
         if (work.batch()) {
             out.writeVarInt(BATCH_MARKER);
         }
@@ -390,6 +415,11 @@ public final class EntryCodec {
 
     private static PreparedWork readWork(WireReader in) {
         int first = in.readVarInt();
+        List<Consumption> consumed = List.of();
+        if (first == CONSUMED_MARKER) {
+            consumed = new ConsumptionCodec().readAll(in);
+            first = in.readVarInt();
+        }
         boolean batch = first == BATCH_MARKER;
         long ackCount = batch ? in.readCount() : Integer.toUnsignedLong(first);
         List<AckRef> acks = new ArrayList<>();
@@ -397,7 +427,7 @@ public final class EntryCodec {
             acks.add(new AckRef(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarInt()));
         }
         List<MessageSlot> messages = SlotCodec.readAll(in);
-        return new PreparedWork(acks, messages, readList(in, EntryCodec::readPublisher), batch);
+        return new PreparedWork(acks, messages, readList(in, EntryCodec::readPublisher), batch, consumed);
     }
 
     private static void writePublisher(WireWriter out, PublisherAccepted publisher) {

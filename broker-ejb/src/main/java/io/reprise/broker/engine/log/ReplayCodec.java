@@ -154,4 +154,12 @@ final class ReplayCodec {
     static Effect.ReplayUnconsumed readUnconsumed(WireReader in) {
         return new Effect.ReplayUnconsumed(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarLong());
     }
+
+    @SinceLevel(3)
+    static void writeAdvanced(WireWriter out, int tag, Effect.RedoAdvanced advanced) {
+        out.writeByte(tag)
+                .writeVarLong(advanced.endpointId())
+                .writeVarInt(advanced.generation())
+                .writeVarLong(advanced.fedOrder());
+    }
 }

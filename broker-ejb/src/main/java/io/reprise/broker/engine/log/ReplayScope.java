@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param routes null if the replay started at format level 1. It then uses the current routes, which must not change
  * @param consumed the commits whose acknowledgements select the messages, in place of subscriptions and routes; or null [LOG.md L38]
  * @param rollForward null unless those commits follow a restore point
+ * @param redo null if it follows the order of publication
  */
 public record ReplayScope(
         String selector,
         boolean keepsBacklog,
         @SinceLevel(2) @Nullable ReplayRoutes routes,
         @SinceLevel(2) @Nullable CommitRange consumed,
-        @SinceLevel(2) @Nullable RollForward rollForward) {
+        @SinceLevel(2) @Nullable RollForward rollForward,
+        @SinceLevel(3) @Nullable Redo redo) {
     /** Replaces the backlog with all messages of the range. */
     public static final ReplayScope REPLACE = new ReplayScope("", false);
 
@@ -29,30 +31,49 @@ public record ReplayScope(
     private static final int HAS_ROUTES = 1 << 1;
     private static final int BY_CONSUMPTION = 1 << 2;
     private static final int ROLLS_FORWARD = 1 << 3;
+    private static final int REDOES = 1 << 4;
 
     public ReplayScope(String selector, boolean keepsBacklog) {
-        this(selector, keepsBacklog, null, null, null);
+        this(selector, keepsBacklog, null, null, null, null);
     }
 
     public ReplayScope with(ReplayRoutes fixed) {
-        return new ReplayScope(selector, keepsBacklog, fixed, consumed, rollForward);
+        return new ReplayScope(selector, keepsBacklog, fixed, consumed, rollForward, redo);
     }
 
     public ReplayScope consumedIn(CommitRange commits) {
-        return new ReplayScope(selector, keepsBacklog, new ReplayRoutes("", List.of()), commits, rollForward);
+        return new ReplayScope(selector, keepsBacklog, new ReplayRoutes("", List.of()), commits, rollForward, redo);
     }
 
     public ReplayScope rollingForward(@Nullable RollForward recovery) {
-        return new ReplayScope(selector, keepsBacklog, routes, consumed, recovery);
+        return new ReplayScope(selector, keepsBacklog, routes, consumed, recovery, redo);
+    }
+
+    public ReplayScope redoing(@Nullable Redo how) {
+        return new ReplayScope(selector, keepsBacklog, routes, consumed, rollForward, how);
+    }
+
+    /** Returns the first commit of the recovery that the replay belongs to, or 0. */
+    public long recoveryCommitNo() {
+        return rollForward == null ? 0 : rollForward.beganCommitNo();
+    }
+
+    /** Whether it belongs to a recovery that runs one transaction at a time. */
+    public boolean isSerial() {
+        return redo != null && redo.isSerial();
     }
 
     public void write(WireWriter out) {
         int flags = (keepsBacklog ? KEEPS_BACKLOG : 0)
                 | (routes == null ? 0 : HAS_ROUTES)
                 | (consumed == null ? 0 : BY_CONSUMPTION)
-                | (rollForward == null ? 0 : ROLLS_FORWARD);
+                | (rollForward == null ? 0 : ROLLS_FORWARD)
+                | (redo == null ? 0 : REDOES);
         out.writeString(selector).writeByte(flags);
         writeSelection(out);
+        if (redo != null) {
+            redo.write(out);
+        }
     }
 
     @SinceLevel(2)
@@ -72,7 +93,7 @@ public record ReplayScope(
     public static ReplayScope read(WireReader in) {
         String selector = in.readString();
         int flags = in.readByte();
-        if ((flags & ~(KEEPS_BACKLOG | HAS_ROUTES | BY_CONSUMPTION | ROLLS_FORWARD)) != 0) {
+        if ((flags & ~(KEEPS_BACKLOG | HAS_ROUTES | BY_CONSUMPTION | ROLLS_FORWARD | REDOES)) != 0) {
             throw new MalformedWireException("flags " + flags + " of a replay are unknown");
         }
         return new ReplayScope(
@@ -80,6 +101,7 @@ public record ReplayScope(
                 (flags & KEEPS_BACKLOG) != 0,
                 (flags & HAS_ROUTES) == 0 ? null : ReplayRoutes.read(in),
                 (flags & BY_CONSUMPTION) == 0 ? null : new CommitRange(in.readVarLong(), in.readVarLong()),
-                (flags & ROLLS_FORWARD) == 0 ? null : RollForward.read(in));
+                (flags & ROLLS_FORWARD) == 0 ? null : RollForward.read(in),
+                (flags & REDOES) == 0 ? null : Redo.read(in));
     }
 }

@@ -77,7 +77,12 @@ final class EntryRewrite {
             PreparedWork work = prepared.work();
             return new BranchPrepared(
                     prepared.branch(),
-                    new PreparedWork(work.acknowledgements(), copy(work.messages()), work.publishers(), work.batch()));
+                    new PreparedWork(
+                            work.acknowledgements(),
+                            copy(work.messages()),
+                            work.publishers(),
+                            work.batch(),
+                            work.consumed()));
         }
         return effect;
     }

@@ -94,15 +94,19 @@ public final class ConditionCheck {
         return disabled()
                 .or(() -> when(waitsFor(WaitReason.RESTORE_POINT), EndpointCondition.DISABLED, ""))
                 .or(this::awaitingDrain)
+                .or(() -> when(endpoint.redo().isStopped(), EndpointCondition.DISABLED, ""))
                 .or(this::noConsumer)
                 .or(this::fallingBehind);
     }
 
     /** A pause does not hide a fault, such as the stuck delivery that keeps it from draining. */
     private EndpointHealth withPause(EndpointHealth found) {
-        return waitsFor(WaitReason.RESTORE_POINT)
-                ? health(found.condition(), sentences(found.reason(), PAUSED), found.msgId())
-                : found;
+        return endpoint.redo()
+                .gate()
+                .map(gate -> "Its messages wait until " + gate.label() + " has ended; see 'reprise recovery list'.")
+                .or(() -> Optional.of(PAUSED).filter(text -> waitsFor(WaitReason.RESTORE_POINT)))
+                .map(pause -> health(found.condition(), sentences(found.reason(), pause), found.msgId()))
+                .orElse(found);
     }
 
     private boolean waitsFor(WaitReason reason) {

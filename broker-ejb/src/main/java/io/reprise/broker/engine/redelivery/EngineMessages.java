@@ -35,7 +35,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and manages an endpoint's messages. An instance stays valid when the VPN is reopened. Stateless and thread-safe. */
-record EngineMessages(CallScope scope, EndpointKind kind, String name) implements MessagesSpi {
+public record EngineMessages(CallScope scope, EndpointKind kind, String name) implements MessagesSpi {
     private static final int PAGE_SIZE = 1_000;
 
     @Override

@@ -13,12 +13,12 @@ import java.util.List;
  * Removes up to 1,000 reserved messages from an endpoint [LOG.md L19]. The reservations are cancelled only if the
  * operation is rejected. While its outcome is unknown, no consumer may receive the messages.
  */
-final class RemoveOperation extends Operation {
+public final class RemoveOperation extends Operation {
     private final EndpointDispatch source;
     private final List<AckRef> refs;
     private final Removal reason;
 
-    RemoveOperation(EndpointDispatch source, List<AckRef> refs, Removal reason, long timeoutMillis) {
+    public RemoveOperation(EndpointDispatch source, List<AckRef> refs, Removal reason, long timeoutMillis) {
         super(timeoutMillis);
         this.source = source;
         this.refs = refs;

@@ -98,6 +98,7 @@ final class ReturnOperation extends Operation {
         DeathReason reason = delivery.deathReason();
         return (delivery.isRejected() || delivery.policy().isExhausted(attempts()))
                 && !delivery.hasPendingAction()
+                && !delivery.replayScope().isSerial()
                 && deadLetters.deadLetter(
                         delivery.ref(), delivery.slot(), reason, deliveries, delivery.failures(), draft);
     }

@@ -81,12 +81,41 @@ record AckReader(VpnCore core) {
         });
     }
 
-    /** Reads back to a block that starts early enough, and returns the position from which everything was visited. */
+    /** Prepares to read an endpoint's acknowledgements in their order. Returns null if the record lacks some of the commits. */
+    @Nullable
+    OrderedAcks inOrder(long endpointId, CommitRange commits, @Nullable RollForward rollForward) {
+        End end = end();
+        OrderedAcks acks = new OrderedAcks(
+                core.store().acks(),
+                end.blocks(),
+                commits,
+                group -> group.endpointId() == endpointId
+                        && (rollForward == null || group.isLostAfter(rollForward.pointCommitNo())));
+        if (readBlocks(end, first -> first.commitNo() <= commits.first(), acks::survey)
+                        .commitNo()
+                > commits.first()) {
+            return null;
+        }
+        if (rollForward != null) {
+            rollForward.savedMsgIds().forEach(acks::exclude);
+        }
+        return acks;
+    }
+
     private AckBlock.Position read(Predicate<AckBlock.Position> isEarlyEnough, AckBlockCodec.AckVisitor visitor) {
-        End end = core.callOnCommitter(state -> new End(
+        return readBlocks(end(), isEarlyEnough, block -> AckBlockCodec.read(block, visitor));
+    }
+
+    private End end() {
+        return core.callOnCommitter(state -> new End(
                 state.acks().newest(core.store().vpn()),
                 state.acks().endOffset(),
                 new AckBlock.Position(state.lastCommitNo() + 1, state.lastTimeMillis())));
+    }
+
+    /** Reads back to a block that starts early enough, and returns the position from which everything was visited. */
+    private AckBlock.Position readBlocks(
+            End end, Predicate<AckBlock.Position> isEarlyEnough, Predicate<AckBlock> reader) {
         Deque<AckBlock> page = new ArrayDeque<>();
         end.blocks().forEach(page::addFirst);
         AckBlock.Position reached = end.position();
@@ -100,7 +129,7 @@ record AckReader(VpnCore core) {
             if (block == null) {
                 break;
             }
-            if (block.endOffset() != offset || !AckBlockCodec.read(block, visitor)) {
+            if (block.endOffset() != offset || !reader.test(block)) {
                 LOG.log(
                         System.Logger.Level.ERROR,
                         "The record of acknowledgements of VPN '" + core.store().vpn() + "' is damaged before offset "

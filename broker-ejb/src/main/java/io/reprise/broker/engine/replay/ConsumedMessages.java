@@ -4,6 +4,7 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.log.CommitRange;
+import io.reprise.broker.engine.log.Redo;
 import io.reprise.broker.engine.log.RollForward;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.store.StoreUnavailableException;
@@ -26,6 +27,7 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
  * @param missing the number of the others
  * @param unrecordedBeforeMillis the start of the record if the period begins before it; otherwise 0
  * @param rollForward null unless the period begins at a restore point
+ * @param recreated whether an earlier endpoint of this name consumed some of them
  */
 record ConsumedMessages(
         ConsumedPeriod period,
@@ -33,16 +35,21 @@ record ConsumedMessages(
         Roaring64Bitmap logged,
         long missing,
         long unrecordedBeforeMillis,
-        @Nullable RollForward rollForward) {
+        @Nullable RollForward rollForward,
+        boolean recreated) {
 
     /** Reads the record. Blocks on the database. */
     static ConsumedMessages find(
             VpnCore core, RestorePointCatalog points, EndpointConfig endpoint, ConsumedPeriod period) {
         core.formatLevel().require(FormatLevel.TWO, "A replay of consumed messages");
+        if (endpoint.settings().isLastValueQueue()) {
+            core.formatLevel()
+                    .require(FormatLevel.THREE, "A replay of the messages that a last-value queue has consumed");
+        }
         try {
             return period.restorePoint().isEmpty()
                     ? betweenTimes(core, endpoint, period)
-                    : sincePoint(core, endpoint, period, points.require(period.restorePoint()));
+                    : sincePoint(core, endpoint, period, points);
         } catch (StoreUnavailableException e) {
             throw e.readFailure("the record of acknowledgements");
         }
@@ -60,11 +67,13 @@ record ConsumedMessages(
                 .between(endpoint.id(), Math.max(logCreatedMillis, afterMillis - marginMillis), throughMillis);
         long beginMillis = Math.max(logCreatedMillis, found.completeFromMillis());
         boolean isTooEarly = (period.after().isPresent() ? afterMillis : throughMillis) < beginMillis;
-        return of(core, period, found, isTooEarly ? beginMillis : 0, null);
+        return of(core, period, found, isTooEarly ? beginMillis : 0, null, false);
     }
 
     private static ConsumedMessages sincePoint(
-            VpnCore core, EndpointConfig endpoint, ConsumedPeriod period, StoredPoint point) {
+            VpnCore core, EndpointConfig endpoint, ConsumedPeriod period, RestorePointCatalog points) {
+        StoredPoint point = points.require(period.restorePoint());
+        points.recoveries().requireTakenOutside(point, endpoint);
         EndpointReplay previous = core.dispatchOf(endpoint).storedSummary().replay();
         if (previous.state().isRunning() && point.wasTakenDuring(previous) && !period.acceptGap()) {
             throw BrokerException.refused(
@@ -83,12 +92,21 @@ record ConsumedMessages(
                 new AckReader(core).in(endpoint.id(), new CommitRange(point.commitNo() + 1, lastCommitNo), rollForward);
         long beginMillis = Math.max(
                 found.completeFromMillis(), point.belongsTo(core.directory().replayLog()) ? 0 : logCreatedMillis(core));
-        return of(core, period, found, beginMillis, rollForward);
+        boolean recreated = points.coverage().wasRecreated(point, endpoint);
+        return of(
+                core,
+                period,
+                found,
+                recreated ? Math.max(beginMillis, endpoint.createdMillis()) : beginMillis,
+                rollForward,
+                recreated);
     }
 
     /** A replay that takes over the work of an unfinished one continues its recovery. A point in between then misses nothing. */
     private static long recoveryBegin(EndpointReplay previous, StoredPoint point, long lastCommitNo) {
-        RollForward unfinished = previous.state() == ReplayState.COMPLETE
+        // No point lies within a stored recovery.
+        Redo redo = previous.scope().redo();
+        RollForward unfinished = previous.state() == ReplayState.COMPLETE || (redo != null && redo.isRecovery())
                 ? null
                 : previous.scope().rollForward();
         return unfinished != null && point.commitNo() < unfinished.beganCommitNo()
@@ -101,10 +119,21 @@ record ConsumedMessages(
             ConsumedPeriod period,
             AckReader.Found found,
             long unrecordedBeforeMillis,
-            @Nullable RollForward rollForward) {
+            @Nullable RollForward rollForward,
+            boolean recreated) {
         Roaring64Bitmap logged = new LogReader(core.store(), core.entries()).loggedAmong(found.msgIds());
         long missing = found.msgIds().getLongCardinality() - logged.getLongCardinality();
-        return new ConsumedMessages(period, found.commits(), logged, missing, unrecordedBeforeMillis, rollForward);
+        return new ConsumedMessages(
+                period, found.commits(), logged, missing, unrecordedBeforeMillis, rollForward, recreated);
+    }
+
+    /** Returns the ids of the erased messages in the replay log. */
+    static Roaring64Bitmap erased(VpnCore core) {
+        Roaring64Bitmap erased = new Roaring64Bitmap();
+        core.submitToCommitter(state -> state.keys().forEachErased(erased::addLong))
+                .await()
+                .orThrow();
+        return erased;
     }
 
     private static long logCreatedMillis(VpnCore core) {
@@ -112,9 +141,12 @@ record ConsumedMessages(
         return config == null ? core.clock().millis() : config.createdMillis();
     }
 
-    /** Throws if the replay would lack messages, unless the request accepts that. */
-    ConsumedMessages requireNoGap(EndpointConfig endpoint) {
+    /** Says what a replay would lack; empty if nothing. */
+    String gap() {
         List<String> gaps = new ArrayList<>();
+        if (recreated) {
+            gaps.add("it was deleted and created again after the point, so its earlier work cannot be redone");
+        }
         if (unrecordedBeforeMillis != 0) {
             gaps.add("acknowledgements are recorded only from " + Instant.ofEpochMilli(unrecordedBeforeMillis));
         }
@@ -122,19 +154,24 @@ record ConsumedMessages(
             gaps.add("the replay log lacks " + missing + " of the " + (missing + logged.getLongCardinality())
                     + " consumed messages");
         }
-        if (gaps.isEmpty() || period.acceptGap()) {
+        return String.join(", and ", gaps);
+    }
+
+    /** Throws if the replay would lack messages, unless the request accepts that. */
+    ConsumedMessages requireNoGap(EndpointConfig endpoint) {
+        if (gap().isEmpty() || period.acceptGap()) {
             return this;
         }
         throw BrokerException.refused(
                 ErrorCode.INVALID_PARAMETER,
                 "replay of " + endpoint.label(),
-                String.join(", and ", gaps),
+                gap(),
                 (rollForward == null ? "another period" : "a later restore point")
                         + ", or acceptGap=true to replay the rest");
     }
 
     /** Narrows a plan for the whole log to these messages. If there are none, its range is empty and at the end of the log. */
-    ReplayPlan narrow(ReplayPlan whole) {
+    ReplayPlan narrow(ReplayPlan whole, @Nullable Redo redo) {
         boolean isEmpty = logged.isEmpty();
         return new ReplayPlan(
                 whole.endpointId(),
@@ -143,7 +180,7 @@ record ConsumedMessages(
                 isEmpty || period.acceptGap() ? OptionalLong.empty() : OptionalLong.of(logged.first()),
                 isEmpty ? Long.MAX_VALUE : logged.last(),
                 whole.ratePerSecond(),
-                whole.scope().consumedIn(commits).rollingForward(rollForward),
+                whole.scope().consumedIn(commits).rollingForward(rollForward).redoing(redo),
                 whole.byClient());
     }
 }

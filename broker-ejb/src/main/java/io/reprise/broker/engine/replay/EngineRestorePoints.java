@@ -86,6 +86,11 @@ record EngineRestorePoints(CallScope scope) implements RestorePoints {
 
     @Override
     public DeliveryPause pause(EndpointNames endpoints, Duration limit) {
+        // The backup would otherwise run, and could overwrite the one that is being restored.
+        catalog()
+                .recoveries()
+                .requireNoneSince(
+                        scope.core().summary().lastCommitNo(), ChosenEndpoints.resolve(scope.core(), endpoints));
         return deliveryPauses().begin(endpoints, limit);
     }
 

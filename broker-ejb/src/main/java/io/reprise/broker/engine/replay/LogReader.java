@@ -15,6 +15,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.PeekableLongIterator;
@@ -117,6 +120,30 @@ public record LogReader(VpnStore store, EntryIndex index) {
             }
         }
         return logged;
+    }
+
+    /** Returns the metadata of those messages that the replay log holds, by id, and reports those whose head is lost. */
+    Map<Long, MessageSlot> slots(Set<Long> msgIds, Consumer<Long> onLost) {
+        List<LoggedEntry> entries = new ArrayList<>();
+        for (long msgId : new TreeSet<>(msgIds)) {
+            if (entries.isEmpty() || entries.get(entries.size() - 1).lastMsgId() < msgId) {
+                entries.addAll(index.logged().entries(msgId - 1, msgId, 1));
+            }
+        }
+        Map<Long, MessageSlot> found = new HashMap<>();
+        while (!entries.isEmpty()) {
+            HeadBatch batch = read(entries.subList(0, Math.min(entries.size(), ENTRIES_PER_PAGE)));
+            batch.slots().stream()
+                    .filter(slot -> msgIds.contains(slot.msgId()))
+                    .forEach(slot -> found.put(slot.msgId(), slot));
+            for (LoggedEntry lost : batch.lost()) {
+                msgIds.stream()
+                        .filter(msgId -> msgId >= lost.firstMsgId() && msgId <= lost.lastMsgId())
+                        .forEach(onLost);
+            }
+            entries.subList(0, batch.entries()).clear();
+        }
+        return found;
     }
 
     /** Advances past an entry, and adds its ids if it is fully logged. Returns whether it has any of them. */

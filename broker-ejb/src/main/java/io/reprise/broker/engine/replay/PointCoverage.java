@@ -30,13 +30,19 @@ final class PointCoverage implements BackgroundTask {
     private final VpnCore core;
     private final Supplier<List<StoredPoint>> points;
     private final Map<StoredPoint, Needs> needs = new ConcurrentHashMap<>();
+    private final PointEndpoints endpoints;
     private volatile String risk = "";
+    private Roaring64Bitmap erased = new Roaring64Bitmap();
+
+    /** The count of erasures that {@link #erased} reflects. */
+    private long erasures = -1;
 
     /** What a point's endpoints have acknowledged since, up to {@code readCommitNo}. */
     private static final class Needs {
         long readCommitNo;
         long oldestMsgId = Long.MAX_VALUE;
         boolean lacksMessages;
+
         volatile boolean lacksRecord;
         volatile boolean trimmed;
 
@@ -48,6 +54,7 @@ final class PointCoverage implements BackgroundTask {
     /** @param points supplies them oldest first */
     PointCoverage(VpnCore core, Supplier<List<StoredPoint>> points) {
         this.core = core;
+        this.endpoints = new PointEndpoints(core);
         this.points = points;
     }
 
@@ -71,13 +78,20 @@ final class PointCoverage implements BackgroundTask {
 
     @Override
     public void runOnce() {
-        update();
+        refresh();
     }
 
     /** Reads the new acknowledgements, and returns all points, oldest first. */
     synchronized List<RestorePoint> update() {
+        return refresh().stream().map(point -> point.view(isCovered(point))).toList();
+    }
+
+    private synchronized List<StoredPoint> refresh() {
         List<StoredPoint> all = points.get();
         needs.keySet().retainAll(Set.copyOf(all));
+        if (!all.isEmpty()) {
+            noteErasures();
+        }
         long lastCommitNo = core.summary().lastCommitNo();
         List<StoredPoint> behind = all.stream()
                 .filter(point -> !isLost(point) && needsOf(point).readCommitNo < lastCommitNo)
@@ -85,13 +99,14 @@ final class PointCoverage implements BackgroundTask {
         if (!behind.isEmpty()) {
             read(behind, lastCommitNo);
         }
+        endpoints.noteDeletions();
         risk = all.isEmpty() ? "" : riskTo(all.get(all.size() - 1));
-        return all.stream().map(point -> point.view(isCovered(point))).toList();
+        return all;
     }
 
     /** Names the covered points whose endpoints have since acknowledged a message up to this id, or are among those given. */
     synchronized List<String> needing(long throughMsgId, List<EndpointConfig> waiting) {
-        update();
+        refresh();
         return points.get().stream()
                 .filter(this::isCovered)
                 .filter(point -> needsOf(point).oldestMsgId <= throughMsgId
@@ -100,8 +115,24 @@ final class PointCoverage implements BackgroundTask {
                 .toList();
     }
 
+    /** An erasure can hit messages that have been counted, so the record is read again. */
+    private void noteErasures() {
+        if (core.erasures() != erasures) {
+            long seen = core.erasures();
+            erased = ConsumedMessages.erased(core);
+            erasures = seen;
+            needs.forEach((point, known) -> known.readCommitNo = point.commitNo());
+        }
+    }
+
     private boolean isCovered(StoredPoint point) {
-        return !isLost(point) && !needsOf(point).lacksMessages;
+        return !isLost(point) && !needsOf(point).lacksMessages && !endpoints.lacksAny(point);
+    }
+
+    /** Whether the endpoint has taken the place of one that was deleted after the point. */
+    synchronized boolean wasRecreated(StoredPoint point, EndpointConfig endpoint) {
+        refresh();
+        return endpoints.wasRecreated(point, endpoint);
     }
 
     private Needs needsOf(StoredPoint point) {
@@ -135,15 +166,17 @@ final class PointCoverage implements BackgroundTask {
 
     private void count(List<StoredPoint> behind, AckBlockCodec.Group group, Roaring64Bitmap msgIds) {
         EndpointConfig endpoint = core.directory().byId(group.endpointId());
+        endpoints.acknowledged(group.endpointId(), group.commitNo(), msgIds.last());
         List<Needs> affected = behind.stream()
                 .filter(point -> endpoint != null && point.isFor(endpoint) && group.isLostAfter(point.commitNo()))
                 .map(this::needsOf)
                 .toList();
         boolean lacksMessages = affected.stream().anyMatch(known -> !known.lacksMessages)
-                && new LogReader(core.store(), core.entries())
-                                .loggedAmong(msgIds)
-                                .getLongCardinality()
-                        < msgIds.getLongCardinality();
+                && (Roaring64Bitmap.intersects(erased, msgIds)
+                        || new LogReader(core.store(), core.entries())
+                                        .loggedAmong(msgIds)
+                                        .getLongCardinality()
+                                < msgIds.getLongCardinality());
         for (Needs known : affected) {
             known.oldestMsgId = Math.min(known.oldestMsgId, msgIds.first());
             known.lacksMessages |= lacksMessages;
@@ -160,7 +193,7 @@ final class PointCoverage implements BackgroundTask {
     /** Messages that were published after the point count even before they are consumed. */
     private String riskTo(StoredPoint newest) {
         ReplayLogConfig log = core.directory().replayLog();
-        if (log == null || isLost(newest)) {
+        if (log == null || !isCovered(newest)) {
             return "the replay log no longer covers " + newest.label();
         }
         LoggedIndex index = core.entries().logged();

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.Outcomes;
 import io.reprise.broker.engine.commit.PartitionKey;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.RecoveryGate;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
@@ -19,6 +20,7 @@ import io.reprise.broker.engine.log.Effect.ReplaySkipped;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
+import io.reprise.broker.engine.log.Redo;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
@@ -32,6 +34,7 @@ import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,6 +109,14 @@ final class ReplayDecider {
     }
 
     private @Nullable Rejected validate(ReplayPlan plan, EndpointConfig endpoint, VpnState state) {
+        Redo redo = plan.scope().redo();
+        Optional<RecoveryGate> recovery = core.dispatchOf(endpoint).redo().gate();
+        if (recovery.isPresent() && (redo == null || !redo.isRecovery())) {
+            return new Rejected(
+                    ErrorCode.NOT_ALLOWED,
+                    "Cannot replay " + endpoint.label() + " during "
+                            + recovery.get().label() + ". Finish or cancel that first");
+        }
         if (!directory.isReplayEnabled()) {
             return new Rejected(
                     ErrorCode.REPLAY_DISABLED,
@@ -142,10 +153,8 @@ final class ReplayDecider {
         EndpointConfig endpoint = directory.byId(feed.endpointId());
         EndpointState endpointState = state.endpoint(feed.endpointId());
         EndpointReplay replay = endpointState == null ? EndpointReplay.NONE : endpointState.replay();
-        boolean current = replay.state().holdsBack()
-                && replay.generation() == feed.generation()
-                && replay.cursorMsgId() == feed.fromMsgId();
-        if (endpoint == null || endpointState == null || !current) {
+
+        if (endpoint == null || endpointState == null || !feed.continues(replay)) {
             operation.settle(new Rejected(ErrorCode.REPLAY_NOT_RUNNING, "the replay has ended or advanced"));
             return true;
         }
@@ -158,6 +167,11 @@ final class ReplayDecider {
         }
         if (state.log().trimmedThroughMsgId() > feed.fromMsgId() && !ReplayJoin.isPending(replay)) {
             end(endpointState, ReplayFailure.MESSAGE_UNAVAILABLE, draft);
+            draft.include(operation, Outcomes.DONE);
+            return true;
+        }
+        if (replay.scope().redo() != null) {
+            redo(feed, endpoint, endpointState, draft);
             draft.include(operation, Outcomes.DONE);
             return true;
         }
@@ -185,6 +199,20 @@ final class ReplayDecider {
         }
         draft.include(operation, new Stored(0, copies.count() + copies.withdrawn + copies.erased.size()));
         return true;
+    }
+
+    /** Adds a batch of a replay in the order of consumption, or joins when its feeder asks for that. */
+    private static void redo(ReplayBatch feed, EndpointConfig endpoint, EndpointState endpointState, Draft draft) {
+        draft.markReplayTouched(endpoint.id());
+        ReplayBatch.Redone redone = feed.redone();
+        if (redone != null) {
+            new RedoCopies(endpoint, endpointState.replay(), draft).add(feed, redone);
+            return;
+        }
+        if (endpoint.settings().isLastValueQueue()) {
+            keepNewestOfAll(endpointState, draft);
+        }
+        join(endpointState, new Copies(endpoint, endpointState, draft), draft);
     }
 
     private void addCopies(EndpointState endpointState, long cursorMsgId, Copies copies, Draft draft) {

@@ -2,10 +2,13 @@ package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.RecoveryGate;
 import io.reprise.broker.engine.deliver.statistics.DispatchMetrics;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.CommitRange;
+import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.log.Redo;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.LoggedIndex.LoggedEntry;
@@ -17,9 +20,13 @@ import io.reprise.broker.model.topic.TopicFilter;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
@@ -42,6 +49,7 @@ final class ReplayFeeder {
     private final LogReader log;
     private final InstantSource clock;
     private final long endpointId;
+    private final Runnable onEnd;
     private final ExpiredCopies expiredCopies = new ExpiredCopies();
 
     private FeederState last = FeederState.NONE;
@@ -49,6 +57,7 @@ final class ReplayFeeder {
     private long progressMillis;
 
     private @Nullable Selected selected;
+    private @Nullable RedoSource redoSource;
 
     /** The size of the next message if the quota had no room for it, and otherwise 0. */
     private int refusedBytes;
@@ -59,7 +68,8 @@ final class ReplayFeeder {
      */
     private volatile long timerMillis;
 
-    ReplayFeeder(VpnCore core, LogReader log, InstantSource clock, long endpointId) {
+    ReplayFeeder(VpnCore core, LogReader log, InstantSource clock, long endpointId, Runnable onEnd) {
+        this.onEnd = onEnd;
         this.core = core;
         this.log = log;
         this.clock = clock;
@@ -68,7 +78,7 @@ final class ReplayFeeder {
 
     /** The state of the replay and its endpoint, read between two commits. */
     private record FeederState(
-            EndpointReplay replay, long copies, long sizeBytes, long trimmedThroughMsgId, boolean joinOverflows) {
+            EndpointReplay replay, long copies, long sizeBytes, long trimmedThroughMsgId, boolean joinWaits) {
         static final FeederState NONE = new FeederState(EndpointReplay.NONE, 0, 0, 0, false);
     }
 
@@ -77,7 +87,16 @@ final class ReplayFeeder {
      *
      * @param waitingRoots the originals of the set-aside messages that have a new id
      */
-    private record Selected(int generation, ReplaySelection selection, Roaring64Bitmap waitingRoots) {}
+    private record Selected(int generation, ReplaySelection selection, Roaring64Bitmap waitingRoots) {
+
+        Stream<MessageSlot> among(List<MessageSlot> slots) {
+            // A set-aside backlog never grows, so a copy cannot share its id with a kept message.
+            Set<Long> waiting = selection.needsBacklog() ? selection.inBacklog(slots) : Set.of();
+            return slots.stream()
+                    .filter(slot -> selection.selects(slot, waiting, waitingRoots.contains(slot.msgId())))
+                    .map(selection::withPartitionKey);
+        }
+    }
 
     private record ScanResult(List<MessageSlot> messages, long throughMsgId, List<LoggedEntry> lost) {}
 
@@ -88,6 +107,7 @@ final class ReplayFeeder {
                 core.replays().advanced(endpointId);
             }
         } catch (RuntimeException e) {
+            redoSource = null;
             reportStall("reading or writing the log fails: " + e.getMessage(), BLOCKED_ALARM_DELAY);
             throw e;
         }
@@ -106,8 +126,14 @@ final class ReplayFeeder {
                     .await();
         }
         if (dispatch == null || !replay.state().holdsBack()) {
+            if (!replay.state().isRunning()) {
+                onEnd.run();
+            }
             core.replays().advanced(endpointId);
             return false;
+        }
+        if (replay.scope().redo() != null && redoSource == null) {
+            return openRedo(replay, dispatch);
         }
         DispatchMetrics metrics = dispatch.metrics();
         EndpointSettings settings = dispatch.config().settings();
@@ -117,8 +143,11 @@ final class ReplayFeeder {
         if (ReplayJoin.isPending(replay)) {
             return join(feederState, window);
         }
-        int room = window.room(rateLimiter.maxReady());
-        if (room == 0 || waitsForQuota(window.settings(), feederState)) {
+        int room = dispatch.redo().isStocked() ? 0 : window.room(rateLimiter.maxReady());
+        // A redone message has fitted before, so a lower quota only slows the replay down.
+        boolean needsOne = redoSource != null
+                && (feederState.copies() == 0 || (starved && replay.scope().isSerial()));
+        if (room == 0 || (!needsOne && waitsForQuota(settings, feederState))) {
             reportStall(window, room > 0 ? "the next message of " + refusedBytes + " B does not fit" : null);
             return false;
         }
@@ -128,23 +157,57 @@ final class ReplayFeeder {
             setTimer(wake);
             return false;
         }
+        if (redoSource != null) {
+            return feed(
+                    replay,
+                    redoSource,
+                    redoSource.next(
+                            endpointId,
+                            replay,
+                            Math.min(room, allowedByRate),
+                            freeBytes(settings, feederState),
+                            needsOne));
+        }
         if (selected == null || selected.generation() != replay.generation()) {
             selected = select(replay, dispatch.config());
         }
         if (selected == null) {
-            new ReplayDecider(core)
-                    .end(endpointId, replay.generation(), ReplayFailure.MESSAGE_UNAVAILABLE)
-                    .await();
-            return false;
+            return failForLackOfRecord(replay);
         }
         return feed(
                 replay,
                 scan(replay, selected, Math.min(room, allowedByRate), freeBytes(window.settings(), feederState)));
     }
 
+    private boolean failForLackOfRecord(EndpointReplay replay) {
+        new ReplayDecider(core)
+                .end(endpointId, replay.generation(), ReplayFailure.MESSAGE_UNAVAILABLE)
+                .await();
+        return false;
+    }
+
+    private boolean openRedo(EndpointReplay replay, EndpointDispatch dispatch) {
+        OrderedAcks acks = new AckReader(core)
+                .inOrder(
+                        endpointId,
+                        Objects.requireNonNull(replay.scope().consumed()),
+                        replay.scope().rollForward());
+        if (acks == null) {
+            return failForLackOfRecord(replay);
+        }
+        Selected current = select(replay, dispatch.config(), msgId -> true);
+        redoSource = new RedoSource(
+                log,
+                dispatch.redo(),
+                replay,
+                acks,
+                slots -> current.among(slots).toList());
+        return true;
+    }
+
     private boolean join(FeederState feederState, ReplayWindow window) {
-        if (feederState.copies() > 0 && feederState.joinOverflows()) {
-            reportStall(window, "the messages behind the replay do not fit");
+        if (feederState.copies() > 0 && feederState.joinWaits()) {
+            reportStall(window, redoSource != null ? null : "the messages behind the replay do not fit");
             return false;
         }
         EndpointReplay replay = feederState.replay();
@@ -158,11 +221,12 @@ final class ReplayFeeder {
                         endpointState.replayedMessages(),
                         endpointState.sizeBytes(),
                         state.log().trimmedThroughMsgId(),
-                        joinOverflows(endpointState)))
+                        joinWaits(endpointState)))
                 .orElse(FeederState.NONE));
         if (current.replay().generation() != last.replay().generation()) {
             rateLimiter = new ReplayRateLimiter(current.replay());
             refusedBytes = 0;
+            redoSource = null;
         }
         if (current.replay() != last.replay() || current.copies() != last.copies()) {
             progressMillis = clock.millis();
@@ -171,9 +235,11 @@ final class ReplayFeeder {
         return current;
     }
 
-    private boolean joinOverflows(EndpointState state) {
-        EndpointConfig endpoint = core.directory().byId(endpointId);
-        return endpoint != null && ReplayJoin.overflows(endpoint.settings(), state, 0);
+    private boolean joinWaits(EndpointState state) {
+        EndpointDispatch dispatch = core.dispatch().endpoint(endpointId);
+        return dispatch != null
+                && (ReplayJoin.overflows(dispatch.config().settings(), state, 0)
+                        || ReplayJoin.disturbsRedo(dispatch, state));
     }
 
     private static long freeBytes(EndpointSettings settings, FeederState feederState) {
@@ -185,12 +251,23 @@ final class ReplayFeeder {
         return refusedBytes > 0
                 && feederState.trimmedThroughMsgId() <= feederState.replay().cursorMsgId()
                 && refusedBytes > freeBytes(settings, feederState)
-                && refusedBytes <= Math.min(settings.maxSpoolBytes(), settings.maxMsgSizeBytes());
+                && (redoSource != null
+                        || refusedBytes <= Math.min(settings.maxSpoolBytes(), settings.maxMsgSizeBytes()));
     }
 
     /** @param overQuota what exceeds the quota; null if the replay waits for another reason */
     private void reportStall(ReplayWindow window, @Nullable String overQuota) {
-        if (window.stats().activeFlows() == 0) {
+        Optional<Consumption> head = Optional.ofNullable(core.dispatch().endpoint(endpointId))
+                .flatMap(dispatch -> dispatch.redo().gate())
+                .flatMap(RecoveryGate::head);
+        if (head.isPresent() && head.get().endpointId() != endpointId) {
+            progressMillis = clock.millis();
+            core.replays().advanced(endpointId);
+        } else if (head.isPresent() && window.stats().activeFlows() > 0) {
+            reportStall(
+                    "its recovery waits at message " + head.get().msgId() + "; see 'reprise recovery list'",
+                    SLOW_ALARM_DELAY);
+        } else if (window.stats().activeFlows() == 0) {
             reportStall("the endpoint has no active consumer; " + window.describe(), BLOCKED_ALARM_DELAY);
         } else if (overQuota != null) {
             reportStall(
@@ -225,7 +302,8 @@ final class ReplayFeeder {
                         replay.cursorMsgId(),
                         scanned.throughMsgId(),
                         scanned.messages(),
-                        scanned.lost()))
+                        scanned.lost(),
+                        null))
                 .await();
         if (outcome instanceof CommitOutcome.Stored stored) {
             int placed = stored.messages();
@@ -237,9 +315,20 @@ final class ReplayFeeder {
         return !(outcome instanceof CommitOutcome.Unknown);
     }
 
+    private boolean feed(EndpointReplay replay, RedoSource source, ReplayBatch batch) {
+        if (!(new ReplayDecider(core).feed(batch).await() instanceof CommitOutcome.Stored)) {
+            redoSource = null;
+            return false;
+        }
+        source.stored(batch.throughMsgId() >= replay.throughMsgId());
+        rateLimiter.added(batch.messages().size());
+        refusedBytes = source.nextBytes();
+        return true;
+    }
+
     /** Finds up to {@code maxMessages} messages, and stops at the first one that exceeds {@code freeBytes}. */
     private ScanResult scan(EndpointReplay replay, Selected current, int maxMessages, long freeBytes) {
-        ReplaySelection selection = current.selection();
+
         List<MessageSlot> messages = new ArrayList<>();
         List<LoggedEntry> lost = new ArrayList<>();
         long scannedThroughMsgId = replay.cursorMsgId();
@@ -248,15 +337,12 @@ final class ReplayFeeder {
             LogReader.Page page = log.after(scannedThroughMsgId, replay.throughMsgId());
             lost.addAll(page.lost());
             scannedThroughMsgId = page.scannedThroughMsgId();
-            // A set-aside backlog never grows, so a copy cannot share its id with a kept message.
-            Set<Long> waiting = selection.needsBacklog() ? selection.inBacklog(page.slots()) : Set.of();
-            for (MessageSlot slot : page.slots()) {
-                if (selection.selects(slot, waiting, current.waitingRoots().contains(slot.msgId()))) {
-                    messages.add(selection.withPartitionKey(slot));
-                    bytes += slot.sizeBytes();
-                    if (messages.size() == maxMessages || bytes > freeBytes) {
-                        return new ScanResult(messages, slot.msgId(), lost);
-                    }
+            for (Iterator<MessageSlot> slots = current.among(page.slots()).iterator(); slots.hasNext(); ) {
+                MessageSlot slot = slots.next();
+                messages.add(slot);
+                bytes += slot.sizeBytes();
+                if (messages.size() == maxMessages || bytes > freeBytes) {
+                    return new ScanResult(messages, slot.msgId(), lost);
                 }
             }
         }
@@ -272,10 +358,15 @@ final class ReplayFeeder {
         if (found != null && found.completeFromMillis() != 0) {
             return null;
         }
-        Roaring64Bitmap consumed = found == null ? null : found.msgIds();
+        return select(replay, endpoint, found == null ? null : found.msgIds()::contains);
+    }
+
+    private Selected select(EndpointReplay replay, EndpointConfig endpoint, @Nullable LongPredicate consumed) {
         ReplaySelection selection = new ReplaySelection(
                 core, endpoint, replay.filters().stream().map(TopicFilter::of).toList(), replay.scope(), consumed);
-        Roaring64Bitmap roots = selection.needsBacklog()
+        // A recovery has deleted the retried messages that it redoes.
+        Redo redo = replay.scope().redo();
+        Roaring64Bitmap roots = selection.needsBacklog() && (redo == null || !redo.isRecovery())
                 ? core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpointId))
                         .map(EndpointState::setAsideRoots)
                         .orElseGet(Roaring64Bitmap::new))

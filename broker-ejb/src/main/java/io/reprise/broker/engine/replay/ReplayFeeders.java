@@ -20,12 +20,15 @@ public final class ReplayFeeders implements BackgroundTask {
     private final VpnCore core;
     private final LogReader log;
     private final Executor executor;
+    private final Runnable onEnd;
     private final Map<Long, SerialWork> feeders = new ConcurrentHashMap<>();
 
     /**
      * @param executor runs the feeders, which block on the database
+     * @param onEnd called when a replay may have ended
      */
-    ReplayFeeders(VpnCore core, Executor executor) {
+    ReplayFeeders(VpnCore core, Executor executor, Runnable onEnd) {
+        this.onEnd = onEnd;
         this.core = core;
         this.log = new LogReader(core.store(), core.entries());
         this.executor = executor;
@@ -37,7 +40,7 @@ public final class ReplayFeeders implements BackgroundTask {
     }
 
     private SerialWork feeder(long endpointId) {
-        ReplayFeeder feeder = new ReplayFeeder(core, log, core.clock(), endpointId);
+        ReplayFeeder feeder = new ReplayFeeder(core, log, core.clock(), endpointId, onEnd);
         String name =
                 "replay of endpoint " + endpointId + " of VPN '" + core.store().vpn() + "'";
         return new SerialWork(executor, new FaultTolerantTask(name, () -> feeder.run(() -> wake(endpointId)))::runOnce);

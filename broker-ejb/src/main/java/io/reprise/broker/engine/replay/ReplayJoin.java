@@ -1,6 +1,8 @@
 package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.engine.commit.OverflowControl;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.log.Redo;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -28,5 +30,20 @@ final class ReplayJoin {
         return OverflowControl.discardsOld(settings)
                 && state.sizeBytes() + keptBytes + state.postponedBytes() + state.reservedBytes() + addedBytes
                         > settings.maxSpoolBytes();
+    }
+
+    /** Returns whether the other messages could overtake or remove the copies of a replay in the order of consumption [LOG.md L45]. */
+    static boolean disturbsRedo(EndpointDispatch dispatch, EndpointState state) {
+        Redo redo = state.replay().scope().redo();
+        if (redo == null || !isPending(state.replay())) {
+            return false;
+        }
+        EndpointSettings settings = dispatch.config().settings();
+        long firstKept = state.firstSetAsideMsgId();
+        return redo.isRecovery()
+                || settings.respectMsgPriorityEnabled()
+                || settings.isLastValueQueue()
+                || OverflowControl.discardsOld(settings)
+                || !dispatch.redo().isInIdOrderBefore(firstKept == 0 ? Long.MAX_VALUE : firstKept);
     }
 }

@@ -1,7 +1,9 @@
 package io.reprise.broker.engine.replay;
 
+import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
+import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.engine.selector.Selector;
@@ -26,6 +28,15 @@ import org.jspecify.annotations.Nullable;
  * @param lastMsgId supplies the last assigned message id without blocking
  */
 public record ReplayLocator(LogReader log, long originBits, InstantSource clock, LongSupplier lastMsgId) {
+
+    static ReplayLocator of(VpnEpoch epoch) {
+        VpnCore core = epoch.core();
+        return new ReplayLocator(
+                new LogReader(core.store(), core.entries()),
+                epoch.originBits(),
+                core.clock(),
+                () -> core.summary().lastMsgId());
+    }
 
     /**
      * Resolves a request to a range.
@@ -109,7 +120,9 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
     }
 
     private static ReplayScope scope(String description, EndpointConfig endpoint, ReplayRequest request) {
-        if (request.keepBacklog() && endpoint.settings().isLastValueQueue()) {
+        if (request.keepBacklog()
+                && request.consumed().isEmpty()
+                && endpoint.settings().isLastValueQueue()) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER,
                     "keepBacklog of " + description,

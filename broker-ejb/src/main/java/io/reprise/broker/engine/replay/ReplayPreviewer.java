@@ -80,7 +80,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 .orElse(0L));
         long matching = plan.scope().selector().isEmpty()
                 ? wanted.getLongCardinality()
-                : count(plan, new ReplaySelection(core, endpoint, List.of(), plan.scope(), wanted));
+                : count(plan, new ReplaySelection(core, endpoint, List.of(), plan.scope(), wanted::contains));
         return new ReplayPreview(
                 range,
                 matching,

@@ -26,7 +26,6 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /** Selects the logged messages for an endpoint's replay: by topic, by diverts, and by the selectors of the endpoint and the replay. */
 final class ReplaySelection {
@@ -38,7 +37,7 @@ final class ReplaySelection {
     private final EndpointConfig endpoint;
     private final List<Selector> selectors = new ArrayList<>(2);
     private final Diverts diverts;
-    private final @Nullable Roaring64Bitmap consumed;
+    private final @Nullable LongPredicate consumed;
     private final boolean hasDatedDiverts;
     private final boolean keepsBacklog;
     /** A routing table with a single endpoint, so that matching time does not depend on the number of filters. */
@@ -54,7 +53,7 @@ final class ReplaySelection {
             EndpointConfig endpoint,
             List<TopicFilter> filters,
             ReplayScope scope,
-            @Nullable Roaring64Bitmap consumed) {
+            @Nullable LongPredicate consumed) {
         this.consumed = consumed;
         ReplayRoutes routes = core.callOnCommitter(state -> new StartingRoutes(core).of(scope, endpoint, filters));
         addSelector(scope.selector());
@@ -101,7 +100,7 @@ final class ReplaySelection {
                     matches(topic),
                     message -> isRoutedHere(slot, topic, message, isWaiting) && matchesSelector(message));
         }
-        return (consumed == null ? matches(topic) : consumed.contains(slot.msgId()))
+        return (consumed == null ? matches(topic) : consumed.test(slot.msgId()))
                 && (selectors.isEmpty() || test(slot, true, this::matchesSelector));
     }
 

@@ -11,7 +11,9 @@ import io.reprise.broker.engine.erasure.ErasureJobs;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.Feature;
 import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.log.Redo;
 import io.reprise.broker.engine.maintenance.AgeScrubber;
+import io.reprise.broker.engine.maintenance.FaultTolerantTask;
 import io.reprise.broker.engine.maintenance.Scrubber;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointSummary;
@@ -22,9 +24,11 @@ import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.erasure.Erasures;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.replay.Recoveries;
 import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRange;
@@ -34,6 +38,7 @@ import io.reprise.broker.model.replay.ReplayStatus;
 import io.reprise.broker.model.replay.RestorePoints;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
+import io.reprise.broker.model.work.SerialWork;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,12 +53,18 @@ public class ReplayService extends Feature<Replay> implements Replay {
 
     @Override
     protected List<Runnable> startWork(VpnEpoch epoch) {
-        ReplayFeeders feeders = new ReplayFeeders(epoch.core(), epoch.background());
+        RecoverySteps recoveries = new RecoverySteps(epoch);
+        SerialWork check = new SerialWork(
+                epoch.background(),
+                new FaultTolerantTask(
+                        "recoveries of VPN '" + epoch.core().store().vpn() + "'", recoveries)::runOnce);
+        ReplayFeeders feeders = new ReplayFeeders(epoch.core(), epoch.background(), check::signal);
         ReplayWakeup link = epoch.core().replays();
         link.setListener(feeders::wake);
         PointCoverage coverage = epoch.state(RestorePointCatalog.class).coverage();
         return List.of(
                 epoch.schedule("replays", feeders),
+                epoch.schedule("recoveries", recoveries),
                 epoch.schedule("age limit of the replay log", new AgeTrimmer(epoch.core())),
                 epoch.schedule("scrubbing by age", new AgeScrubber(epoch.core(), epoch.state(Scrubber.class))),
                 epoch.schedule("record of acknowledgements", new AckTrimmer(epoch.core(), coverage)),
@@ -73,6 +84,11 @@ public class ReplayService extends Feature<Replay> implements Replay {
     }
 
     @Override
+    public Recoveries recoveries(Caller caller) {
+        return new EngineRecoveries(requireAdministrator(caller, "recovering an application"));
+    }
+
+    @Override
     public Erasures erasures(Caller caller) {
         return new EngineErasures(requireAdministrator(caller, "erasing messages"));
     }
@@ -89,11 +105,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
                 core,
                 epoch.state(RestorePointCatalog.class),
                 log,
-                new ReplayLocator(
-                        log,
-                        epoch.originBits(),
-                        core.clock(),
-                        () -> core.summary().lastMsgId()),
+                ReplayLocator.of(epoch),
                 !host().scope(caller).access().client().administrator());
     }
 
@@ -119,7 +131,12 @@ public class ReplayService extends Feature<Replay> implements Replay {
                                 endpoint,
                                 request.consumed().get())
                         .requireNoGap(endpoint)
-                        .narrow(plan);
+                        .narrow(
+                                plan,
+                                core.formatLevel().allows(FormatLevel.THREE)
+                                        ? Redo.ofSingleReplay(
+                                                request.consumed().get().parallel())
+                                        : null);
             }
             if (!new ReplayDecider(core).start(plan)) {
                 return Optional.empty();
@@ -179,7 +196,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
         boolean isFiltered = config != null && config.settings().topicFilterEnabled();
         return request.consumed()
                 .map(period -> ConsumedMessages.find(core, replayAccess.points(), endpoint, period))
-                .map(consumed -> previewer.preview(endpoint, consumed.narrow(plan), consumed, isFiltered))
+                .map(consumed -> previewer.preview(endpoint, consumed.narrow(plan, null), consumed, isFiltered))
                 .orElseGet(() -> previewer.preview(endpoint, plan, isFiltered));
     }
 

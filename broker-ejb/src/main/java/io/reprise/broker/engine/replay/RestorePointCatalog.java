@@ -27,14 +27,20 @@ public final class RestorePointCatalog {
     private final VpnCore core;
     private final Map<String, StoredPoint> points = new ConcurrentHashMap<>();
     private final PointCoverage coverage;
+    private final RecoveryCatalog recoveries;
 
-    /** Reads the points from the database. */
+    /** Reads the points and the recoveries from the database. */
     public RestorePointCatalog(VpnCore core) {
         this.core = core;
         if (core.formatLevel().allows(FormatLevel.TWO)) {
             core.store().acks().restorePoints().forEach(row -> points.put(row.name(), StoredPoint.of(row)));
         }
         this.coverage = new PointCoverage(core, this::all);
+        this.recoveries = new RecoveryCatalog(core);
+    }
+
+    RecoveryCatalog recoveries() {
+        return recoveries;
     }
 
     PointCoverage coverage() {
@@ -120,6 +126,8 @@ public final class RestorePointCatalog {
     }
 
     private ConfigurationPlan planStoring(StoredPoint point, boolean replace) {
+        recoveries.requireNoneSince(point.commitNo(), ChosenEndpoints.resolve(core, point.endpoints()));
+        recoveries.requireUnused(point);
         boolean exists = points.containsKey(point.name());
         if (exists && !replace) {
             throw new BrokerException(
@@ -144,6 +152,7 @@ public final class RestorePointCatalog {
     }
 
     private ConfigurationPlan planDeleting(StoredPoint point) {
+        recoveries.requireUnused(point);
         return new ConfigurationPlan(
                 List.of(), writes -> writes.delete(point.toRow(core.store().vpn())), () -> points.remove(point.name()));
     }

@@ -106,12 +106,12 @@ record StoredPoint(
         return saved;
     }
 
-    private static <T> void writeAll(WireWriter out, Collection<T> values, Consumer<T> writer) {
+    static <T> void writeAll(WireWriter out, Collection<T> values, Consumer<T> writer) {
         out.writeVarInt(values.size());
         values.forEach(writer);
     }
 
-    private static <T> List<T> readAll(WireReader in, Supplier<T> reader) {
+    static <T> List<T> readAll(WireReader in, Supplier<T> reader) {
         return Stream.generate(reader).limit(in.readCount()).toList();
     }
 }

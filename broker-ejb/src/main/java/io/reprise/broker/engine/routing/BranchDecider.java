@@ -90,7 +90,8 @@ record BranchDecider(
         acks.forEach(draft::addPreparedAck);
         draft.markBranchTouched(prepare.branch());
         boolean batch = work.acknowledgements().stream().anyMatch(EngineDelivery::isBatched);
-        draft.addEffect(new BranchPrepared(prepare.branch(), new PreparedWork(acks, slots, publishers, batch)));
+        draft.addEffect(new BranchPrepared(
+                prepare.branch(), new PreparedWork(acks, slots, publishers, batch, work.consumed())));
         draft.include(prepare, Outcomes.DONE);
         return true;
     }
@@ -164,6 +165,7 @@ record BranchDecider(
             }
         }
         work.publishers().forEach(draft::acceptSequence);
+        draft.consumed().addAll(work.consumed());
         for (AckRef ack : work.acknowledgements()) {
             if (draft.isOnEndpoint(ack) || draft.isSetAside(ack)) {
                 draft.remove(ack, Removal.ACKNOWLEDGED);

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.routing;
 import io.reprise.broker.engine.access.PublishRight;
 import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.log.HistoryNote.Client;
 import io.reprise.broker.model.publish.CommitOutcome;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.List;
 record EncodedUnit(
         List<EncodedMessage> messages,
         List<EngineDelivery> acknowledgements,
+        List<Consumption> consumed,
         PublishRight right,
         PublishRecorder recorder) {
     Client publisher() {

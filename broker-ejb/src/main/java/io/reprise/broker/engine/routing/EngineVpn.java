@@ -9,6 +9,7 @@ import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.engine.store.FencedException;
@@ -190,6 +191,7 @@ public final class EngineVpn implements VpnSpi {
         MessageEncoding encoding;
         try {
             epoch = scope.epoch();
+            unit = epoch.state(Publishing.class).consumedWork().withoutRepeatedSends(unit);
             right = authorize(unit, epoch.core().directory());
             unit.publishes().forEach(KeyProperties::check);
             FormatLevel level = epoch.core().formatLevel();
@@ -261,6 +263,8 @@ public final class EngineVpn implements VpnSpi {
     /** Rejects the work unit if another consumer may have received one of its messages. Skips acks without effect. */
     private PendingOutcome beginAndSubmit(
             WorkUnit unit, List<EncodedMessage> messages, PublishRight right, VpnEpoch epoch, Submitter submitter) {
+        List<Consumption> consumed =
+                epoch.state(Publishing.class).consumedWork().of(unit);
         List<EngineDelivery> settling;
         try {
             settling = epoch.core().dispatch().tokens().beginAcknowledging(unit.acknowledgements());
@@ -269,7 +273,8 @@ public final class EngineVpn implements VpnSpi {
         }
         PublishRecorder recorder =
                 new PublishRecorder(epoch.core().counters(), epoch.core().listener(), client, messages.size());
-        return submitter.submit(epoch.state(Publishing.class), new EncodedUnit(messages, settling, right, recorder));
+        return submitter.submit(
+                epoch.state(Publishing.class), new EncodedUnit(messages, settling, consumed, right, recorder));
     }
 
     @Override

@@ -26,7 +26,8 @@ final class PrepareOperation extends Operation {
         this.work = work;
         this.branch = branch;
         this.entryBytes = UnitOperation.entryBytes(
-                work.messages(), work.acknowledgements().size());
+                        work.messages(), work.acknowledgements().size())
+                + Draft.consumedBytes(work.consumed());
     }
 
     BranchId branch() {

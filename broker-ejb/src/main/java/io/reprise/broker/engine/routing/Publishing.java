@@ -26,6 +26,7 @@ public final class Publishing {
     private final BranchDecider branches;
     private final SlotDecider slotDecider;
     private final SlotLeases slots;
+    private final ConsumedWork consumedWork;
     private final UndecidedSubjects undecided = new UndecidedSubjects();
 
     /**
@@ -33,6 +34,7 @@ public final class Publishing {
      */
     public Publishing(VpnCore core, VpnState state, SlotRecovery recoveredSlots, Executor background) {
         this.core = core;
+        this.consumedWork = new ConsumedWork(core);
         this.acceptor = new PublishAcceptor(core, state);
         this.branches = new BranchDecider(
                 state,
@@ -43,6 +45,10 @@ public final class Publishing {
                 new ConcurrentHashMap<>());
         this.slotDecider = new SlotDecider(core, branches, BranchNotes.UNKNOWN);
         this.slots = new SlotLeases(core, recoveredSlots, slotDecider, background);
+    }
+
+    ConsumedWork consumedWork() {
+        return consumedWork;
     }
 
     public SlotLeases slots() {

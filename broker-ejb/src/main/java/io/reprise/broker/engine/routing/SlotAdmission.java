@@ -134,8 +134,9 @@ final class SlotAdmission extends Operation {
 
     private void open(PreparedWork reserved, byte[] body, List<RoutingDecision> planned) {
         boolean batch = work.acknowledgements().stream().anyMatch(EngineDelivery::isBatched);
-        SlotUnit admitted =
-                new SlotUnit(new PreparedWork(acknowledged(), reserved.messages(), reserved.publishers(), batch), body);
+        SlotUnit admitted = new SlotUnit(
+                new PreparedWork(acknowledged(), reserved.messages(), reserved.publishers(), batch, work.consumed()),
+                body);
         unit = admitted;
         PublishRecorder recorder = work.recorder();
         claim.outcome().whenDecided(Runnable::run, outcome -> {

@@ -25,7 +25,7 @@ record SlotDecider(VpnCore core, BranchDecider branches, BranchNotes notes) impl
                 .toList();
         core.counters().voidAcks.add(work.acknowledgements().size() - acks.size());
         return branches.commitWork(
-                new PreparedWork(acks, work.messages(), work.publishers()),
+                unit.workWith(acks),
                 work.messages().stream()
                         .map(message -> body(unit, message.body()))
                         .toList(),

@@ -48,7 +48,7 @@ final class UnitOperation extends Operation {
                 && work.messages().isEmpty()
                 && work.acknowledgements().stream().noneMatch(EngineDelivery::holdsBackOthers);
         this.sessionChanges = unit.sessionChanges();
-        int bytes = entryBytes(work.messages(), work.acknowledgements().size());
+        int bytes = entryBytes(work.messages(), work.acknowledgements().size()) + Draft.consumedBytes(work.consumed());
         for (SessionChange change : sessionChanges) {
             bytes += change.sizeBytes();
         }
@@ -164,6 +164,7 @@ final class UnitOperation extends Operation {
             }
         }
         acks.forEach(ack -> acknowledge(ack, draft));
+        draft.consumed().addAll(work.consumed());
         if (!acks.isEmpty()) {
             work.acknowledgements().forEach(delivery -> draft.history().attempt(delivery, Outcome.ACKNOWLEDGED));
         }

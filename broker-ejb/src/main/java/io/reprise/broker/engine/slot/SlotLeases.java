@@ -154,14 +154,15 @@ public final class SlotLeases implements BackgroundTask {
         long sequence = claim.slot.resolved().sequence();
         boolean recordsAcks =
                 core.directory().replayLog() != null && core.formatLevel().allows(FormatLevel.TWO);
-        byte[] content = recordsAcks && !deliveries.isEmpty()
-                ? pool.cipher()
-                        .seal(
-                                claim.id,
-                                sequence,
-                                unit,
-                                SlotReceipt.of(core.summary().lastCommitNo(), deliveries))
-                : pool.cipher().seal(claim.id, sequence, unit);
+        byte[] content =
+                recordsAcks && !(deliveries.isEmpty() && unit.work().consumed().isEmpty())
+                        ? pool.cipher()
+                                .seal(
+                                        claim.id,
+                                        sequence,
+                                        unit,
+                                        SlotReceipt.of(core.summary().lastCommitNo(), unit, deliveries))
+                        : pool.cipher().seal(claim.id, sequence, unit);
         return pool.procedure().lease(claim.id, claim.slot.epoch(), sequence, content);
     }
 
@@ -181,6 +182,7 @@ public final class SlotLeases implements BackgroundTask {
         if (awaited) {
             resolver.signal();
         } else {
+            deliveries.forEach(EngineDelivery::reportedCommitted);
             resolveSoon(deliveries.stream().anyMatch(EngineDelivery::holdsBackOthers));
         }
         return new FutureOutcome(attempt, core.timeoutMillis());

@@ -10,7 +10,9 @@ import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.replay.BackupPosition;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What a slot acknowledges, in the terms of the record of acknowledgements [LOG.md L40].
@@ -24,12 +26,13 @@ public record SlotReceipt(long leasedAfterCommitNo, List<Ack> acks) {
     @SinceLevel(2)
     public record Ack(long endpointId, long rootMsgId) {}
 
-    static SlotReceipt of(long lastCommitNo, List<EngineDelivery> deliveries) {
-        List<Ack> acks = new ArrayList<>(deliveries.size());
-        for (EngineDelivery delivery : deliveries) {
-            acks.add(new Ack(delivery.ref().endpointId(), delivery.slot().rootMsgId()));
-        }
-        return new SlotReceipt(lastCommitNo, acks);
+    /** Below format level 3, only the deliveries say what the unit acknowledges. */
+    static SlotReceipt of(long lastCommitNo, SlotUnit unit, List<EngineDelivery> deliveries) {
+        Set<Ack> acks = new LinkedHashSet<>();
+        deliveries.forEach(delivery ->
+                acks.add(new Ack(delivery.ref().endpointId(), delivery.slot().rootMsgId())));
+        unit.work().consumed().forEach(consumed -> acks.add(new Ack(consumed.endpointId(), consumed.msgId())));
+        return new SlotReceipt(lastCommitNo, List.copyOf(acks));
     }
 
     /** Decrypts the receipts of a backup, and refuses any that this VPN did not issue. Blocks on the database. */

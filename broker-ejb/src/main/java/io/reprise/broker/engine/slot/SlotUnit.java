@@ -39,12 +39,16 @@ public record SlotUnit(PreparedWork work, byte[] body) {
     }
 
     /** Returns the work with other acknowledgements. */
-    PreparedWork workWith(List<AckRef> acknowledgements) {
-        return new PreparedWork(acknowledgements, work.messages(), work.publishers(), work.batch());
+    public PreparedWork workWith(List<AckRef> acknowledgements) {
+        return new PreparedWork(acknowledgements, work.messages(), work.publishers(), work.batch(), work.consumed());
     }
 
     /** Returns an upper bound on the bytes that folding the unit adds to a log entry, apart from its placements. */
     int entryBytes() {
-        return 128 + body.length + 8 * work.acknowledgements().size() + Draft.moveBytes(work.messages());
+        return 128
+                + body.length
+                + 8 * work.acknowledgements().size()
+                + Draft.consumedBytes(work.consumed())
+                + Draft.moveBytes(work.messages());
     }
 }

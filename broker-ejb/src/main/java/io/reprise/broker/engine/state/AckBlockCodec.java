@@ -1,9 +1,12 @@
 package io.reprise.broker.engine.state;
 
+import io.reprise.broker.engine.log.Consumption;
+import io.reprise.broker.engine.log.ConsumptionCodec;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.EntryCodec;
+import io.reprise.broker.engine.log.WorkOrder;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -12,18 +15,23 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 
 /**
  * Builds and reads the content of an {@link AckBlock}: a format number, groups of acknowledgements, and a CRC-32C. A group has a commit
  * number, a time, an endpoint id, a count and the message ids. Commit numbers, times and ids are differences from the previous one. A
- * count of 0 is followed by the endpoint's new {@link Group#recoveryCommitNo}, and then by the real count. Not thread-safe.
+ * count of 0 is followed by the endpoint's new {@link Group#recoveryCommitNo}, and then by the real count. From format level 3
+ * on, blocks are <em>ordered</em>: each commit number and time is followed by a list of {@link Consumption}s. Not thread-safe.
  */
 @SinceLevel(2)
 public final class AckBlockCodec {
     private static final int FORMAT = 1;
+    private static final int ORDERED_FORMAT = 2;
 
-    private final WireWriter out = new WireWriter(256).writeByte(FORMAT);
+    private final WireWriter out = new WireWriter(256);
+    private final ConsumptionCodec consumptions = new ConsumptionCodec();
+    private final boolean ordered;
     private final Map<Long, Long> recoveries = new HashMap<>();
     private final long startOffset;
     private final AckBlock.Position first;
@@ -49,11 +57,34 @@ public final class AckBlockCodec {
         void visit(Group group, long msgId);
     }
 
-    AckBlockCodec(long startOffset, AckBlock.Position first) {
+    AckBlockCodec(long startOffset, AckBlock.Position first, boolean ordered) {
+        this.ordered = ordered;
         this.startOffset = startOffset;
         this.first = first;
         this.written = first;
         this.last = first;
+        if (ordered) {
+            beginOrdered();
+        } else {
+            out.writeByte(FORMAT);
+        }
+    }
+
+    @SinceLevel(3)
+    private void beginOrdered() {
+        out.writeByte(ORDERED_FORMAT);
+    }
+
+    boolean isOrdered() {
+        return ordered;
+    }
+
+    @SinceLevel(3)
+    void addOrdered(AckBlock.Position entry, List<Consumption> acknowledgements) {
+        out.writeVarLong(entry.commitNo() - last.commitNo()).writeSigned(entry.timeMillis() - last.timeMillis());
+        consumptions.writeAll(out, acknowledgements);
+        acknowledgements.forEach(each -> highestMsgId = Math.max(highestMsgId, each.msgId()));
+        last = entry;
     }
 
     void add(
@@ -107,17 +138,46 @@ public final class AckBlockCodec {
 
     /** Visits the acknowledgements in commit order. Returns false, and visits none, if the block is damaged. */
     public static boolean read(AckBlock block, AckVisitor visitor) {
+        return readWithOrder(block, (group, consumed) -> visitor.visit(group, consumed.msgId()));
+    }
+
+    /** Like {@link #read}. A block without orders counts each group as one transaction. */
+    public static boolean readWithOrder(AckBlock block, BiConsumer<Group, Consumption> visitor) {
         byte[] content = block.content();
-        if (!EntryCodec.isIntact(content) || content[0] != FORMAT) {
+        if (!EntryCodec.isIntact(content) || (content[0] != FORMAT && content[0] != ORDERED_FORMAT)) {
             return false;
         }
         WireReader in = new WireReader(content, 1, content.length - 1 - Integer.BYTES);
+        if (content[0] == FORMAT) {
+            readGroups(block, in, visitor);
+        } else {
+            readOrdered(block, in, visitor);
+        }
+        return true;
+    }
+
+    private static void readOrdered(AckBlock block, WireReader in, BiConsumer<Group, Consumption> visitor) {
+        ConsumptionCodec codec = new ConsumptionCodec();
+        for (AckBlock.Position entry = block.first(); in.hasMore(); ) {
+            entry = new AckBlock.Position(entry.commitNo() + in.readVarLong(), entry.timeMillis() + in.readSigned());
+            for (Consumption each : codec.readAll(in)) {
+                visitor.accept(
+                        new Group(each.endpointId(), entry.commitNo(), entry.timeMillis(), each.recoveryCommitNo()),
+                        each);
+            }
+        }
+    }
+
+    private static void readGroups(AckBlock block, WireReader in, BiConsumer<Group, Consumption> visitor) {
+        int index = 0;
         long commitNo = block.first().commitNo();
         long timeMillis = block.first().timeMillis();
         long msgId = 0;
         Map<Long, Long> recoveries = new HashMap<>();
         while (in.hasMore()) {
-            commitNo += in.readVarLong();
+            long commits = in.readVarLong();
+            commitNo += commits;
+            index = commits == 0 ? index : 0;
             timeMillis += in.readSigned();
             long endpointId = in.readVarLong();
             int count = in.readCount();
@@ -126,11 +186,13 @@ public final class AckBlockCodec {
                 count = in.readCount();
             }
             Group group = new Group(endpointId, commitNo, timeMillis, recoveries.getOrDefault(endpointId, 0L));
+            long order = WorkOrder.inEntry(commitNo, index);
+            index += count;
             for (int left = count; left > 0; left--) {
                 msgId += in.readSigned();
-                visitor.visit(group, msgId);
+                visitor.accept(group, new Consumption(endpointId, msgId, order, group.recoveryCommitNo(), null));
+                order = WorkOrder.following(order);
             }
         }
-        return true;
     }
 }

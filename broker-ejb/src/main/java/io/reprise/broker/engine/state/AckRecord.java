@@ -2,7 +2,6 @@ package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.EntryHead;
-import io.reprise.broker.engine.log.RollForward;
 import io.reprise.broker.model.store.AckBlock;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -46,31 +45,45 @@ public final class AckRecord {
             EntryHead head,
             long commitNo,
             LongFunction<@Nullable EndpointState> endpoints) {
-        if (commitNo <= last.commitNo()) {
-            return;
+        if (commitNo > last.commitNo()) {
+            AckBlockCodec block = advance(recorded.beginMillis(), head, commitNo, false);
+            block.add(
+                    last,
+                    head.effects(),
+                    recorded.rootMsgIds(),
+                    removed -> recoveryCommitNo(endpoints.apply(removed.endpointId()), removed.generation()));
+            endOffset = block.endOffset();
         }
+    }
+
+    void apply(Effect.Consumed consumed, EntryHead head, long commitNo) {
+        if (commitNo > last.commitNo()) {
+            AckBlockCodec block = advance(consumed.beginMillis(), head, commitNo, true);
+            block.addOrdered(last, consumed.acknowledgements());
+            endOffset = block.endOffset();
+        }
+    }
+
+    /** Moves to an entry, and returns the block for it. */
+    private AckBlockCodec advance(long beginMillis, EntryHead head, long commitNo, boolean ordered) {
         if (!hasBegun()) {
             // The time is missing if a log repair has discarded the record's first entry.
-            long beginMillis = recorded.beginMillis() == 0 ? head.lastTimeMillis() : recorded.beginMillis();
-            blocks.add(new AckBlockCodec(0, new AckBlock.Position(commitNo, beginMillis)));
-        } else if (blocks.isEmpty() || blocks.getLast().sizeBytes() >= BLOCK_BYTES) {
-            blocks.add(new AckBlockCodec(endOffset, new AckBlock.Position(last.commitNo() + 1, last.timeMillis() + 1)));
+            blocks.add(new AckBlockCodec(
+                    0,
+                    new AckBlock.Position(commitNo, beginMillis == 0 ? head.lastTimeMillis() : beginMillis),
+                    ordered));
+        } else if (blocks.isEmpty()
+                || blocks.getLast().sizeBytes() >= BLOCK_BYTES
+                || blocks.getLast().isOrdered() != ordered) {
+            blocks.add(new AckBlockCodec(
+                    endOffset, new AckBlock.Position(last.commitNo() + 1, last.timeMillis() + 1), ordered));
         }
         last = new AckBlock.Position(commitNo, head.lastTimeMillis());
-        blocks.getLast()
-                .add(
-                        last,
-                        head.effects(),
-                        recorded.rootMsgIds(),
-                        removed -> recoveryCommitNo(endpoints.apply(removed.endpointId()), removed.generation()));
-        endOffset = blocks.getLast().endOffset();
+        return blocks.getLast();
     }
 
     private static long recoveryCommitNo(@Nullable EndpointState endpoint, int generation) {
-        RollForward rollForward = endpoint != null && endpoint.replay().generation() == generation
-                ? endpoint.replay().scope().rollForward()
-                : null;
-        return rollForward == null ? 0 : rollForward.beganCommitNo();
+        return endpoint == null ? 0 : endpoint.replay().scopeOf(generation).recoveryCommitNo();
     }
 
     /** Returns the blocks in memory, oldest first. The table has all earlier ones, and may have outdated rows of these. */

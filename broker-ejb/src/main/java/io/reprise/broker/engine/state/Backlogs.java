@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.LongConsumer;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
@@ -229,23 +229,33 @@ final class Backlogs {
 
     Map<Long, Integer> aliasesByRoot() {
         Map<Long, Integer> aliases = new HashMap<>();
-        forEachRoot(published(), root -> aliases.merge(root, 1, Integer::sum));
+        forEachRoot(published(), (msgId, root) -> aliases.merge(root, 1, Integer::sum));
         return aliases;
     }
 
     Roaring64Bitmap setAsideRoots() {
         Roaring64Bitmap roots = new Roaring64Bitmap();
-        forEachRoot(roles.withRole(Role.SET_ASIDE), roots::addLong);
+        forEachRoot(roles.withRole(Role.SET_ASIDE), (msgId, root) -> roots.addLong(root));
         return roots;
     }
 
-    /** Visits the original's id of each message that was retried, moved or copied to these backlogs. */
-    private void forEachRoot(List<Integer> numbers, LongConsumer visitor) {
+    Roaring64Bitmap aliasesOf(Roaring64Bitmap roots) {
+        Roaring64Bitmap aliases = new Roaring64Bitmap();
+        forEachRoot(published(), (msgId, root) -> {
+            if (roots.contains(root)) {
+                aliases.addLong(msgId);
+            }
+        });
+        return aliases;
+    }
+
+    /** Visits the id and the original's id of each message that was retried, moved or copied to these backlogs. */
+    private void forEachRoot(List<Integer> numbers, BiConsumer<Long, Long> visitor) {
         for (int number : numbers) {
             Backlog backlog = getOrCreate(number);
             backlog.notes().forEach((msgId, note) -> {
                 if (note.rootMsgId() != 0 && backlog.contains(msgId)) {
-                    visitor.accept(note.rootMsgId());
+                    visitor.accept(msgId, note.rootMsgId());
                 }
             });
         }

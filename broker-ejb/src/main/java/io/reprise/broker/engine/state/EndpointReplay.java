@@ -80,6 +80,11 @@ public record EndpointReplay(
             List.of(),
             ReplayScope.REPLACE);
 
+    /** Returns the scope if that backlog holds this replay's copies, and otherwise the default one. */
+    public ReplayScope scopeOf(int backlog) {
+        return backlog == generation ? scope : ReplayScope.REPLACE;
+    }
+
     EndpointReplay started(ReplayStarted start) {
         List<String> used = new ArrayList<>(usedReplayIds);
         if (!start.replayId().isEmpty() && !used.contains(start.replayId())) {

@@ -4,6 +4,7 @@ import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
 import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
+import io.reprise.broker.engine.log.Redo;
 import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.engine.state.BacklogRoles.Role;
 import io.reprise.broker.engine.state.CheckpointKey.TotalKey;
@@ -249,6 +250,16 @@ public final class EndpointState {
     /** Returns the lowest id, or 0 if the endpoint is empty. */
     public long firstMsgId() {
         return backlogs.firstMsgId(Role.LIVE);
+    }
+
+    /** Returns the lowest set-aside id, or 0 if there is none. */
+    public long firstSetAsideMsgId() {
+        return backlogs.firstMsgId(Role.SET_ASIDE);
+    }
+
+    /** Returns the ids of the messages that were retried, moved or copied here from one of these originals. */
+    public Roaring64Bitmap aliasesOf(Roaring64Bitmap roots) {
+        return backlogs.aliasesOf(roots);
     }
 
     /** Returns the lowest postponed id, or 0 if there is none. */
@@ -512,6 +523,14 @@ public final class EndpointState {
         unconsumed = UnconsumedCopies.NONE;
         setReplay(replay.started(start));
         dirty.mark(new TotalKey(id));
+    }
+
+    void advanceRedo(long fedOrder, long commitNo) {
+        Redo redo = replay.scope().redo();
+        if (commitNo > totalAsOf && redo != null) {
+            setReplay(replay.withScope(replay.scope().redoing(redo.fedThrough(fedOrder))));
+            dirty.mark(new TotalKey(id));
+        }
     }
 
     void addSkipped(long messages, long commitNo) {

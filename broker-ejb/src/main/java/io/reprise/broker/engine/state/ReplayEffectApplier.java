@@ -38,6 +38,11 @@ final class ReplayEffectApplier {
                     onCopied.accept(msgId);
                 }
             }
+        } else if (effect instanceof Effect.RedoAdvanced advanced) {
+            EndpointState endpoint = findReplaying(endpoints, advanced.endpointId(), advanced.generation());
+            if (endpoint != null) {
+                endpoint.advanceRedo(advanced.fedOrder(), commitNo);
+            }
         } else if (effect instanceof ReplaySkipped skipped) {
             EndpointState endpoint = findReplaying(endpoints, skipped.endpointId(), skipped.generation());
             if (endpoint != null) {

@@ -30,6 +30,7 @@ public final class StoredKeys {
 
     private final Map<Long, EndpointState> endpoints;
     private final KeyIndex index;
+    private volatile long erasures;
 
     /** The message that brought a duplicate id, and when it arrived. */
     public record DuplicateId(long msgId, long timeMillis) {}
@@ -94,6 +95,11 @@ public final class StoredKeys {
         return !index.isEmpty() && index.rows(KeyTable.ERASED).get(msgId) != null;
     }
 
+    /** Returns a number that changes whenever messages are erased. Any thread may call it. */
+    public long erasures() {
+        return erasures;
+    }
+
     public void forEachErased(LongConsumer visitor) {
         index.rows(KeyTable.ERASED).forEach(row -> visitor.accept(row[0]));
     }
@@ -140,6 +146,7 @@ public final class StoredKeys {
     }
 
     private void erase(Effect.Erased erased) {
+        erasures++;
         for (long msgId : erased.msgIds()) {
             index.remove(KeyTable.DUPLICATE_IDS, msgId);
             index.remove(KeyTable.LOGGED_SCHEDULES, msgId);

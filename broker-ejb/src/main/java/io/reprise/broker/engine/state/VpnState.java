@@ -130,6 +130,8 @@ public final class VpnState {
             keys.removed(removed);
         } else if (effect instanceof Effect.AcksRecorded recorded) {
             acks.apply(recorded, head, commitNo, this::endpoint);
+        } else if (effect instanceof Effect.Consumed consumed) {
+            acks.apply(consumed, head, commitNo);
         } else if (effect instanceof Effect.KeyChange change) {
             keys.apply(change);
         } else if (effect instanceof Effect.SessionChanged changed) {

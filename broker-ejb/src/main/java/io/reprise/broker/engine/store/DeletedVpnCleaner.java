@@ -40,8 +40,8 @@ record DeletedVpnCleaner(SessionRunner sessions, String vpn) {
             "commit_slot_key",
             "body_chunk");
 
-    /** Those that exist only from format level 2 on. */
-    static final List<String> CLEARED_AT_LEVEL_TWO = List.of("ack_block", "restore_point", "erasure");
+    /** Those that exist only from a later format level on. */
+    static final List<String> CLEARED_IF_PRESENT = List.of("ack_block", "restore_point", "erasure", "recovery");
 
     /**
      * @throws FencedException if the VPN was recreated meanwhile, or another broker is also cleaning it up
@@ -51,7 +51,7 @@ record DeletedVpnCleaner(SessionRunner sessions, String vpn) {
         openingEntry.ifPresent(opening -> {
             long epoch = opening.epoch();
             CLEARED_TABLES.forEach(table -> clear(epoch, table, ""));
-            CLEARED_AT_LEVEL_TWO.stream().filter(this::exists).forEach(table -> clear(epoch, table, ""));
+            CLEARED_IF_PRESENT.stream().filter(this::exists).forEach(table -> clear(epoch, table, ""));
             sessions.inOwnerTransaction(vpn, epoch, session -> endLog(session, opening));
             clear(
                     epoch,

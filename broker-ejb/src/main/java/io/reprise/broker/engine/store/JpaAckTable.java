@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.store;
 
 import io.reprise.broker.model.store.AckBlock;
+import io.reprise.broker.model.store.RecoveryRow;
 import io.reprise.broker.model.store.RestorePointRow;
 import java.util.List;
 
@@ -15,8 +16,11 @@ record JpaAckTable(SessionRunner sessions, OwnerWrites writes) implements AckTab
     }
 
     @Override
-    public List<AckBlock> oldest(int limit) {
-        return list(BEFORE, Long.MAX_VALUE, limit);
+    public List<AckBlock> oldestFrom(long offset, int limit) {
+        return list(
+                "from AckBlock b where b.vpn = :vpn and b.startOffset >= :offset order by b.startOffset",
+                offset,
+                limit);
     }
 
     private List<AckBlock> list(String query, long offset, int limit) {
@@ -42,5 +46,13 @@ record JpaAckTable(SessionRunner sessions, OwnerWrites writes) implements AckTab
                         "from RestorePointRow p where p.vpn = :vpn", RestorePointRow.class)
                 .setParameter("vpn", writes.vpn())
                 .getResultList());
+    }
+
+    @Override
+    public List<RecoveryRow> recoveries() {
+        return sessions.call(
+                session -> session.createSelectionQuery("from RecoveryRow r where r.vpn = :vpn", RecoveryRow.class)
+                        .setParameter("vpn", writes.vpn())
+                        .getResultList());
     }
 }

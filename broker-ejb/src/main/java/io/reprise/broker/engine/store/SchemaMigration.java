@@ -46,7 +46,7 @@ final class SchemaMigration {
     private static final List<String> LEVEL_TWO = List.of(
             "V19__format_levels.sql", "V20__acknowledgements.sql", "V21__restore_points.sql", "V22__erasures.sql");
 
-    private static final List<String> LEVEL_THREE = List.of("V23__format_level_3.sql");
+    private static final List<String> LEVEL_THREE = List.of("V23__format_level_3.sql", "V24__recoveries.sql");
 
     private SchemaMigration() {}
 

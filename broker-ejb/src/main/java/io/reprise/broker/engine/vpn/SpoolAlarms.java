@@ -56,7 +56,8 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
             consumers.describeStalledFlow(nowMillis).ifPresent(detail -> atLimit.put(endpoint.label(), detail));
             core.replays().stall(endpoint.id(), nowMillis).ifPresent(reason -> stalled.put(endpoint.label(), reason));
             dispatch.oldestOftenFailed()
-                    .filter(msgId -> ConsumerPolicy.isUnlimited(dispatch))
+                    .filter(msgId -> ConsumerPolicy.isUnlimited(dispatch)
+                            && !dispatch.redo().isSerial())
                     .ifPresent(msgId -> failing.put(
                             endpoint.label(),
                             "Message " + msgId + " has failed " + dispatch.attempts(msgId)

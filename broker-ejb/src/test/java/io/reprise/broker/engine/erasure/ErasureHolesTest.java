@@ -15,7 +15,11 @@ import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.LoggedMessage;
+import io.reprise.broker.model.replay.RecoveryOptions;
+import io.reprise.broker.model.replay.RecoveryPreview;
+import io.reprise.broker.model.replay.RecoveryRequest;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -64,14 +68,23 @@ class ErasureHolesTest extends ErasureFixture {
     }
 
     @Test
-    void restorePointStaysUsable() {
+    void restorePointStaysUsableButCountsTheHole() {
         broker.replay().restorePoints(ADMINISTRATOR).create(RestorePointRequest.named("nightly"));
         publishBoth("t");
         drain("q");
 
+        assertThat(broker.replay().restorePoints(ADMINISTRATOR).get("nightly").covered())
+                .isTrue();
         erase(CUSTOMER);
 
         assertReplays(ReplayRequest.since("nightly"), 1, 1);
+        assertThat(broker.replay().restorePoints(ADMINISTRATOR).get("nightly").covered())
+                .isFalse();
+        assertThat(broker.replay()
+                        .recoveries(ADMINISTRATOR)
+                        .preview(new RecoveryRequest("nightly", EndpointNames.ofQueues("q"), RecoveryOptions.DEFAULT))
+                        .endpoints())
+                .containsExactly(new RecoveryPreview.Part(EndpointKind.QUEUE, "q", 1, 0, 1, ""));
     }
 
     @Test

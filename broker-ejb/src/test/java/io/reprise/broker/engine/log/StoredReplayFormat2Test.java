@@ -2,6 +2,9 @@ package io.reprise.broker.engine.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.publish.BranchId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +51,29 @@ class StoredReplayFormat2Test {
                 .rollingForward(new RollForward(499, 70_001, List.of(7L, 899L)));
 
         assertStoredAs("replay-restore-point-format-2.hex", start(scope));
+    }
+
+    @Test
+    void theOrderOfWorkKeepsItsFormat() throws IOException {
+        List<Consumption> consumed = List.of(
+                new Consumption(300, 899, 500L << 20, 0, null),
+                new Consumption(300, 7, (500L << 20) + 3, 0, null),
+                new Consumption(2, 8, (498L << 20) + 4, 450, new DeadLetter(DeathReason.TTL, "kü", TIME, 3)));
+
+        assertStoredAs("effect-27-format-3.hex", new Effect.Consumed(TIME, consumed));
+        assertStoredAs(
+                "prepared-order-format-3.hex",
+                new Effect.BranchPrepared(
+                        new BranchId(1, new byte[] {1}, new byte[] {2}),
+                        new Effect.PreparedWork(List.of(), List.of(), List.of(), true, consumed)));
+    }
+
+    @Test
+    void aRedoKeepsItsFormat() throws IOException {
+        assertStoredAs("effect-28-format-3.hex", new Effect.RedoAdvanced(300, 2, 500L << 20));
+        assertStoredAs(
+                "replay-redo-format-3.hex",
+                start(new ReplayScope("", true).redoing(new Redo(Redo.Kind.SERIAL_RECOVERY, true, 9))));
     }
 
     private static Effect start(ReplayScope scope) {

@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.fixture.ScalingBroker;
 import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ConsumedPeriod;
+import io.reprise.broker.model.replay.EndpointNames;
+import io.reprise.broker.model.replay.Recoveries;
+import io.reprise.broker.model.replay.RecoveryOptions;
+import io.reprise.broker.model.replay.RecoveryRequest;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.vpn.Broker;
@@ -67,6 +72,45 @@ class AckRecordScalingTest {
         }
     }
 
+    @Test
+    void theHeapOfAnOrderedRedoDoesNotGrowWithItsLength() {
+        double shorter = report("ordered redo of a tenth, B on the heap", redoHeapBytes(ACKS / 10));
+        double longer = report("ordered redo of all, B on the heap", redoHeapBytes(ACKS));
+
+        assertThat(longer - shorter).isLessThan(1 << 20);
+    }
+
+    /** Measures after the first 2,000 messages, when most of the redo is still ahead. */
+    private static long redoHeapBytes(int messages) {
+        try (ScalingBroker broker = new ScalingBroker(ScalingBroker.Data.UNTIDY)) {
+            Caller caller = Caller.management(Broker.DEFAULT_VPN);
+            ReplayLogs.enable(broker.engine().administration);
+            broker.engine().createQueue("q");
+            broker.publish(messages, 100, n -> ScalingBroker.toQueue("q", 0).build());
+            broker.engine().broker.replay().restorePoints(caller).create(RestorePointRequest.named("p"));
+            broker.drain("q", messages, 100);
+            broker.reopen();
+            Recoveries recoveries = broker.engine().broker.replay().recoveries(caller);
+            long id = recoveries
+                    .begin(new RecoveryRequest("p", EndpointNames.ofQueues("q"), RecoveryOptions.DEFAULT))
+                    .id();
+            broker.core().reader().clear();
+            long before = ScalingBroker.heapBytes();
+            recoveries.redo(id, RecoveryOptions.DEFAULT);
+            DeliverySession session = broker.engine()
+                    .vpn
+                    .bind(new BindRequest(EndpointKind.QUEUE, "q", "redo"))
+                    .openSession();
+            IntStream.range(0, 2_000)
+                    .forEach(n -> broker.engine()
+                            .vpn
+                            .commit(WorkUnit.acknowledging(TestVpn.next(session)))
+                            .orThrow());
+            broker.core().reader().clear();
+            return ScalingBroker.heapBytes() - before;
+        }
+    }
+
     /** Waits for a checkpoint. The columns beside the content count too. */
     private static long storedBytes(ScalingBroker broker) throws SQLException {
         long recorded = broker.core().callOnCommitter(state -> state.acks().endOffset());
@@ -100,7 +144,7 @@ class AckRecordScalingTest {
     @Test
     void recordingTakesTheCommitterUnderTwoMicroseconds() {
         double[] extra = IntStream.range(0, ROUNDS)
-                .mapToDouble(round -> committerMicros(FormatLevel.TWO) - committerMicros(FormatLevel.ONE))
+                .mapToDouble(round -> committerMicros(FormatLevel.LATEST) - committerMicros(FormatLevel.ONE))
                 .sorted()
                 .toArray();
 

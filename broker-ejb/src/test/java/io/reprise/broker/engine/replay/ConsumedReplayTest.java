@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
@@ -39,7 +40,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,10 +59,11 @@ class ConsumedReplayTest extends ReplayFixture {
                 IntStream.range(0, 10).mapToObj(n -> open.get(2 * n)).toList();
         saved.forEach(broker::acknowledge);
         open.removeAll(saved);
-        List<String> lost = open.stream().map(TestVpn::text).toList();
+
         Instant backup = pause();
         Collections.shuffle(open, new Random(Seeds.seed()));
         open.forEach(broker::acknowledge);
+        List<String> lost = open.stream().map(TestVpn::text).toList();
         broker.drain(broker.consume("other"));
         broker.administration.removeSubscription(EndpointKind.QUEUE, "q", TopicFilter.of("t/>"));
         broker.change("q", EndpointAttributes.SELECTOR, "n < 0");
@@ -109,7 +110,7 @@ class ConsumedReplayTest extends ReplayFixture {
 
         for (int round = 0; round < 2; round++) {
             start(since(backup));
-            assertThat(drainReplay()).containsExactly("0", "3");
+            assertThat(drainReplay()).containsExactly("3", "0");
         }
     }
 
@@ -207,8 +208,8 @@ class ConsumedReplayTest extends ReplayFixture {
         publish(0, 1);
         long msgId = broker.messageIdsOn("q").iterator().next();
         consume(1);
-        long[] repeated = LongStream.generate(() -> msgId).limit(100_000).toArray();
-        Effect acks = new Effect.Removed(broker.endpointId("q"), 1, Effect.Removal.ACKNOWLEDGED, repeated, 0);
+        Effect acks = new Effect.Consumed(
+                0, Collections.nCopies(25_000, new Consumption(broker.endpointId("q"), msgId, 2, 0, null)));
         for (int block = 0; block < 13; block++) {
             broker.core().write(draft -> draft.addEffect(acks)).await().orThrow();
         }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.engine.slot.SlotLeases;
 import io.reprise.broker.engine.store.InMemorySlots;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -20,7 +19,6 @@ import io.reprise.broker.model.replay.RestorePoint;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
-import io.reprise.broker.model.vpn.Caller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -172,13 +170,6 @@ class DeliveryPauseTest extends RestorePointFixture {
 
     private EndpointHealth health(String queue) {
         return broker.administration().endpointHealth(EndpointKind.QUEUE, queue);
-    }
-
-    private ConsumerSession openSession() {
-        return broker.broker()
-                .redelivery()
-                .bindFlow(Caller.management(VPN), new BindRequest(EndpointKind.QUEUE, "q", "bean"))
-                .openSession();
     }
 
     private String pause() {

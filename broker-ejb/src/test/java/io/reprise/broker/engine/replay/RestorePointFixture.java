@@ -5,6 +5,7 @@ import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import io.reprise.broker.engine.fixture.ReceiverFixture;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
@@ -16,6 +17,7 @@ import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.replay.RestorePoint;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.replay.RestorePoints;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.ArrayList;
@@ -85,5 +87,12 @@ abstract class RestorePointFixture extends ReceiverFixture {
         List<String> texts = consume(count);
         soon().until(() -> replays().status(EndpointKind.QUEUE, "q").state() == ReplayState.COMPLETE);
         return texts;
+    }
+
+    ConsumerSession openSession() {
+        return broker.broker()
+                .redelivery()
+                .bindFlow(Caller.management(VPN), new BindRequest(EndpointKind.QUEUE, "q", "bean"))
+                .openSession();
     }
 }

@@ -46,10 +46,10 @@ class RestorePointTest extends RestorePointFixture {
         }
         List<RestorePoint> listed = points().list();
 
-        assertThat(replay("nightly")).containsExactly("0", "2");
+        assertThat(replay("nightly")).containsExactly("2", "0");
         broker.reopen(VPN);
 
-        assertThat(replay("nightly")).containsExactly("0", "2");
+        assertThat(replay("nightly")).containsExactly("2", "0");
         assertThat(backlog("q")).containsExactly("waiting:0");
         assertThat(points().list()).isEqualTo(listed).singleElement().returns(true, RestorePoint::covered);
     }

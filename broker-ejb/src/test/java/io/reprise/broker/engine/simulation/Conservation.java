@@ -133,7 +133,7 @@ final class Conservation {
                     .orElse(null);
             Violation.check(copy != null, "unexpected message", "%s lists %s", endpoint.name, view);
             missing.remove(copy);
-            if (copy.replayed && copy.view == null) {
+            if (copy.replayed && copy.view == null && copy.redoRank == 0) {
                 copy.expiresMillis = ExpectedCopy.expiry(endpoint, copy.sent.replayTtlMillis());
             }
             copy.msgId = view.msgId();

@@ -15,11 +15,12 @@ final class ConsumedSelection implements Invariant {
     private static final int EVERY_STEPS = 7;
 
     /**
-     * An acknowledgement that took effect.
+     * A committed acknowledgement.
      *
      * @param recoveryTick when the recovery began that replayed the message; 0 for other deliveries
+     * @param orderTick when its transaction began to commit
      */
-    record Ack(ConfirmedMessage sent, long timeMillis, long recoveryTick, long tick) {
+    record Ack(ConfirmedMessage sent, long timeMillis, long recoveryTick, long tick, long orderTick) {
         boolean isBetween(long fromMillis, long toMillis) {
             long marginMillis = ConsumedPeriod.MARGIN.toMillis();
             return timeMillis >= fromMillis - marginMillis && timeMillis <= toMillis + marginMillis;

@@ -10,6 +10,7 @@ import io.reprise.broker.model.replay.RestorePoints;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -80,6 +81,7 @@ final class ConsumedSteps {
             endpoint.recovery = unfinished != null && pointTick < unfinished.beganTick()
                     ? unfinished
                     : new Recovery(++world.ledger.tick);
+            endpoint.copies.stream().filter(copy -> copy.replayed).forEach(copy -> copy.recovery = endpoint.recovery);
         }
     }
 
@@ -133,7 +135,11 @@ final class ConsumedSteps {
                 new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 0, selection.text, true, Optional.of(period));
         ReplayPreview dryRun = world.administration().replays().preview(endpoint.kind(), endpoint.name, request);
         Violation.check(
-                dryRun.missingMsgs() == consumed.size() - logged.size() && dryRun.unrecordedBeforeMillis() == 0,
+                dryRun.missingMsgs() == consumed.size() - logged.size()
+                        && (dryRun.unrecordedBeforeMillis() == 0
+                                || endpoint.createdTick
+                                        >= world.ledger.restorePoints.getOrDefault(
+                                                period.restorePoint(), Long.MAX_VALUE)),
                 "consumed messages",
                 "%s, but the log has %s of %s",
                 dryRun,
@@ -142,6 +148,13 @@ final class ConsumedSteps {
         world.administration().replays().start(endpoint.kind(), endpoint.name, request);
         ReplayLedger.startSelected(
                 endpoint, logged.stream().filter(selection::selects).toList(), 0, true);
+        endpoint.replay.follow(
+                endpoint,
+                endpoint.acks.stream()
+                        .filter(isSelected)
+                        .sorted(Comparator.comparingLong(ConsumedSelection.Ack::orderTick))
+                        .map(ConsumedSelection.Ack::sent)
+                        .toList());
         endpoint.replay.checkDryRun(endpoint, dryRun);
     }
 }

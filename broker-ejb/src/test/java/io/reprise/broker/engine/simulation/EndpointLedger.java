@@ -23,6 +23,7 @@ final class EndpointLedger {
     final Ledger ledger;
     final String name;
     final Set<TopicFilter> filters;
+    final long createdTick;
 
     /**
      * The messages that the endpoint must still deliver. During a replay, this includes those that the broker has not
@@ -58,6 +59,7 @@ final class EndpointLedger {
 
     EndpointLedger(Ledger ledger, String name, EndpointSettings settings, List<TopicFilter> filters) {
         this.ledger = ledger;
+        this.createdTick = ledger.tick;
         this.name = name;
         this.filters = new TreeSet<>(filters);
         configure(settings);

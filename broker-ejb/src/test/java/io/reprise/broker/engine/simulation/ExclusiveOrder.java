@@ -45,6 +45,7 @@ final class ExclusiveOrder implements Invariant {
         return first.priority == second.priority
                 ? first.precedes(second)
                 : first.priority > second.priority
+                        && second.redoRank == 0
                         && first.sinceStep < first.endpoint.ledger.step()
                         && !first.awaitsReplay();
     }

@@ -29,6 +29,11 @@ final class ExpectedCopy {
     long msgId;
 
     boolean replayed;
+
+    /** Its position in a replay that follows the order of consumption, from 1; otherwise 0. */
+    int redoRank;
+
+    ConsumedSteps.@Nullable Recovery recovery;
     /** Whether an administrator moved it here, which ended its schedule key. */
     boolean moved;
 
@@ -119,6 +124,13 @@ final class ExpectedCopy {
         return copy;
     }
 
+    /** Makes it the copy of a consumed message, which is not delayed and which no key replaces. */
+    void redo(int rank) {
+        redoRank = rank;
+        moved = true;
+        waitUntil(0);
+    }
+
     ExpectedCopy deadLetteredTo(EndpointLedger queue) {
         ExpectedCopy copy = new ExpectedCopy(queue, sent);
         copy.origins.addAll(origins);
@@ -201,6 +213,7 @@ final class ExpectedCopy {
         // If its transaction failed in this step, the other may have been sent while this one was still taken.
         return enlistedStep != endpoint.ledger.step()
                 && msgId != 0
+                && (other.redoRank == 0 || redoRank < other.redoRank)
                 && POSITION.compare(this, other) < 0
                 && (other.msgId == 0 || msgId < other.msgId);
     }

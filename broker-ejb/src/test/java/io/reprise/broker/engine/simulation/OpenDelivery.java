@@ -22,6 +22,8 @@ final class OpenDelivery {
     boolean probe;
 
     private boolean prepared;
+    private long preparedTick;
+    private final long recoveryTick;
 
     /** Whether its acknowledgement has no effect, because a later delivery of the message decides. */
     private boolean ignored;
@@ -31,6 +33,7 @@ final class OpenDelivery {
         this.copy = copy;
         this.delivery = delivery;
         this.step = copy.endpoint.ledger.step();
+        this.recoveryTick = copy.recovery == null ? 0 : copy.recovery.beganTick();
     }
 
     /** Whether a replay or another acknowledgement has voided this delivery. */
@@ -41,20 +44,18 @@ final class OpenDelivery {
     void acknowledged() {
         ignored |= !prepared && !copy.preparedBy.isEmpty();
         end();
+        Ledger ledger = copy.endpoint.ledger;
+        long tick = ++ledger.tick;
+        copy.endpoint.acks.add(new ConsumedSelection.Ack(
+                copy.sent, ledger.nowMillis(), recoveryTick, tick, prepared ? preparedTick : tick));
         if (!ignored) {
-            if (copy.present) {
-                copy.endpoint.acks.add(new ConsumedSelection.Ack(
-                        copy.sent,
-                        copy.endpoint.ledger.nowMillis(),
-                        copy.replayed && copy.endpoint.recovery != null ? copy.endpoint.recovery.beganTick() : 0,
-                        ++copy.endpoint.ledger.tick));
-            }
             copy.endpoint.remove(copy);
         }
     }
 
     void prepared() {
         prepared = true;
+        preparedTick = ++copy.endpoint.ledger.tick;
         ignored = isVoid() && copy.isTaken();
         end();
         if (!ignored) {

@@ -22,6 +22,7 @@ final class Progress implements Invariant {
         if (copy.awaitsReplay()) {
             Violation.check(
                     copy.endpoint.replay.ratePerSecond > 0
+                            || (!copy.replayed && copy.endpoint.copies.stream().anyMatch(other -> other.redoRank > 0))
                             || (copy.endpoint.isPartitioned() && hasBusyFlow(copy.endpoint)),
                     stallCause(client),
                     "%s waits for %s",

@@ -22,6 +22,9 @@ final class ReplayLedger {
     /** Whether the log was trimmed since the start, which may fail the replay. */
     boolean trimmed;
 
+    /** The order of a replay of consumed messages; otherwise empty. */
+    private List<ConfirmedMessage> consumedOrder = List.of();
+
     private ReplayLedger(List<ExpectedCopy> setAside, int ratePerSecond) {
         this.setAside = new ArrayList<>(setAside);
         this.ratePerSecond = ratePerSecond;
@@ -58,6 +61,16 @@ final class ReplayLedger {
         }
     }
 
+    void follow(EndpointLedger endpoint, List<ConfirmedMessage> order) {
+        consumedOrder = order;
+        endpoint.copies.stream()
+                .filter(copy -> copy.replayed && copy.redoRank == 0)
+                .forEach(copy -> {
+                    copy.redo(order.indexOf(copy.sent) + 1);
+                    copy.recovery = endpoint.recovery;
+                });
+    }
+
     /** Checks that the dry run of a replay that has just started counted what it will deliver and discard. */
     void checkDryRun(EndpointLedger endpoint, ReplayPreview dryRun) {
         List<ConfirmedMessage> replayed = endpoint.copies.stream()
@@ -86,6 +99,9 @@ final class ReplayLedger {
                     && listing.stream().anyMatch(view -> view.msgId() == loggedMsgId)) {
                 skipped.remove(kept);
                 kept.endpoint.copies.add(ExpectedCopy.replayed(kept.endpoint, kept.sent));
+                if (!consumedOrder.isEmpty()) {
+                    follow(kept.endpoint, consumedOrder);
+                }
             }
         }
     }

@@ -81,6 +81,7 @@ final class StepCatalog {
         List<Step> steps = new ArrayList<>(EndpointSteps.setUp(choices));
         steps.addAll(DivertLedger.setUp(new RandomChoices(seed * 0x9E3779B97F4A7C15L), choices.endpoints()));
         steps.addAll(MessageHistories.setUp(new RandomChoices(seed * 0xC2B2AE3D27D4EB4FL)));
+        steps.add(new ConsumedSteps.CreatePoint(RecoverAll.POINT));
         List<Kind> weighted = new ArrayList<>();
         for (Kind kind : KINDS) {
             boolean required = kind.feature().equals(ALWAYS)
@@ -105,6 +106,7 @@ final class StepCatalog {
             steps.addAll(SlotHandover.draw(choices));
         }
         steps.add(new FinalDrain());
+        steps.add(new RecoverAll(seed));
         steps.addAll(StorageSteps.drawEnding(choices, clustered));
         return steps;
     }

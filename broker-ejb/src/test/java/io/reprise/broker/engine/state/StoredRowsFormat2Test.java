@@ -2,6 +2,7 @@ package io.reprise.broker.engine.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.model.store.AckBlock;
@@ -26,7 +27,7 @@ class StoredRowsFormat2Test {
 
     @Test
     void readsAndWritesTheRecoveryMarkersOfAcknowledgements() {
-        AckBlockCodec codec = new AckBlockCodec(0, new AckBlock.Position(400, TIME));
+        AckBlockCodec codec = new AckBlockCodec(0, new AckBlock.Position(400, TIME), false);
         acknowledge(codec, 400, 7, 300);
         acknowledge(codec, 401, 8, 300);
         acknowledge(codec, 402, 9, 0);
@@ -52,6 +53,15 @@ class StoredRowsFormat2Test {
         EndpointState read = new EndpointState(2, new SpoolTotals(), (key, change) -> {});
         read.loadTotal(0, new byte[0], HEX.parseHex(REPLAY), 2);
         assertThat(read.unconsumed()).isEqualTo(new UnconsumedCopies(300, 1));
+    }
+
+    @Test
+    void anOrderedBlockKeepsItsFormat() {
+        AckBlockCodec codec = new AckBlockCodec(0, new AckBlock.Position(400, TIME), true);
+        codec.addOrdered(new AckBlock.Position(501, TIME + 1), List.of(new Consumption(300, 899, 500L << 20, 0, null)));
+
+        assertThat(codec.toRow("vpn").content())
+                .isEqualTo(HexFormat.of().parseHex("0265020103ac0200860ee807002f947dbf"));
     }
 
     private static void acknowledge(AckBlockCodec codec, long commitNo, long msgId, long recoveryCommitNo) {

@@ -9,6 +9,7 @@ import io.reprise.broker.model.store.EndpointEntity;
 import io.reprise.broker.model.store.ErasureRow;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.store.MessageHistoryBlock;
+import io.reprise.broker.model.store.RecoveryRow;
 import io.reprise.broker.model.store.ReplayLogEntity;
 import io.reprise.broker.model.store.ReplayLogFilterEntity;
 import io.reprise.broker.model.store.RestorePointRow;
@@ -617,8 +618,17 @@ public final class InMemoryVpnStore implements VpnStore {
             }
 
             @Override
-            public List<AckBlock> oldest(int limit) {
-                return read(() -> rows.acks.values().stream().limit(limit).toList());
+            public List<AckBlock> oldestFrom(long offset, int limit) {
+                return read(() ->
+                        rows.acks.tailMap(offset).values().stream().limit(limit).toList());
+            }
+
+            @Override
+            public List<RecoveryRow> recoveries() {
+                return read(() -> rows.configuration.values().stream()
+                        .filter(RecoveryRow.class::isInstance)
+                        .map(RecoveryRow.class::cast)
+                        .toList());
             }
 
             @Override

@@ -17,6 +17,7 @@ import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.store.MessageHistoryBlock;
 import io.reprise.broker.model.store.PreparedBranch;
 import io.reprise.broker.model.store.PublisherSequence;
+import io.reprise.broker.model.store.RecoveryRow;
 import io.reprise.broker.model.store.ReplayLogEntity;
 import io.reprise.broker.model.store.ReplayLogFilterEntity;
 import io.reprise.broker.model.store.RestorePointRow;
@@ -91,6 +92,9 @@ final class StoreRows {
         }
         if (row instanceof ReplayLogFilterEntity filter) {
             return new ReplayLogFilterEntity.Key(filter.vpn(), filter.filter());
+        }
+        if (row instanceof RecoveryRow recovery) {
+            return new RecoveryRow.Key(recovery.vpn(), recovery.recoveryId());
         }
         if (row instanceof RestorePointRow point) {
             return new RestorePointRow.Key(point.vpn(), point.name());

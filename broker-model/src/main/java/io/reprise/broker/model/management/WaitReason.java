@@ -28,5 +28,7 @@ public enum WaitReason {
     /** The session's failed or released message is not back on the endpoint yet. */
     MESSAGE_RETURNING,
     /** An earlier consumer of an exclusive endpoint has a delivery or a shared transaction whose outcome is open. */
-    PREVIOUS_CONSUMER
+    PREVIOUS_CONSUMER,
+    /** A recovery has stopped delivery, or the work before this endpoint's next message is not redone yet. */
+    RECOVERY
 }

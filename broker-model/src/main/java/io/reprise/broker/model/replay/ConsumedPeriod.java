@@ -13,13 +13,23 @@ import java.util.Optional;
  * @param before the end; empty for the time of the request
  * @param acceptGap whether the replay may start although some of those messages are not in the log, or the record begins later
  * @param restorePoint the {@link RestorePoint} that is the exact start, in place of both times; empty for none
+ * @param parallel whether beans may process the messages in several sessions at once, which can change their order
  */
 @SinceLevel(2)
 public record ConsumedPeriod(
-        Optional<Instant> after, Optional<Instant> before, boolean acceptGap, String restorePoint) {
+        Optional<Instant> after,
+        Optional<Instant> before,
+        boolean acceptGap,
+        String restorePoint,
+        @SinceLevel(value = 3, optional = true) boolean parallel) {
 
     /** Allows for the time between an application's commit and the broker's, and for a small difference between their clocks. */
     public static final Duration MARGIN = Duration.ofSeconds(1);
+
+    /** A period whose messages beans process one after another. */
+    public ConsumedPeriod(Optional<Instant> after, Optional<Instant> before, boolean acceptGap, String restorePoint) {
+        this(after, before, acceptGap, restorePoint, false);
+    }
 
     /** A period between two times. */
     public ConsumedPeriod(Optional<Instant> after, Optional<Instant> before, boolean acceptGap) {

@@ -41,7 +41,7 @@ public interface RestorePoints {
     @SinceLevel(2)
     RestorePoint get(String name);
 
-    /** Deletes a point. A running replay from it continues. */
+    /** Deletes a point, unless a stopped recovery needs it. A running replay from it continues. */
     @Forwarded(CHANGE)
     @SinceLevel(2)
     void delete(String name);

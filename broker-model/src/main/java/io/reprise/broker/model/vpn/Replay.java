@@ -11,6 +11,7 @@ import io.reprise.broker.model.forwarding.Forwarded;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.replay.Recoveries;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -69,6 +70,13 @@ public interface Replay {
     @SinceLevel(2)
     default RestorePoints restorePoints(Caller caller) {
         throw new UnsupportedOperationException("restorePoints");
+    }
+
+    /** Returns the recoveries of applications' databases. Needs an administrator. */
+    @Forwarded(HANDLE)
+    @SinceLevel(3)
+    default Recoveries recoveries(Caller caller) {
+        throw new UnsupportedOperationException("recoveries");
     }
 
     /** Returns the jobs that erase messages from the replay log and every other place. Needs an administrator. */

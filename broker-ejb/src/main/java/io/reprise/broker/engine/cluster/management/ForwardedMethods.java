@@ -10,6 +10,7 @@ import io.reprise.broker.model.management.Transactions;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.management.VpnTraffic;
 import io.reprise.broker.model.object.VpnObjects;
+import io.reprise.broker.model.replay.Recoveries;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.RestorePoints;
 import io.reprise.broker.model.session.SessionRecords;
@@ -37,6 +38,7 @@ public final class ForwardedMethods {
             SessionRecords.class,
             Replay.class,
             RestorePoints.class,
+            Recoveries.class,
             Erasures.class,
             ReplayLogAdministration.class,
             ReplayLog.class);

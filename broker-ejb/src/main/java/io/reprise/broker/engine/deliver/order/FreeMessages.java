@@ -28,6 +28,7 @@ public final class FreeMessages {
     // The values in the table of parked messages.
     private static final long WAITS_FOR_KEY = 0;
     private static final long SKIPPED = 1;
+    private static final long HIDDEN = 2;
 
     /** By partition, then by priority. All endpoints have a partition 0. */
     private final List<Roaring64Bitmap[]> partitions = new ArrayList<>(List.<Roaring64Bitmap[]>of(empty()));
@@ -41,6 +42,7 @@ public final class FreeMessages {
     /** Free messages that no session may take yet; see {@link BlockedKeys} and {@link GroupOrder}. Their lanes are in {@link #lanes}. */
     private final PackedMap parked = new PackedMap();
 
+    private final HiddenCopies hiddenCopies = new HiddenCopies(this);
     private final Partitions owners;
 
     // Maintained only on a partitioned queue. The partition count changes only while the queue is empty.
@@ -125,6 +127,31 @@ public final class FreeMessages {
      * @param lane only its priority and partition are used
      */
     public void add(int lane, long msgId) {
+        if (hiddenCopies.hide(msgId)) {
+            addTaken(lane, msgId);
+            parked.put(msgId, HIDDEN);
+        } else {
+            addVisible(lane, msgId);
+        }
+    }
+
+    public HiddenCopies hiddenCopies() {
+        return hiddenCopies;
+    }
+
+    public boolean isHidden(long msgId) {
+        return hiddenCopies.isUsed() && parked.getOrDefault(msgId, NONE) == HIDDEN;
+    }
+
+    void reveal(long hiddenMsgId) {
+        int lane = laneOf(hiddenMsgId);
+        parked.remove(hiddenMsgId);
+        lanes.remove(hiddenMsgId);
+        dropIndex();
+        addVisible(lane, hiddenMsgId);
+    }
+
+    private void addVisible(int lane, long msgId) {
         int partition = Lanes.partition(lane);
         while (partitions.size() <= partition) {
             partitions.add(empty());
@@ -148,7 +175,8 @@ public final class FreeMessages {
     public void addRange(int lane, long firstMsgId, long lastMsgId) {
         long first = firstMsgId;
         while (first <= lastMsgId) {
-            boolean singly = index != null || router.isUsed() || lastMsgId - first < MIN_MERGED_RANGE;
+            boolean singly =
+                    index != null || hiddenCopies.isUsed() || router.isUsed() || lastMsgId - first < MIN_MERGED_RANGE;
             long last = singly ? first : Math.min(lastMsgId, first | 0xFFFF);
             add(lane, first);
             if (last > first) {
@@ -341,12 +369,15 @@ public final class FreeMessages {
         int lane = find(msgId);
         if (lane != LaneBounds.NONE) {
             take(lane, msgId);
+        } else {
+            hiddenCopies.taken(msgId);
         }
         return lane != LaneBounds.NONE || parked.remove(msgId);
     }
 
     private long take(int lane, long msgId) {
         ids(lane).removeLong(msgId);
+        hiddenCopies.taken(msgId);
         updateLaneIndexes(lane);
         addTaken(lane, msgId);
         return msgId;
@@ -375,6 +406,7 @@ public final class FreeMessages {
         if (!taken) {
             take(msgId);
         }
+        hiddenCopies.forget(msgId);
         if (index != null) {
             index.remove(Lanes.priority(laneOf(msgId)), msgId);
         }

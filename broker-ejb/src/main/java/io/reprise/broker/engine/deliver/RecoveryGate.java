@@ -1,0 +1,137 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.engine.log.Consumption;
+import io.reprise.broker.engine.log.WorkOrder;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what the endpoints of one recovery may deliver: only the copies of its replays, and in a serial recovery one original
+ * transaction at a time [LOG.md L45]. It takes no lock, so each endpoint can ask under its own monitor.
+ */
+public final class RecoveryGate {
+
+    private final String label;
+    private final Map<EndpointRedo, Integer> generations;
+    private final AtomicLong highestCommitted = new AtomicLong();
+    private volatile @Nullable EngineSession lastCommitter;
+    private volatile @Nullable Consumption overtaken;
+
+    /**
+     * @param label names the recovery
+     * @param generations the replay of each endpoint; empty to deliver nothing
+     */
+    public RecoveryGate(String label, Map<EndpointRedo, Integer> generations) {
+        this.label = label;
+        this.generations = generations;
+    }
+
+    public String label() {
+        return label;
+    }
+
+    /** Returns the first work that a serial recovery has not redone, if that is known. */
+    public Optional<Consumption> head() {
+        return Optional.ofNullable(after(0)).map(step -> step.original);
+    }
+
+    /** Returns work that failed while later work committed, so that the order is lost. */
+    public Optional<Consumption> overtaken() {
+        return Optional.ofNullable(overtaken);
+    }
+
+    /** Whether a bean's database may still be committing what the broker has committed. */
+    public boolean isCommitting() {
+        EngineSession session = lastCommitter;
+        return session != null
+                && !session.isClosed()
+                && session.beanCommit().unfinishedMsgId().isPresent();
+    }
+
+    boolean redoes(EndpointRedo endpoint) {
+        return generations.getOrDefault(endpoint, -1) == endpoint.replay().generation();
+    }
+
+    /** A step may begin before earlier ones have committed only if it was in their transaction the first time. */
+    boolean admits(EngineSession session, RedoStep offered) {
+        return firstUntaken(holder -> mayShareTransaction(holder, session)) == offered
+                && !isCommitting()
+                && overtaken == null;
+    }
+
+    /** A bean's session begins a transaction of its own, and so does a consumer that competes for the same messages. */
+    private static boolean mayShareTransaction(EngineSession holder, EngineSession next) {
+        boolean competes = holder.dispatch() == next.dispatch()
+                && !holder.isEnded()
+                && !holder.beanCommit().isBean()
+                && !holder.flow().sharesClientSession(next.flow())
+                && holder.flow().selector().equals(next.flow().selector());
+        return holder == next
+                ? !next.flow().isConcurrent()
+                : !(competes
+                        || holder.flow() == next.flow()
+                        || next.beanCommit().isBean());
+    }
+
+    private @Nullable RedoStep firstUntaken(Predicate<EngineSession> mayFollow) {
+        RedoStep step = after(0);
+        while (step != null) {
+            EngineSession holder = step.holder();
+            if (holder == null) {
+                break;
+            }
+            RedoStep next = after(step.order());
+            step = next != null && next.order() == WorkOrder.following(step.order()) && mayFollow.test(holder)
+                    ? next
+                    : null;
+        }
+        return step;
+    }
+
+    /** Returns the next unfinished step of all endpoints; null if a feeder may still add an earlier one. */
+    private @Nullable RedoStep after(long order) {
+        RedoStep first = null;
+        long knownOrder = Long.MAX_VALUE;
+        for (EndpointRedo endpoint : generations.keySet()) {
+            // Read before the steps, which the feeder adds first.
+            knownOrder = Math.min(knownOrder, redoes(endpoint) ? endpoint.knownOrder() : 0);
+            RedoStep next = endpoint.isSerial() ? endpoint.unfinishedAfter(order) : null;
+            if (next != null && (first == null || next.order() < first.order())) {
+                first = next;
+            }
+        }
+        return first != null && first.order() <= knownOrder ? first : null;
+    }
+
+    /** Called while the step still counts as unfinished. */
+    void committed(RedoStep step) {
+        EngineDelivery delivery = step.delivery;
+        RedoStep first = after(0);
+        if (delivery != null) {
+            lastCommitter = delivery.session();
+            if (first != null && first != step && !first.ranBefore(delivery)) {
+                overtaken = first.original;
+            }
+        }
+        highestCommitted.accumulateAndGet(step.order(), Math::max);
+    }
+
+    void failed(RedoStep step) {
+        if (step.order() < highestCommitted.get()) {
+            overtaken = step.original;
+        }
+    }
+
+    /** Signals a session that can take the next message. Must be called outside every monitor. */
+    public void wakeNext() {
+        RedoStep next = firstUntaken(holder -> true);
+        for (EndpointRedo endpoint : generations.keySet()) {
+            if (next != null && endpoint.monitor().config().id() == next.original.endpointId()) {
+                endpoint.monitor().change(() -> {});
+            }
+        }
+    }
+}

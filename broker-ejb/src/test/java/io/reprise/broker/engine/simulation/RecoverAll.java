@@ -1,0 +1,124 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.EndpointNames;
+import io.reprise.broker.model.replay.Recoveries;
+import io.reprise.broker.model.replay.RecoveryOptions;
+import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryStatus;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+
+/**
+ * Recovers all drained endpoints with two consumers each. They must get what the trace consumed, one message at a time, in the order in
+ * which its transactions began to commit.
+ */
+record RecoverAll(long seed) implements Step {
+
+    static final String POINT = "start";
+
+    private record Work(EndpointLedger endpoint, ConfirmedMessage sent) {}
+
+    @Override
+    public void apply(World world) {
+        Long pointTick = world.ledger.restorePoints.get(POINT);
+        if (pointTick == null
+                || !world.branches.isEmpty()
+                || world.clients.values().stream().anyMatch(client -> !client.unsettledDeliveries.isEmpty())
+                || world.ledger.endpoints().stream()
+                        .anyMatch(endpoint -> !endpoint.copies.isEmpty()
+                                || endpoint.replay != null
+                                || !endpoint.settings.egressEnabled())) {
+            return;
+        }
+        List.copyOf(world.clients.values()).forEach(client -> ConsumerSteps.close(world, client));
+        world.awaitEngine();
+        Recoveries recoveries = world.deployment.spi(1).replay().recoveries(Caller.management(Broker.DEFAULT_VPN));
+        RecoveryOptions options = new RecoveryOptions(false, false, true, 0);
+        long id = recoveries
+                .begin(new RecoveryRequest(
+                        POINT,
+                        new EndpointNames(names(world, EndpointKind.QUEUE), names(world, EndpointKind.TOPIC_ENDPOINT)),
+                        options))
+                .id();
+        recoveries.redo(id, options);
+        redo(world, expected(world, pointTick));
+        world.awaitEngine();
+        RecoveryStatus status = recoveries.get(id);
+        Violation.check(status.state().hasEnded() && status.skippedMsgs() == 0, "recovery not ended", "%s", status);
+    }
+
+    private static List<String> names(World world, EndpointKind kind) {
+        return world.ledger.endpoints().stream()
+                .filter(endpoint -> endpoint.kind() == kind)
+                .map(endpoint -> endpoint.name)
+                .toList();
+    }
+
+    private static List<Work> expected(World world, long pointTick) {
+        List<ConfirmedMessage> logged = world.ledger.logged();
+        Map<Long, Work> byOrder = new TreeMap<>();
+        for (EndpointLedger endpoint : world.ledger.endpoints()) {
+            endpoint.acks.stream()
+                    .filter(ack -> ack.isLostAfter(pointTick) && logged.contains(ack.sent()))
+                    .forEach(ack -> byOrder.put(ack.orderTick(), new Work(endpoint, ack.sent())));
+        }
+        return byOrder.values().stream().distinct().toList();
+    }
+
+    private void redo(World world, List<Work> expected) {
+        MessageVpn vpn = world.deployment.owner().vpn(Broker.DEFAULT_VPN);
+        List<Flow> flows = new ArrayList<>();
+        Map<DeliverySession, EndpointLedger> sessions = new LinkedHashMap<>();
+        for (EndpointLedger endpoint : world.ledger.endpoints()) {
+            Flow flow = vpn.bind(new BindRequest(endpoint.kind(), endpoint.name, "recovery"));
+            flows.add(flow);
+            sessions.put(flow.openSession(), endpoint);
+            sessions.put(flow.openSession(), endpoint);
+        }
+        long beganTick = ++world.ledger.tick;
+
+        Random random = new Random(seed);
+        for (Work work : expected) {
+            world.awaitEngine();
+            List<DeliverySession> askers = new ArrayList<>(sessions.keySet());
+            Collections.shuffle(askers, random);
+            Map<Delivery, EndpointLedger> open = new LinkedHashMap<>();
+            askers.forEach(session -> Optional.ofNullable(session.receive(Duration.ZERO))
+                    .ifPresent(delivery -> open.put(delivery, sessions.get(session))));
+            Violation.check(
+                    open.size() == 1
+                            && open.containsValue(work.endpoint())
+                            && open.keySet().iterator().next().msgId()
+                                    == work.sent().msgId(),
+                    "recovery order",
+                    "expected message %d on %s, but got %s",
+                    work.sent().msgId(),
+                    work.endpoint().name,
+                    open.keySet());
+            open.keySet()
+                    .forEach(delivery ->
+                            vpn.commit(WorkUnit.acknowledging(delivery)).orThrow());
+            long tick = ++world.ledger.tick;
+            work.endpoint()
+                    .acks
+                    .add(new ConsumedSelection.Ack(work.sent(), world.ledger.nowMillis(), beganTick, tick, tick));
+        }
+        flows.forEach(Flow::close);
+    }
+}
