@@ -1,5 +1,5 @@
 import { expect } from "@playwright/test";
-import { call, createQueue, monitor, publish, request } from "./broker.js";
+import { call, createQueue, publish, request } from "./broker.js";
 import { test } from "./console.js";
 
 const CONSUMERS = "rest/v1/default/QUEUE/bookkeeping/consumers";
@@ -34,22 +34,25 @@ test("a guided recovery waits for open work, and redoes what was consumed since 
 
   await ui.link("Recover").click();
   await ui.field("Queues").fill("bookkeeping");
+  await ui.field("Drop what consumers send again").check();
   await ui.button("Show what is redone").click();
-  const pause = page.waitForResponse(/deliveryPauses\/./);
   await ui.button("Stop delivery").click();
-  expect((await (await pause).json()).data.state).toBe("draining");
+  await ui.sees("Deliveries still open: 1");
   await acknowledge();
   await ui.sees("Step 3 of 4");
   await page.reload();
   await expect(ui.row("bookkeeping").locator("td")).toHaveText(["bookkeeping", "1", "0", "0"]);
+  await ui.sees("in a redone transaction is dropped");
   await ui.inspect("recovery", { phone: true });
   await ui.field("The database has been restored").check();
-  await ui.button("Replay and resume").click();
-  await expect.poll(async () => (await monitor("queues/bookkeeping")).egressEnabled).toBe(true);
+  await ui.button("Redo the work").click();
+  await ui.sees("there is no consumer");
+  await expect(ui.button("Skip the message")).toBeVisible();
   await consume("lost work");
   await ui.sees("dead-lettered while the database was broken");
   await ui.link("Done").click();
-  await ui.button("Delete", ui.row("nightly")).click();
+  await ui.sees("complete");
+  await ui.button("Delete").click();
   await ui.confirm("Delete");
   await ui.sees("No restore points");
 

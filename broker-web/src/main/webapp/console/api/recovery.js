@@ -1,68 +1,26 @@
 import { requestJson } from "./http.js";
-import { QUEUES, TOPIC_ENDPOINTS } from "./kinds.js";
-import { act, child, configure } from "./semp.js";
+import { act, inVpn } from "./semp.js";
 
-const DRAIN_SECONDS = 60;
-const POLL_MS = 250;
+/** @type {(method: "GET" | "POST", path: string, body?: Row) => Promise<any>} */
+const request = async (method, path, body) =>
+  (await requestJson(method, `SEMP/v2/action/${path}`, { body: JSON.stringify(body) })).data;
 
-/** @typedef {{kind: Kind, name: string, path: string}} Target */
+/**
+ * Counts what a recovery would redo. Takes a request, or a recovery that has begun.
+ * @type {(recovery: Row) => Promise<Row>}
+ */
+export const previewRecovery = ({ restorePoint, queueNames, topicEndpointNames, dropSends, parallel }) =>
+  act(inVpn(), "previewRecovery", { restorePoint, queueNames, topicEndpointNames, dropSends, parallel });
 
-/** The requests that recover an application's endpoints from a restore point. */
-export class Recovery {
-  /**
-   * @param {string} vpn its path
-   * @param {string} point
-   * @param {{queueNames: string[], topicEndpointNames: string[]}} names
-   */
-  constructor(vpn, point, names) {
-    this.vpn = vpn;
-    this.point = point;
-    this.names = names;
-    /** @type {(kind: Kind) => (name: string) => Target} */
-    const target = (kind) => (name) => ({ kind, name, path: child(vpn, kind.collection, name) });
-    this.targets = [...names.queueNames.map(target(QUEUES)), ...names.topicEndpointNames.map(target(TOPIC_ENDPOINTS))];
-  }
+/** @type {(fields: Row) => Promise<Row>} */
+export const beginRecovery = (fields) => request("POST", inVpn("recoveries"), fields);
 
-  /** Returns the counts of a dry run for each endpoint. */
-  preview() {
-    const request = { restorePoint: this.point, dryRun: true };
-    return Promise.all(
-      this.targets.map(
-        async ({ name, path }) => /** @type {Row} */ ({ name, path, ...(await act(path, "startReplay", request)) }),
-      ),
-    );
-  }
+/** @type {(id: string) => Promise<Row>} */
+export const readRecovery = (id) => request("GET", inVpn("recoveries", id));
 
-  /** Stops delivery until `resume`, also across a restart, and waits for the open transactions. */
-  async stop() {
-    await this.#setEgress(false);
-    const pauses = `SEMP/v2/action/${this.vpn}/deliveryPauses`;
-    const body = JSON.stringify({ ...this.names, timeout: DRAIN_SECONDS });
-    let pause = (await requestJson("POST", pauses, { body })).data;
-    const path = child(pauses, pause.deliveryPauseId);
-    while (pause.state !== "paused" && pause.remainingTime > DRAIN_SECONDS / 2) {
-      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-      pause = (await requestJson("GET", path)).data;
-    }
-    await requestJson("DELETE", path);
-    if (pause.state !== "paused")
-      throw new Error(`Deliveries still open: ${pause.openMsgCount}. Stop the application, or try again.`);
-  }
+/** @type {() => Promise<Row[]>} */
+export const listRecoveries = () => request("GET", `${inVpn("recoveries")}?count=100`);
 
-  /**
-   * Starts all replays. Delivery stays stopped, so this can be repeated after a failure.
-   * @param {boolean} acceptGap
-   */
-  async replay(acceptGap) {
-    for (const { path } of this.targets) await act(path, "startReplay", { restorePoint: this.point, acceptGap });
-  }
-
-  resume() {
-    return this.#setEgress(true);
-  }
-
-  /** @param {boolean} egressEnabled */
-  async #setEgress(egressEnabled) {
-    for (const { path } of this.targets) await configure("PATCH", path, { egressEnabled });
-  }
-}
+/** @type {(recovery: Row, action: "redo" | "skip" | "cancel", fields?: Row) => Promise<Row>} */
+export const steerRecovery = ({ recoveryId }, action, fields) =>
+  act(inVpn("recoveries", String(recoveryId)), action, fields);

@@ -7,14 +7,15 @@ import { badge, Card, code, hint } from "../../ui/layout.js";
 import { confirmChange } from "../../ui/overlays.js";
 import { placeholder } from "../../ui/states.js";
 import { buttonColumn, PagedTable, textColumn, timeColumn, usePagedList } from "../../ui/table.js";
-import { GuidedRecovery } from "./recovery.js";
+import { GuidedRecovery, RecoveryList, RunningRecovery } from "./recovery.js";
 
 /** @type {Record<string, string>} */
 const SOURCES = { position: "On request", pause: "During a pause", dump: "From a dump" };
 
 export function RestorePoints() {
-  const { point } = route.value.query;
-  return point && can("configure") ? h(GuidedRecovery, { point }) : h(PointList, null);
+  const { point, recovery } = route.value.query;
+  if (recovery && can("configure")) return h(RunningRecovery, { id: recovery });
+  return point && can("configure") ? h(GuidedRecovery, { point }) : [h(PointList, null), h(RecoveryList, null)];
 }
 
 function PointList() {

@@ -1,149 +1,170 @@
 import { h } from "preact";
-import { Recovery } from "../../api/recovery.js";
+import { beginRecovery, listRecoveries, previewRecovery, readRecovery, steerRecovery } from "../../api/recovery.js";
 import { inVpn, read } from "../../api/semp.js";
+import { can } from "../../api/session.js";
 import { refresh, usePolling } from "../../state/polling.js";
 import { link, route, setQuery } from "../../state/route.js";
 import { button, Field, Form, linkButton } from "../../ui/controls.js";
-import { time } from "../../ui/format.js";
 import { Card, hint, notice } from "../../ui/layout.js";
-import { confirmChange, perform } from "../../ui/overlays.js";
+import { confirmChange } from "../../ui/overlays.js";
 import { whenLoaded } from "../../ui/states.js";
-import { numberColumn, Table, textColumn } from "../../ui/table.js";
-import { acceptGapField, hasGap } from "./gap.js";
-import { ReplayProgress } from "./progress.js";
+import { buttonColumn, numberColumn, Table, textColumn, timeColumn } from "../../ui/table.js";
+import { acceptGapField } from "./gap.js";
 
 const STEP_TITLES = ["Choose the endpoints", "Stop delivery", "Restore the database", "Redo the work"];
 
-/** @typedef {{recovery: Recovery, stored: Row, endpoints: Row[]}} StepProps `stored` is the restore point */
-
 const lines = (text = "") => [...new Set(text.split(/\r?\n/).filter((line) => line.trim()))];
 
-/** @type {(point: string, values: Row) => Recovery} */
-const recoveryOf = (point, { queues, topicEndpoints }) =>
-  new Recovery(inVpn(), point, { queueNames: lines(queues), topicEndpointNames: lines(topicEndpoints) });
+/** @type {(restorePoint: string, values: Row) => Row} */
+const requestOf = (restorePoint, { queues, topicEndpoints, dropSends, parallel }) => ({
+  restorePoint,
+  queueNames: lines(queues),
+  topicEndpointNames: lines(topicEndpoints),
+  dropSends: Boolean(dropSends),
+  parallel: Boolean(parallel),
+});
+
+/** @type {(point: string, step: number, content: Children) => Children} */
+const stepCard = (point, step, content) =>
+  h(Card, { title: `Recover from ${point}`, actions: hint(`Step ${step} of 4: ${STEP_TITLES[step - 1]}`) }, content);
+
+const toList = (label = "Cancel") => linkButton(label, link(["replay", "points"]));
 
 /**
- * The step and the endpoints are kept in the address, so that a reload during a long restore loses nothing.
+ * The steps before the broker has the recovery. Its choices are kept in the address.
  * @param {{point: string}} props
  */
 export function GuidedRecovery({ point }) {
   const { query } = route.value;
-  const recovery = recoveryOf(point, query);
-  const step = recovery.targets.length > 0 && /^[1-4]$/.test(query.step ?? "") ? Number(query.step) : 1;
-  const paths = [inVpn("restorePoints", point), ...recovery.targets.map(({ path }) => path)];
-  const loaded = usePolling(() => Promise.all(paths.map((path) => read(path))), [paths, step]);
-  return h(
-    Card,
-    { title: `Recover from ${point}`, actions: hint(`Step ${step} of 4: ${STEP_TITLES[step - 1]}`) },
-    whenLoaded(loaded, ([stored, ...endpoints]) =>
-      h([Choose, Stop, Restore, Redo][step - 1], { recovery, stored, endpoints }),
-    ),
-  );
+  return query.step === "2"
+    ? stepCard(point, 2, h(Stop, { request: requestOf(point, query) }))
+    : stepCard(point, 1, h(Choose, { point }));
 }
 
-const toList = (label = "Cancel") => linkButton(label, link(["replay", "points"]));
+/** @param {{id: string}} props */
+export function RunningRecovery({ id }) {
+  const loaded = usePolling(() => readRecovery(id), [inVpn(), id]);
+  return whenLoaded(loaded, (recovery) => {
+    const { restorePoint, state, reason } = recovery;
+    if (state === "stopping")
+      return stepCard(restorePoint, 2, notice("warning", `Do not restore yet. ${reason}`, abandonButton(recovery)));
+    return state === "stopped"
+      ? stepCard(restorePoint, 3, h(Restore, { recovery }))
+      : stepCard(restorePoint, 4, progress(recovery));
+  });
+}
 
-/** @param {StepProps} props */
-function Choose({ recovery, stored }) {
+/** Shows nothing if there are no recoveries, as before an upgrade is finalized. */
+export function RecoveryList() {
+  const rows = usePolling(listRecoveries, [inVpn()]).data ?? [];
+  const columns = [
+    numberColumn("Recovery", "recoveryId"),
+    textColumn("Restore point", "restorePoint"),
+    textColumn("State", "state"),
+    textColumn("Reason", "reason"),
+    timeColumn("Begun", "createdTime"),
+    can("configure") &&
+      buttonColumn(({ recoveryId }) => linkButton("Open", link(["replay", "points"], { recovery: recoveryId }))),
+  ];
+  return rows.length > 0 && h(Card, { title: "Recoveries" }, h(Table, { rows, columns, rowKey: "recoveryId" }));
+}
+
+/** @param {{point: string}} props */
+function Choose({ point }) {
+  const path = inVpn("restorePoints", point);
+  const loaded = usePolling(() => read(path), [path]);
   /** @param {Row} values */
   async function onSubmit(values) {
-    const { targets } = recoveryOf(recovery.point, values);
-    if (targets.length === 0) throw new Error("Name at least one queue or topic endpoint.");
-    await Promise.all(targets.map(({ path }) => read(path)));
-    setQuery({ ...values, step: 2 });
+    await previewRecovery(requestOf(point, values));
+    setQuery({ dropSends: "", parallel: "", ...values, step: 2 });
   }
   /** @type {(label: string, name: string, initial: string[]) => Children} */
   const names = (label, name, initial) =>
     h(Field, { label, name, rows: 3, help: "One name per line.", defaultValue: initial.join("\n") });
-  return h(
-    Form,
-    { submit: "Show what is redone", onSubmit, secondary: toList() },
-    h("p", null, "Name every endpoint whose consumers write to the database that you will restore."),
+  return whenLoaded(loaded, (stored) =>
     h(
-      "div",
-      { class: "fields" },
-      names("Queues", "queues", stored.queueNames),
-      names("Topic endpoints", "topicEndpoints", stored.topicEndpointNames),
+      Form,
+      { submit: "Show what is redone", onSubmit, secondary: toList() },
+      h("p", null, "Name every endpoint whose consumers write to the database that you will restore."),
+      h(
+        "div",
+        { class: "fields" },
+        names("Queues", "queues", stored.queueNames),
+        names("Topic endpoints", "topicEndpoints", stored.topicEndpointNames),
+      ),
+      h(Field, { type: "checkbox", name: "dropSends", label: "Drop what consumers send again" }),
+      h(Field, { type: "checkbox", name: "parallel", label: "Work in parallel, because no message depends on another" }),
     ),
   );
 }
 
-/** @param {StepProps} props */
-function Stop({ recovery, endpoints }) {
-  const onSubmit = () =>
-    recovery
-      .stop()
-      .then(() => setQuery({ step: 3 }))
-      .finally(refresh);
-  const secondary = endpoints.every((endpoint) => endpoint.egressEnabled) ? toList() : abandonButton(recovery);
-  return whenLoaded(usePreview(recovery), (rows) =>
+/** @param {{request: Row}} props */
+function Stop({ request }) {
+  /** @param {Row} values */
+  async function onSubmit({ acceptGap }) {
+    const { recoveryId } = await beginRecovery({ ...request, acceptGap: Boolean(acceptGap) });
+    setQuery({ recovery: recoveryId });
+  }
+  return whenLoaded(usePreview(request), (preview) =>
     h(
       Form,
-      { submit: "Stop delivery", onSubmit, secondary },
-      plan(rows),
+      { submit: "Stop delivery", onSubmit, secondary: toList() },
+      plan(preview),
       h("p", null, "Delivery stops, and open transactions are awaited. Senders can continue."),
     ),
   );
 }
 
-/** @param {StepProps} props */
-function Restore({ recovery, stored, endpoints }) {
-  const preview = usePreview(recovery);
-  if (endpoints.some((endpoint) => endpoint.egressEnabled)) {
-    return notice(
-      "bad",
-      "Delivery has been resumed. Stop it before you restore the database.",
-      button("Back", () => setQuery({ step: 2 })),
-    );
-  }
+/** @param {{recovery: Row}} props */
+function Restore({ recovery }) {
   /** @param {Row} values */
-  async function onSubmit({ acceptGap }) {
-    await recovery.replay(Boolean(acceptGap));
-    setQuery({ step: 4 });
-    perform(() => recovery.resume());
-  }
-  return whenLoaded(preview, (rows) =>
-    h(
-      Form,
-      { submit: "Replay and resume", onSubmit, secondary: abandonButton(recovery) },
-      notice(
-        "info",
-        `Delivery stays stopped, even if you leave this page. Now restore the application's backup of ${time(stored.createdTime)}.`,
-      ),
-      plan(rows),
-      h(Field, { type: "checkbox", required: true, label: "The database has been restored" }),
-      rows.some(hasGap) && acceptGapField(),
-    ),
+  const onSubmit = ({ acceptGap }) => steerRecovery(recovery, "redo", { acceptGap: Boolean(acceptGap) }).then(refresh);
+  return h(
+    Form,
+    { submit: "Redo the work", onSubmit, secondary: abandonButton(recovery) },
+    notice("info", "Delivery stays stopped, even if you leave this page. Now restore the application's backup."),
+    whenLoaded(usePreview(recovery), plan),
+    h(Field, { type: "checkbox", required: true, label: "The database has been restored" }),
   );
 }
 
-/** @param {StepProps} props */
-function Redo({ recovery, endpoints }) {
-  const isStopped = endpoints.some((endpoint) => !endpoint.egressEnabled);
-  const isComplete = endpoints.every((endpoint) => endpoint.replayState === "complete");
-  return [
-    isStopped &&
-      notice(
-        "warning",
-        "Delivery is still stopped.",
-        button("Resume delivery", () => perform(() => recovery.resume())),
-      ),
-    !isStopped &&
-      isComplete &&
-      notice(
+/** @param {Row} recovery */
+function progress(recovery) {
+  const { state, reason } = recovery;
+  const count = `Messages redone: ${recovery.redoneMsgCount} of ${recovery.totalMsgCount}.`;
+  switch (state) {
+    case "redoing":
+      return [
+        notice("info", count, abandonButton(recovery)),
+        reason && notice("warning", reason, recovery.blockingMsgId > 0 && skipButton(recovery)),
+      ];
+    case "failed":
+      return notice(
+        "bad",
+        `The recovery has failed. ${reason} Delivery stays stopped until you repeat it with its restore.`,
+        abandonButton(recovery),
+      );
+    case "complete":
+      return notice(
         "good",
-        "The recovery is complete. Messages that were dead-lettered while the database was broken are not redone: retry them.",
+        `The recovery is complete. ${count} Messages that were dead-lettered while the database was broken are not redone: retry them.`,
         toList("Done"),
-      ),
-    recovery.targets.map(({ kind, path }, index) => h(ReplayProgress, { key: path, kind, endpoint: endpoints[index] })),
-  ];
+      );
+    default:
+      return notice("warning", `The recovery is ${state}. ${count} ${reason}`, toList("Done"));
+  }
 }
 
-/** @param {Recovery} recovery */
-const usePreview = (recovery) => usePolling(() => recovery.preview(), recovery);
+/** @param {Row} request */
+const usePreview = (request) => usePolling(() => previewRecovery(request), request);
 
-/** @param {Row[]} rows the dry run of each endpoint */
-function plan(rows) {
+/** @param {Row} preview */
+function plan(preview) {
+  /** @type {Row[]} */
+  const endpoints = preview.endpoints;
+  /** @type {Row[]} */
+  const rows = endpoints.map((row, index) => ({ ...row, index, name: row.queueName ?? row.topicEndpointName }));
+  const gaps = rows.filter((row) => row.gap);
   const columns = [
     textColumn("Endpoint", "name"),
     numberColumn("To be redone", "matchingMsgCount"),
@@ -151,25 +172,31 @@ function plan(rows) {
     numberColumn("Waiting", "keptMsgCount"),
   ];
   return [
-    h(Table, { rows, columns, rowKey: "path" }),
-    rows.filter(hasGap).map((row) => notice("bad", `${row.name}: ${row.summary}`)),
-    notice(
-      "warning",
-      "Consumers send their outputs again. The broker drops a repeated message only if it has a duplicate id that the broker still remembers.",
-    ),
+    h(Table, { rows, columns, rowKey: "index" }),
+    gaps.map((row) => notice("bad", `${row.name}: ${row.gap}.`)),
+    notice("warning", preview.warnings.join(" ")),
+    gaps.length > 0 && acceptGapField(),
   ];
 }
 
-/** @param {Recovery} recovery */
-function abandonButton(recovery) {
-  const list = link(["replay", "points"]);
+/** @param {Row} recovery */
+function skipButton(recovery) {
+  const msgId = recovery.blockingMsgId;
   async function run() {
-    await recovery.resume();
-    location.assign(list);
-    return "Resumed delivery.";
+    const { skippedMsgCount } = await steerRecovery(recovery, "skip", { msgId });
+    return skippedMsgCount > recovery.skippedMsgCount ? "Skipped." : "It is skipped only if its running attempt fails.";
   }
-  const body = "If the database has been restored, it will lack the work since the backup.";
+  const body = "The database will lack its work.";
+  return button("Skip the message", () =>
+    confirmChange({ title: `Skip message ${msgId}?`, body, submit: "Skip", danger: true, run }),
+  );
+}
+
+/** @param {Row} recovery */
+function abandonButton(recovery) {
+  const run = () => steerRecovery(recovery, "cancel").then(() => "Resumed delivery.");
+  const body = "If the database has been restored, it will lack work since the backup.";
   return button("Abandon", () =>
-    confirmChange({ title: "Resume without a replay?", body, submit: "Resume delivery", danger: true, run }),
+    confirmChange({ title: "Give the recovery up?", body, submit: "Resume delivery", danger: true, run }),
   );
 }

@@ -28,6 +28,7 @@ import io.reprise.broker.cli.receive.SnapshotCommand;
 import io.reprise.broker.cli.receive.WatchCommand;
 import io.reprise.broker.cli.recovery.BackupCommand;
 import io.reprise.broker.cli.recovery.RecoverCommand;
+import io.reprise.broker.cli.recovery.RecoveryCommands;
 import io.reprise.broker.cli.recovery.RestorePointCommands;
 import io.reprise.broker.cli.recovery.ShellCommand;
 import io.reprise.broker.cli.replay.LogCommands;
@@ -173,6 +174,7 @@ public final class Reprise {
                 Branch.of(new ReplayCommands(session)),
                 Branch.of(new RestorePointCommands(session), new BackupCommand(session)),
                 Branch.of(new RecoverCommand(session)),
+                Branch.of(new RecoveryCommands(session)),
                 Branch.of(new LogCommands(session), new LogExportCommand(session)),
                 Branch.of(new RetentionCommand(session)),
                 Branch.of(new DeadLetterCommands(session)),

@@ -40,6 +40,7 @@ import io.reprise.broker.web.management.object.DeliveryPointParts;
 import io.reprise.broker.web.management.replay.DeliveryPauseResource;
 import io.reprise.broker.web.management.replay.LoggedMessages;
 import io.reprise.broker.web.management.replay.MonitorReplayLogs;
+import io.reprise.broker.web.management.replay.RecoveryResource;
 import io.reprise.broker.web.management.replay.ReplayActions;
 import io.reprise.broker.web.management.replay.ReplayLogActions;
 import io.reprise.broker.web.management.replay.RestorePointResource;
@@ -98,6 +99,7 @@ public final class RepriseApplication extends Application {
                 new ReplayActions(messageTime),
                 new RestorePointResource(messageTime),
                 new DeliveryPauseResource(),
+                new RecoveryResource(),
                 objects,
                 new DeliveryPointParts(objects),
                 new DefinitionsResource(),

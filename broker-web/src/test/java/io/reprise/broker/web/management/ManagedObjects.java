@@ -28,6 +28,7 @@ import io.reprise.broker.web.management.object.ObjectCall;
 import io.reprise.broker.web.management.replay.DeliveryPauseResource;
 import io.reprise.broker.web.management.replay.LoggedMessageRows;
 import io.reprise.broker.web.management.replay.MonitorReplayLogs;
+import io.reprise.broker.web.management.replay.RecoveryResource;
 import io.reprise.broker.web.management.replay.ReplayLogCall;
 import io.reprise.broker.web.management.replay.RestorePointResource;
 import io.reprise.broker.web.management.vpn.AdviceResource;
@@ -104,6 +105,7 @@ public final class ManagedObjects {
         objects.put("MonitorMsgVpnMsgEvent", readOnly(MessageHistories.EVENT_COLUMNS));
         objects.put("MsgVpnRestorePoint", readOnly(RestorePointResource.COLUMNS));
         objects.put("MsgVpnDeliveryPause", readOnly(DeliveryPauseResource.COLUMNS));
+        objects.put("MsgVpnRecovery", readOnly(RecoveryResource.COLUMNS));
         objects.put("MonitorMsgVpnMsgOutcome", readOnly(MessageHistories.OUTCOME_COLUMNS));
         objects.put("MonitorMsgVpnRoute", readOnly(RouteResource.COLUMNS));
         objects.put("MonitorMsgVpnActivation", readOnly(ActivationResource.COLUMNS));

@@ -325,6 +325,9 @@ final class ActionOperations {
                 .flag(
                         "acceptGap",
                         "Starts even if consumed messages are not in the log, or the period is not fully recorded.")
+                .flag(
+                        "parallel",
+                        "Lets beans process consumed messages in several sessions at once, which can change their order.")
                 .number(
                         "ratePerSecond",
                         "Maximum messages per second; 0 means no limit.",

@@ -48,6 +48,7 @@ record DescribedMethod(ResourceMethod method, Description description) {
                         SempToolOperations.all(),
                         ActionOperations.all(),
                         RestorePointOperations.all(),
+                        RecoveryOperations.all(),
                         MessagingOperations.all(),
                         ReceivingOperations.all())
                 .flatMap(List::stream)

@@ -34,6 +34,7 @@ final class OpenApiDocument {
         schemas.put("RecentTraffic", ManagementOperations.recentTraffic());
         schemas.putAll(ActionOperations.schemas());
         schemas.putAll(RestorePointOperations.schemas());
+        schemas.putAll(RecoveryOperations.schemas());
         schemas.putAll(DefinitionOperations.schemas());
         schemas.putAll(MessagingOperations.schemas());
         schemas.putAll(ReceivingOperations.schemas());

@@ -34,7 +34,8 @@ final class RestorePointOperations {
                                 ErrorCode.NOT_ALLOWED,
                                 ErrorCode.REPLAY_DISABLED,
                                 ErrorCode.REPLAY_TEMPORARY_ENDPOINT),
-                Description.of("RestorePointResource.delete", "Deletes a restore point."),
+                Description.of("RestorePointResource.delete", "Deletes a restore point.")
+                        .failsWith(ErrorCode.NOT_ALLOWED),
                 Description.of("DeliveryPauseResource.pause", "Pauses delivery for a limited time. Sends continue.")
                         .id("createMsgVpnDeliveryPause")
                         .accepts("PauseDelivery", "{'queueNames':['orders/eu'],'timeout':30}")

@@ -45,6 +45,7 @@ enum Segment {
             "string",
             "The id returned when the pause began.",
             "3f2b8c1e-7a54-4d09-9c66-0e1d5b7a2f40"),
+    RECOVERIES("recoveries", "Recovery", "recoveryId", "integer", "The number of the recovery.", "1"),
     ERASURES("erasures", "Erasure", "erasureId", "string", "The id that eraseMsgs returned.", "1"),
     CONNECTIONS("connections", "Connection", "connectionId", "integer", "The number of the connection.", "1"),
     FLOWS("txFlows", "TxFlow", "flowId", "integer", "The number of the flow on its endpoint.", "1"),

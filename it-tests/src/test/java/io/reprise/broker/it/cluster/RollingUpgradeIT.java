@@ -118,6 +118,7 @@ class RollingUpgradeIT {
                 () -> consumers.advance(first),
                 () -> process(first, "new-owner"),
                 this::assertOldNodeReadsHalfAnEmoji,
+                this::assertReleasedPointRecovers,
                 this::changeConfiguration,
                 () -> assertThat(schemaDefinition()).isEqualTo(released));
     }

@@ -20,7 +20,7 @@ final class PageExamples {
     private static final Pattern BLOCK = Pattern.compile(
             "^ *```sh\\n(.*?)^ *```(?:\\s+```(json|text)\\n(.*?)^ *```)?", Pattern.DOTALL | Pattern.MULTILINE);
     private static final Pattern ASSIGNMENT = Pattern.compile("([A-Z]+)=(.*)");
-    private static final Pattern CAPTURE = Pattern.compile("([A-Z]+)=\\$\\((.*) \\| jq -r \\.(\\w+)\\)");
+    private static final Pattern CAPTURE = Pattern.compile("([A-Z]+)=\\$\\((.*) \\| jq -r (?:\\.data)?\\.(\\w+)\\)");
     private static final Pattern FUNCTION = Pattern.compile("(\\w+)\\(\\) \\{ (.*) \"\\$@\"; }");
 
     private final Map<String, String> variables = new HashMap<>();

@@ -14,6 +14,7 @@ import io.reprise.broker.it.wire.Listeners;
 import jakarta.json.Json;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.io.InputStream;
@@ -248,8 +249,12 @@ class PageExamplesIT extends ManagementSuite {
             assertContains(json(result.body()), json(example.expected()), exchange);
         }
         if (!example.capturedField().isEmpty()) {
+            JsonObject response = json(result.body()).asJsonObject();
+            JsonValue value =
+                    response.getOrDefault("data", response).asJsonObject().get(example.capturedField());
             captured.put(
-                    example.capturedField(), json(result.body()).asJsonObject().getString(example.capturedField()));
+                    example.capturedField(),
+                    value instanceof JsonString text ? text.getString() : String.valueOf(value));
         }
     }
 

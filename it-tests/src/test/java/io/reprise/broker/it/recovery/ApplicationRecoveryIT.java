@@ -289,6 +289,12 @@ class ApplicationRecoveryIT {
 
         assertThat(failure).contains(" --rate=7 ", " --timeout=");
         assertThat(followAdvice(failure)).contains("Delivery has resumed.");
+        awaitEndOfRecoveries();
+    }
+
+    /** Until then, no point can be taken for the whole VPN. */
+    private static void awaitEndOfRecoveries() {
+        Awaitility.await().until(() -> !bookings.cli.run("recovery list").ok().contains("redoing"));
     }
 
     private static String followAdvice(String output) throws InterruptedException {
@@ -332,7 +338,35 @@ class ApplicationRecoveryIT {
                         || cli.run("queue show --json holes").ok().contains("\"egressEnabled\":true"));
 
         assertThat(cli.run("consume holes --count 1").ok()).isEqualTo("kept\n");
-        assertThat(recovery).succeedsWithin(Duration.ofMinutes(1));
+        assertThat(recovery)
+                .succeedsWithin(Duration.ofMinutes(1))
+                .asString()
+                .containsPattern("holes +1 +0 +1")
+                .doesNotContain("Recovered");
+    }
+
+    @Test
+    void anOperatorSeesWhereARecoveryWaitsAndSkipsOrCancels() {
+        Cli cli = bookings.cli;
+        cli.run("queue create steered").ok();
+        cli.run("restore-point create steered --queue steered").ok();
+        cli.pipe("skipped\nredone\ngiven up\n", "publish --queue steered").ok();
+        cli.run("consume steered --count 3").ok();
+        assertThat(cli.run("recover steered --dry-run --json").ok()).contains("\"matchingMsgCount\":3", "summary");
+        cli.run("recover steered --exec true --no-wait --yes").ok();
+
+        String waiting = Awaitility.await()
+                .until(
+                        () -> cli.run("recovery list").ok(),
+                        list -> list.contains("of queue 'steered': there is no consumer"));
+        String ids = waiting.replaceFirst("(?s).*\n *(\\d+) +steered.*at message (\\d+).*", "$1 $2");
+
+        assertThat(cli.run("restore-point create nightly --exec true").failed(1))
+                .contains("during recovery");
+        assertThat(cli.run("recovery skip --yes " + ids).ok()).contains("Skipped");
+        assertThat(cli.run("consume steered --count 1").ok()).isEqualTo("redone\n");
+        assertThat(cli.run("recovery cancel --yes " + ids.split(" ", -1)[0]).ok())
+                .contains("resumed");
     }
 
     @Test
@@ -359,5 +393,6 @@ class ApplicationRecoveryIT {
         cli.run("recover whole --queue plain --accept-gap --exec true --no-wait --rate 100 --yes")
                 .ok();
         assertThat(cli.run("consume plain --count 1").ok()).isEqualTo("logged\n");
+        awaitEndOfRecoveries();
     }
 }

@@ -37,6 +37,17 @@ public final class RecoverCommand implements Callable<Integer> {
     @Nullable
     ShellCommand restore;
 
+    @Option(
+            names = "--drop-sends",
+            description = "Drop what consumers send in a redone transaction, because it was sent the first time.")
+    boolean dropSends;
+
+    @Option(
+            names = "--parallel",
+            description =
+                    "Redo the work with all sessions at once. Only for messages that do not depend on each other.")
+    boolean parallel;
+
     @Option(names = "--dry-run", description = "Only show what would be redone.")
     boolean dryRun;
 
@@ -78,8 +89,8 @@ public final class RecoverCommand implements Callable<Integer> {
         if (restore != null) {
             restore.warnOfUncheckedPipe(session.terminal()::note);
         }
-        Recovery recovery = new Recovery(
-                session, endpoints(), Map.of("restorePoint", point, "acceptGap", acceptGap, "ratePerSecond", rate));
+        List<Endpoint> endpoints = endpoints();
+        Recovery recovery = recoveryOf(endpoints);
         RecoveryPlan plan = recovery.plan();
         if (dryRun) {
             plan.print(session);
@@ -87,22 +98,46 @@ public final class RecoverCommand implements Callable<Integer> {
         }
         requireNoGap(plan);
         if (restored) {
-            recovery.requireStopped();
+            recovery.continueStopped();
         } else {
             session.preview(plan::describe);
-            session.confirm(
-                    "Delivery from " + Endpoint.names(recovery.endpoints()) + " stops until the database is restored.");
+            session.confirm("Delivery from " + Endpoint.names(endpoints) + " stops until the database is restored.");
+            recovery.stop();
         }
-        plan = stopAndReplay(recovery);
+        plan = restoreAndRedo(recovery);
         if (!pauseOnly) {
-            recovery.resume();
-            new RecoveryProgress(session, recovery.endpoints(), plan.total()).report(!noWait);
+            recovery.report(plan, !noWait);
+            RemainingWork remaining = new RemainingWork(session, endpoints);
             if (!noWait) {
-                recovery.noteWaitingMessages();
+                remaining.noteWaitingMessages();
             }
-            recovery.noteDeadLetters();
+            remaining.noteDeadLetters();
         }
         return 0;
+    }
+
+    private Recovery recoveryOf(List<Endpoint> endpoints) {
+        UnorderedRecovery replays = new UnorderedRecovery(
+                session, endpoints, Map.of("restorePoint", point, "acceptGap", acceptGap, "ratePerSecond", rate));
+        if (BrokerRecovery.isSupported(session)) {
+            return new BrokerRecovery(
+                    replays,
+                    point,
+                    Map.of(
+                            "dropSends",
+                            dropSends,
+                            "parallel",
+                            parallel,
+                            "acceptGap",
+                            acceptGap,
+                            "ratePerSecond",
+                            rate));
+        }
+        if (dropSends) {
+            throw ExitCode.FAILED.failure("--drop-sends needs release 1.1. Upgrade all nodes, then run "
+                    + session.mention("upgrade finalize") + ".");
+        }
+        return replays;
     }
 
     private void checkOptions() {
@@ -133,8 +168,8 @@ public final class RecoverCommand implements Callable<Integer> {
     }
 
     /** A failure leaves delivery stopped, because the database may be half restored. */
-    private RecoveryPlan stopAndReplay(Recovery recovery) throws InterruptedException {
-        recovery.stop();
+    private RecoveryPlan restoreAndRedo(Recovery recovery) throws InterruptedException {
+
         String next = "Delivery stays stopped. Restore the database, and then run: " + continuation();
         try {
             recovery.awaitDrained(timeout);
@@ -149,7 +184,7 @@ public final class RecoverCommand implements Callable<Integer> {
             } else {
                 plan.describe(session.printsJson() ? session.terminal().aside() : session.terminal());
                 awaitRestore();
-                recovery.startReplays();
+                recovery.redo();
             }
             return plan;
         } catch (CommandFailure failure) {
@@ -159,6 +194,8 @@ public final class RecoverCommand implements Callable<Integer> {
 
     private String continuation() {
         SuggestedCommand command = session.suggest("recover --restored")
+                .with("--drop-sends", dropSends)
+                .with("--parallel", parallel)
                 .with("--accept-gap", acceptGap)
                 .with("--rate", rate > 0 ? Integer.toString(rate) : null)
                 .with("--timeout", timeout.equals(Pause.DEFAULT_LIMIT) ? null : timeout.toString())

@@ -2,15 +2,19 @@ package io.reprise.broker.cli.recovery;
 
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.endpoint.Endpoint;
-import io.reprise.broker.cli.replay.ConsumedOptions;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.Table;
 import io.reprise.broker.cli.terminal.Terminal;
 import jakarta.json.JsonObject;
 import java.util.List;
 
-/** What a recovery would redo: the dry run of each endpoint's replay. */
-record RecoveryPlan(List<JsonObject> dryRuns) {
+/**
+ * What a recovery would redo.
+ *
+ * @param dryRuns the counts of each endpoint
+ * @param gaps why it needs {@code --accept-gap}
+ */
+record RecoveryPlan(List<JsonObject> dryRuns, List<String> gaps, List<String> warnings) {
 
     long total() {
         return dryRuns.stream()
@@ -18,12 +22,13 @@ record RecoveryPlan(List<JsonObject> dryRuns) {
                 .sum();
     }
 
-    /** Describes each replay that would be incomplete. */
-    List<String> gaps() {
-        return dryRuns.stream()
-                .filter(ConsumedOptions::hasGap)
-                .map(row -> Endpoint.nameIn(row) + ": " + Fields.text(row, "summary"))
-                .toList();
+    String resumed() {
+        return "Delivery has resumed. Messages to redo: " + total() + ".";
+    }
+
+    static String ended(boolean isComplete, long redone) {
+        return (isComplete ? "Recovered." : "The recovery has ended without some work.") + " Messages redone: " + redone
+                + ".";
     }
 
     void print(Session session) {
@@ -38,7 +43,6 @@ record RecoveryPlan(List<JsonObject> dryRuns) {
                 .column("MISSING", "missingMsgCount")
                 .print(dryRuns, terminal);
         gaps().forEach(terminal::line);
-        terminal.line(
-                "Consumers will send their outputs again. The broker drops only those that repeat a duplicate id.");
+        warnings.forEach(terminal::line);
     }
 }

@@ -29,6 +29,11 @@ public final class ConsumedOptions {
     @Option(names = "--accept-gap", description = "Start even if some consumed messages cannot be replayed.")
     private boolean acceptGap;
 
+    @Option(
+            names = "--parallel",
+            description = "Let beans redo consumed messages in all sessions at once, which can change their order.")
+    private boolean parallel;
+
     boolean hasPeriod() {
         return after != null || before != null || restorePoint != null;
     }
@@ -42,6 +47,9 @@ public final class ConsumedOptions {
         }
         if (restorePoint != null) {
             request.put("restorePoint", restorePoint);
+        }
+        if (parallel) {
+            request.put("parallel", true);
         }
         if (acceptGap) {
             request.put("acceptGap", true);

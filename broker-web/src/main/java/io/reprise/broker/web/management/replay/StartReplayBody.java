@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The body of a {@code startReplay} request. A dry run previews the replay without starting it. */
 record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> logName) {
@@ -28,6 +29,7 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
     private static final String CONSUMED_AFTER = "consumedAfter";
     private static final String CONSUMED_BEFORE = "consumedBefore";
     private static final String ACCEPT_GAP = "acceptGap";
+    private static final String PARALLEL = "parallel";
     private static final String RESTORE_POINT = "restorePoint";
     private static final Set<String> FIELDS = Set.of(
             LOG_NAME,
@@ -42,6 +44,7 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
             CONSUMED_AFTER,
             CONSUMED_BEFORE,
             ACCEPT_GAP,
+            PARALLEL,
             RESTORE_POINT);
 
     /** Relative times count back from {@code clock}. Throws {@code INVALID_PARAMETER} listing all errors. */
@@ -85,21 +88,22 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
     }
 
     private static Optional<ConsumedPeriod> consumed(JsonFields fields, InstantSource clock) {
-        boolean acceptGap = fields.flag(ACCEPT_GAP).orElse(false);
+
         if (fields.has(CONSUMED_AFTER) || fields.has(CONSUMED_BEFORE) || fields.has(RESTORE_POINT)) {
             return Optional.of(new ConsumedPeriod(
                     fields.time(CONSUMED_AFTER, clock),
                     fields.endTime(CONSUMED_BEFORE, clock),
-                    acceptGap,
-                    fields.text(RESTORE_POINT, "the name of a restore point").orElse("")));
+                    fields.flag(ACCEPT_GAP).orElse(false),
+                    fields.text(RESTORE_POINT, "the name of a restore point").orElse(""),
+                    fields.flag(PARALLEL).orElse(false)));
         }
-        if (acceptGap) {
-            fields.problems()
-                    .addInvalid(
-                            ACCEPT_GAP,
-                            "true",
-                            "only with " + CONSUMED_AFTER + ", " + CONSUMED_BEFORE + " or " + RESTORE_POINT);
-        }
+        Stream.of(ACCEPT_GAP, PARALLEL)
+                .filter(option -> fields.flag(option).orElse(false))
+                .forEach(option -> fields.problems()
+                        .addInvalid(
+                                option,
+                                "true",
+                                "only with " + CONSUMED_AFTER + ", " + CONSUMED_BEFORE + " or " + RESTORE_POINT));
         return Optional.empty();
     }
 

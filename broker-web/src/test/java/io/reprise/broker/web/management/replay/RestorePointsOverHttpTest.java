@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RestorePointsOverHttpTest {
     private static final String POINTS = "SEMP/v2/config/msgVpns/default/restorePoints";
     private static final String PAUSES = "SEMP/v2/action/msgVpns/default/deliveryPauses";
+    private static final String RECOVERIES = "SEMP/v2/action/msgVpns/default/recoveries";
     private static final String START = "SEMP/v2/action/msgVpns/default/queues/q/startReplay";
 
     @RegisterExtension
@@ -55,6 +56,25 @@ class RestorePointsOverHttpTest {
                 .contains("does not exist");
     }
 
+    @Test
+    void aRecoveryKeepsItsOptionsUnlessTheRedoChangesThem() {
+        call("POST", POINTS, "{'restorePointName':'p'}");
+        assertThat(call("POST", RECOVERIES, "{'restorePoint':'p'}").sempDescription())
+                .contains("must name");
+
+        call("POST", RECOVERIES, "{'restorePoint':'p','queueNames':['q'],'dropSends':true}");
+        assertThat(call("PUT", RECOVERIES + "/1/skip", "{'msgId':7}").sempDescription())
+                .contains("waits at no message");
+        assertThat(call("PUT", RECOVERIES + "/one/redo", "{}").sempDescription())
+                .contains("a number");
+        call("PUT", RECOVERIES + "/1/redo", "{'ratePerSecond':5}");
+
+        assertThat(server.as("monitor")
+                        .get(RECOVERIES + "?where=dropSends==true,ratePerSecond==5")
+                        .column("restorePoint"))
+                .containsExactly("p");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -66,6 +86,8 @@ class RestorePointsOverHttpTest {
                 POINTS + "|{'restorePointName':'a','queueNames':['typo']}|'typo' does not exist",
                 PAUSES + "|{'queueNames':'q'}|a list of strings",
                 PAUSES + "|{'queueNames':['q','typo']}|'typo' does not exist",
+                RECOVERIES + "|{}|restorePoint is missing",
+                RECOVERIES + "|{'restorePoint':'typo'}|'typo' does not exist",
                 PAUSES + "|{'timeout':3601}|1–3600",
                 START + "|{'restorePoint':''}|the name of a restore point",
                 START + "|{'restorePoint':'a','consumedAfter':'-PT1S'}|either a restore point or times",

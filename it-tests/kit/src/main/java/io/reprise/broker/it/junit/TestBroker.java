@@ -110,6 +110,25 @@ public final class TestBroker {
         }
     }
 
+    /**
+     * Recovers as {@code reprise recover} does: stops delivery from the queues, runs the restore, and waits until their consumers have redone
+     * the work since a restore point, in its original order.
+     */
+    public void recover(String point, List<String> queues, Runnable restore) {
+        recover(point, queues, restore, false);
+    }
+
+    private void recover(String point, List<String> queues, Runnable restore, boolean dropSends) {
+        long id = driver.beginRecovery(point, List.copyOf(queues), DEFAULT_TIMEOUT);
+        restore.run();
+        driver.finishRecovery(id, dropSends, DEFAULT_TIMEOUT);
+    }
+
+    /** As {@link #recover(String, List, Runnable)}, and drops what the consumers send in the redone transactions. */
+    public void recoverDroppingSends(String point, List<String> queues, Runnable restore) {
+        recover(point, queues, restore, true);
+    }
+
     /** Replays what a queue has acknowledged since a restore point. Its waiting messages stay. */
     public void replayFromRestorePoint(String queue, String name) {
         driver.replayFromRestorePoint(queue, name);

@@ -230,6 +230,42 @@ public final class RepriseClient {
         }
     }
 
+    /**
+     * Stops delivery from the queues, runs a restore, and waits until the work since a restore point is redone in its original order.
+     *
+     * @param options those of the management API, such as {@code dropSends}
+     * @param timeout for the open transactions, and again for the redo
+     */
+    public void recover(
+            String point, List<String> queues, Map<String, Object> options, Runnable restore, Duration timeout) {
+        String recoveries = "SEMP/v2/action/msgVpns/" + vpn + "/recoveries";
+        ModelNode body = new ModelNode();
+        options.forEach((name, value) -> body.get(name).set(modelValue(value)));
+        body.get("restorePoint").set(point);
+        queues.forEach(body.get("queueNames").setEmptyList()::add);
+        String path = recoveries + "/"
+                + call("POST", recoveries, body).get("data", "recoveryId").asLong();
+        awaitRecovery(path, "stopping", "stopped", timeout);
+        restore.run();
+        call("PUT", path + "/redo", new ModelNode().setEmptyObject());
+        awaitRecovery(path, "redoing", "complete", timeout);
+    }
+
+    private void awaitRecovery(String path, String passing, String expected, Duration timeout) {
+        ModelNode status = Awaitility.await("the recovery")
+                .atMost(timeout)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(POLL_INTERVAL)
+                .until(
+                        () -> call("GET", path, new ModelNode()).get("data"),
+                        found -> !found.get("state").asString().equals(passing));
+        if (!status.get("state").asString().equals(expected)) {
+            throw new IllegalStateException(
+                    "The recovery is " + status.get("state").asString() + ". "
+                            + status.get("reason").asString());
+        }
+    }
+
     /** Replays what a queue has acknowledged since a restore point. Its waiting messages stay. */
     public void replayFromRestorePoint(String queue, String name) {
         startReplay(queue, Map.of("restorePoint", name));

@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -38,15 +39,18 @@ record RecoveryStep(ServerManagement management, RepriseClient client, Earthquak
         client.awaitDrained(QUEUE, TIMEOUT);
 
         table.destroy();
-        table.restore();
-        long backedUp = table.rows();
-        out.println("Recovery: dropped the table of earthquakes; its backup has " + backedUp
-                + " rows; replaying from the restore point");
-        client.replayFromRestorePoint(QUEUE, POINT);
-        client.awaitReplayed(QUEUE, TIMEOUT);
+        AtomicLong backedUp = new AtomicLong();
+        Runnable restore = () -> {
+            table.restore();
+            backedUp.set(table.rows());
+            out.println("Recovery: dropped the table of earthquakes; its backup has " + backedUp
+                    + " rows; replaying from the restore point");
+        };
+        client.recover(POINT, List.of(QUEUE), Map.of("parallel", true), restore, TIMEOUT);
         client.awaitDrained(QUEUE, TIMEOUT);
 
-        counts.add("redone after the restore", client.statistic(QUEUE, "replayedAckedMsgCount"), EVENTS - backedUp);
+        counts.add(
+                "redone after the restore", client.statistic(QUEUE, "replayedAckedMsgCount"), EVENTS - backedUp.get());
         counts.add("rows in the recovered table", table.rows(), EVENTS);
         counts.add("different earthquakes among them", table.distinctEvents(), EVENTS);
         cleanUp();

@@ -18,6 +18,11 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.DeliveryPause;
 import io.reprise.broker.model.replay.EndpointNames;
+import io.reprise.broker.model.replay.Recoveries;
+import io.reprise.broker.model.replay.RecoveryOptions;
+import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryState;
+import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.RestorePointRequest;
@@ -189,6 +194,32 @@ public final class EngineDriver implements BrokerDriver {
     @Override
     public void replayFromRestorePoint(String queue, String name) {
         broker.replay().start(KIT, EndpointKind.QUEUE, queue, ReplayRequest.since(name));
+    }
+
+    @Override
+    public long beginRecovery(String point, List<String> queues, Duration timeout) {
+        long id = broker.replay()
+                .recoveries(KIT)
+                .begin(new RecoveryRequest(point, new EndpointNames(queues, List.of()), RecoveryOptions.DEFAULT))
+                .id();
+        awaitRecovery(id, RecoveryState.STOPPING, RecoveryState.STOPPED, timeout);
+        return id;
+    }
+
+    @Override
+    public void finishRecovery(long id, boolean dropSends, Duration timeout) {
+        broker.replay().recoveries(KIT).redo(id, dropSends ? RecoveryOptions.DROP_SENDS : RecoveryOptions.DEFAULT);
+        awaitRecovery(id, RecoveryState.REDOING, RecoveryState.COMPLETE, timeout);
+    }
+
+    private void awaitRecovery(long id, RecoveryState passing, RecoveryState expected, Duration timeout) {
+        Recoveries recoveries = broker.replay().recoveries(KIT);
+        Polling.until(timeout, () -> recoveries.get(id).state() != passing);
+        RecoveryStatus status = recoveries.get(id);
+        if (status.state() != expected) {
+            throw new IllegalStateException(
+                    "The recovery is " + status.state().text() + ". " + status.reason() + "\n" + explainBacklogs());
+        }
     }
 
     @Override

@@ -40,6 +40,12 @@ public interface BrokerDriver {
 
     void replayFromRestorePoint(String queue, String name);
 
+    /** Returns the recovery's id, once the database can be restored. */
+    long beginRecovery(String point, List<String> queues, Duration timeout);
+
+    /** Returns once all work is redone. */
+    void finishRecovery(long id, boolean dropSends, Duration timeout);
+
     @Nullable
     String snapshot(String topic);
 

@@ -9,8 +9,8 @@ import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Set;
 
-/** Follows the replays of a recovery until their messages are consumed. */
-record RecoveryProgress(Session session, List<Endpoint> endpoints, long total) {
+/** Follows the replays of an {@link UnorderedRecovery} until their messages are consumed. */
+record UnorderedProgress(Session session, List<Endpoint> endpoints, RecoveryPlan plan) {
 
     private static final long REFRESH_MILLIS = 200;
 
@@ -19,17 +19,17 @@ record RecoveryProgress(Session session, List<Endpoint> endpoints, long total) {
 
     void report(boolean wait) throws InterruptedException {
         List<JsonObject> states = wait ? awaitEnd() : states();
+        boolean isComplete = plan.gaps().isEmpty() && sum(states, "replaySkippedMsgCount") == 0;
         session.print(
                 Fields.array(states),
-                wait
-                        ? "Recovered. Messages redone: " + sum(states, "replayedAckedMsgCount") + "."
-                        : "Delivery has resumed. Messages to redo: " + total + ".");
+                wait ? RecoveryPlan.ended(isComplete, sum(states, "replayedAckedMsgCount")) : plan.resumed());
     }
 
     private List<JsonObject> awaitEnd() throws InterruptedException {
         List<JsonObject> states = states();
+        long total = plan.total();
         long starts = sum(states, "replayStartCount");
-        for (int refreshes = 0; states.stream().anyMatch(RecoveryProgress::isRunning); refreshes++) {
+        for (int refreshes = 0; states.stream().anyMatch(UnorderedProgress::isRunning); refreshes++) {
             long done = sum(states, "replayedAckedMsgCount");
             session.terminal().progress(done, total, done + " of " + total + " messages");
             if (refreshes == REFRESHES_BEFORE_HINT) {
@@ -51,7 +51,7 @@ record RecoveryProgress(Session session, List<Endpoint> endpoints, long total) {
         return states;
     }
 
-    private static boolean isRunning(JsonObject state) {
+    static boolean isRunning(JsonObject state) {
         return Set.of("initializing", "active", "pending-complete").contains(Fields.text(state, "replayState"));
     }
 
@@ -71,7 +71,7 @@ record RecoveryProgress(Session session, List<Endpoint> endpoints, long total) {
         }
     }
 
-    private List<JsonObject> states() {
+    List<JsonObject> states() {
         try {
             return endpoints.stream()
                     .map(endpoint -> endpoint.label(

@@ -1,0 +1,204 @@
+package io.reprise.broker.cli.recovery;
+
+import io.reprise.broker.cli.connection.Session;
+import io.reprise.broker.cli.endpoint.Endpoint;
+import io.reprise.broker.cli.terminal.CommandFailure;
+import io.reprise.broker.cli.terminal.ExitCode;
+import io.reprise.broker.cli.terminal.Fields;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A recovery that the broker runs. */
+final class BrokerRecovery implements Recovery {
+
+    private static final int FORMAT_LEVEL = 3;
+    private static final long REFRESH_MILLIS = 200;
+
+    /** A retry, or a consumer that binds again, is no reason for a hint. */
+    private static final int REFRESHES_BEFORE_HINT = 25;
+
+    /** Covers a failover. */
+    private static final int REFRESHES_WITHOUT_BROKER = 300;
+
+    private final Session session;
+    private final RecoveryCommands recoveries;
+    private final UnorderedRecovery replays;
+    private final String point;
+    private final Map<String, Object> options;
+    private long id;
+
+    /** @param replays supplies the fields of each endpoint's replay that {@code --json} prints */
+    BrokerRecovery(UnorderedRecovery replays, String point, Map<String, Object> options) {
+        this.session = replays.session();
+        this.recoveries = new RecoveryCommands(session);
+        this.replays = replays;
+        this.point = point;
+        this.options = new HashMap<>(options);
+    }
+
+    static boolean isSupported(Session session) {
+        return session.semp().listGlobal("/nodes").stream()
+                .anyMatch(node -> Fields.number(node, "formatLevel") >= FORMAT_LEVEL);
+    }
+
+    @Override
+    public RecoveryPlan plan() {
+        JsonObject preview = session.semp().action("/previewRecovery", request());
+        List<JsonObject> rows = new ArrayList<>(Fields.rows(preview, "endpoints"));
+        List<JsonObject> dryRuns = session.printsJson() ? replays.plan().dryRuns() : List.of();
+        for (int i = 0; i < Math.min(rows.size(), dryRuns.size()); i++) {
+            Map<String, Object> fields = new LinkedHashMap<>(dryRuns.get(i));
+            fields.putAll(rows.get(i));
+            rows.set(i, Fields.object(fields));
+        }
+        return new RecoveryPlan(
+                rows,
+                rows.stream()
+                        .filter(row -> !Fields.text(row, "gap").isEmpty())
+                        .map(row -> Endpoint.nameIn(row) + ": " + Fields.text(row, "gap") + ".")
+                        .toList(),
+                preview.getJsonArray("warnings").getValuesAs(JsonString::getString));
+    }
+
+    private Map<String, Object> request() {
+        Map<String, Object> request = Endpoint.request(replays.endpoints());
+        request.putAll(options);
+        request.put("restorePoint", point);
+        return request;
+    }
+
+    @Override
+    public void stop() {
+        id = Fields.number(recoveries.begin(request()), RecoveryCommands.ID);
+    }
+
+    /** The options of {@code --pause} stay. Without a stopped recovery, it is enough that the endpoints have {@code egressEnabled=false}. */
+    @Override
+    public void continueStopped() {
+        JsonObject begun = recoveries.all().stream()
+                .filter(row -> Set.of("stopping", "stopped").contains(state(row))
+                        && Fields.text(row, "restorePoint").equals(point))
+                .filter(row -> Set.copyOf(Endpoint.listedIn(row)).equals(Set.copyOf(replays.endpoints())))
+                .findAny()
+                .orElse(null);
+        if (begun == null) {
+            replays.continueStopped();
+            stop();
+        } else if (state(begun).equals("stopping")) {
+            throw ExitCode.FAILED.failure(
+                    reason(begun) + " They can change the restored database. Use --pause, and restore it again.");
+        } else {
+            id = Fields.number(begun, RecoveryCommands.ID);
+            Stream.of("dropSends", "parallel").filter(begun::getBoolean).forEach(option -> options.put(option, true));
+        }
+    }
+
+    @Override
+    public void awaitDrained(Duration limit) throws InterruptedException {
+        long endNanos = System.nanoTime() + limit.toNanos();
+        for (JsonObject status = status(); !state(status).equals("stopped"); status = status()) {
+            if (!state(status).equals("stopping")) {
+                throw unexpected(status);
+            }
+            if (System.nanoTime() - endNanos > 0) {
+                throw ExitCode.FAILED.failure("The wait for open transactions has ended. " + reason(status) + " See "
+                        + session.mention("queue show") + ", or raise --timeout.");
+            }
+            Thread.sleep(REFRESH_MILLIS);
+        }
+    }
+
+    @Override
+    public void redo() {
+        recoveries.act(id, "redo", options);
+    }
+
+    @Override
+    public void report(RecoveryPlan plan, boolean wait) throws InterruptedException {
+        String result = wait ? result(awaitEnd()) : plan.resumed();
+        session.print(
+                Fields.array(
+                        session.printsJson()
+                                ? new UnorderedProgress(session, replays.endpoints(), plan).states()
+                                : List.of()),
+                result);
+    }
+
+    /** What the plan showed as missing is no failure. */
+    private String result(JsonObject status) {
+        boolean isComplete = state(status).equals("complete");
+        if (!isComplete && !state(status).equals("incomplete")) {
+            throw unexpected(status);
+        }
+        String result = (RecoveryPlan.ended(isComplete, Fields.number(status, "redoneMsgCount")) + " " + reason(status))
+                .strip();
+        if (Fields.number(status, "skippedMsgCount") > 0) {
+            throw ExitCode.FAILED.failure(result);
+        }
+        return result;
+    }
+
+    private JsonObject awaitEnd() throws InterruptedException {
+        JsonObject status = status();
+        for (int unchanged = 0; state(status).equals("redoing"); ) {
+            long done = Fields.number(status, "redoneMsgCount");
+            long total = Fields.number(status, "totalMsgCount");
+            session.terminal().progress(done, total, done + " of " + total + " messages");
+            if (unchanged == REFRESHES_BEFORE_HINT && !reason(status).isEmpty()) {
+                session.terminal().note(hint(status));
+            }
+            Thread.sleep(REFRESH_MILLIS);
+            JsonObject next = status();
+            unchanged = reason(next).equals(reason(status)) ? unchanged + 1 : 0;
+            status = next;
+        }
+        return status;
+    }
+
+    private String hint(JsonObject status) {
+        long msgId = Fields.number(status, "blockingMsgId");
+        return reason(status) + " Ctrl-C does not stop the recovery."
+                + (msgId == 0
+                        ? ""
+                        : " To go on without this message, run: "
+                                + session.suggest("recovery skip " + id).on(Long.toString(msgId)));
+    }
+
+    private JsonObject status() throws InterruptedException {
+        for (int attempt = 0; ; attempt++) {
+            try {
+                return recoveries.get(id);
+            } catch (CommandFailure failure) {
+                if (attempt == REFRESHES_WITHOUT_BROKER
+                        || !Set.of(ExitCode.UNAVAILABLE, ExitCode.UNKNOWN).contains(failure.exitCode())) {
+                    throw failure.followedBy("The recovery continues; see " + session.mention("recovery list") + ".");
+                }
+                Thread.sleep(REFRESH_MILLIS);
+            }
+        }
+    }
+
+    private CommandFailure unexpected(JsonObject status) {
+        return ExitCode.FAILED.failure(
+                state(status).equals("failed")
+                        ? "Recovery " + id + " has failed. " + reason(status)
+                                + " Delivery stays stopped. Fix the cause, and repeat the recovery with its restore."
+                        : ("Recovery " + id + " is " + state(status) + ". " + reason(status)).strip());
+    }
+
+    private static String state(JsonObject status) {
+        return Fields.text(status, "state");
+    }
+
+    private static String reason(JsonObject status) {
+        return Fields.text(status, "reason");
+    }
+}

@@ -1,0 +1,220 @@
+package io.reprise.broker.web.management.replay;
+
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.error.ErrorText;
+import io.reprise.broker.model.replay.Recoveries;
+import io.reprise.broker.model.replay.RecoveryOptions;
+import io.reprise.broker.model.replay.RecoveryPreview;
+import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryStatus;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.web.broker.EngineResource;
+import io.reprise.broker.web.management.RowListing;
+import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.request.JsonFields;
+import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.AttributeTable;
+import io.reprise.broker.web.semp.Columns;
+import io.reprise.broker.web.semp.ObjectQuery;
+import io.reprise.broker.web.semp.Row;
+import io.reprise.broker.web.semp.SempResponses;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Begins, shows and steers the recoveries of applications' databases. */
+@Path("SEMP/v2")
+@Produces(MediaType.APPLICATION_JSON)
+public final class RecoveryResource extends EngineResource {
+
+    private static final String COLLECTION = "action/msgVpns/{vpn}/recoveries";
+    private static final String POINT = "restorePoint";
+    private static final String DROP_SENDS = "dropSends";
+    private static final String PARALLEL = "parallel";
+    private static final String ACCEPT_GAP = "acceptGap";
+    private static final String RATE = "ratePerSecond";
+    private static final String MSG_ID = "msgId";
+
+    private static final AttributeTable<RecoveryStatus> ATTRIBUTES = EndpointNameFields.addTo(
+            new AttributeTable<RecoveryStatus>(VpnCall.VPN_NAME)
+                    .number("recoveryId", RecoveryStatus::id)
+                    .text(POINT, status -> status.request().restorePoint())
+                    .time("createdTime", RecoveryStatus::time)
+                    .text("state", status -> status.state().text())
+                    .text("reason", RecoveryStatus::reason)
+                    .number("blockingMsgId", RecoveryStatus::blockingMsgId)
+                    .number("totalMsgCount", RecoveryStatus::totalMsgs)
+                    .number("redoneMsgCount", RecoveryStatus::redoneMsgs)
+                    .number("skippedMsgCount", RecoveryStatus::skippedMsgs)
+                    .number("missingMsgCount", RecoveryStatus::missingMsgs)
+                    .flag(DROP_SENDS, status -> status.request().options().dropSends())
+                    .flag(PARALLEL, status -> status.request().options().parallel())
+                    .flag(ACCEPT_GAP, status -> status.request().options().acceptGap())
+                    .number(RATE, status -> status.request().options().ratePerSecond()),
+            status -> status.request().endpoints());
+
+    public static final Columns COLUMNS = ATTRIBUTES.columns();
+
+    @PUT
+    @Path("action/msgVpns/{vpn}/previewRecovery")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
+    public Response preview(@BeanParam VpnCall call, InputStream json) {
+        RecoveryRequest request = request(call, json);
+        RecoveryPreview preview = recoveries(call).preview(request);
+        return SempResponses.done(
+                call.semp(),
+                Map.of(
+                        "endpoints",
+                        preview.endpoints().stream()
+                                .map(RecoveryResource::counts)
+                                .toList(),
+                        "warnings",
+                        preview.warnings()));
+    }
+
+    @POST
+    @Path(COLLECTION)
+    @Consumes(MediaType.APPLICATION_JSON)
+    @RolesAllowed(Roles.ADMIN)
+    public Response begin(@BeanParam VpnCall call, InputStream json) {
+        RecoveryRequest request = request(call, json);
+        return respond(call, recoveries -> recoveries.begin(request));
+    }
+
+    @GET
+    @Path(COLLECTION)
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response list(@BeanParam VpnCall call) {
+        return RowListing.respond(call.semp(), COLUMNS, () -> recoveries(call).list(), status -> row(call, status));
+    }
+
+    @GET
+    @Path(COLLECTION + "/{id}")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response read(@BeanParam VpnCall call, @PathParam("id") String id) {
+        return respond(call, recoveries -> recoveries.get(parse(id)));
+    }
+
+    @PUT
+    @Path(COLLECTION + "/{id}/redo")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @RolesAllowed(Roles.ADMIN)
+    public Response redo(@BeanParam VpnCall call, @PathParam("id") String id, InputStream json) {
+        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(DROP_SENDS, PARALLEL, ACCEPT_GAP, RATE));
+        RecoveryOptions options =
+                options(fields, recoveries(call).get(parse(id)).request().options());
+        fields.problems().throwIfAny();
+        return respond(call, recoveries -> recoveries.redo(parse(id), options));
+    }
+
+    @PUT
+    @Path(COLLECTION + "/{id}/skip")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
+    public Response skip(@BeanParam VpnCall call, @PathParam("id") String id, InputStream json) {
+        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(MSG_ID));
+        fields.require(MSG_ID, "the recovery's blockingMsgId");
+        long msgId = fields.number(MSG_ID, 1, Long.MAX_VALUE).orElse(0L);
+        fields.problems().throwIfAny();
+        return respond(call, recoveries -> recoveries.skip(parse(id), msgId));
+    }
+
+    @PUT
+    @Path(COLLECTION + "/{id}/cancel")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @RolesAllowed(Roles.ADMIN)
+    public Response cancel(@BeanParam VpnCall call, @PathParam("id") String id, InputStream json) {
+        JsonFields.requireEmptyBody(call.semp().uri(), json);
+        return respond(call, recoveries -> recoveries.cancel(parse(id)));
+    }
+
+    private static RecoveryRequest request(VpnCall call, InputStream json) {
+        JsonFields fields = JsonFields.ofBody(
+                call.semp().uri(),
+                json,
+                Set.of(
+                        POINT,
+                        EndpointNameFields.QUEUES,
+                        EndpointNameFields.TOPIC_ENDPOINTS,
+                        DROP_SENDS,
+                        PARALLEL,
+                        ACCEPT_GAP,
+                        RATE));
+        String allowed = "the name of a restore point";
+        fields.require(POINT, allowed);
+        RecoveryRequest request = new RecoveryRequest(
+                fields.text(POINT, allowed).orElse(""),
+                EndpointNameFields.read(fields),
+                options(fields, RecoveryOptions.DEFAULT));
+        fields.problems().throwIfAny();
+        return request;
+    }
+
+    private static RecoveryOptions options(JsonFields fields, RecoveryOptions defaults) {
+        return new RecoveryOptions(
+                fields.flag(DROP_SENDS).orElse(defaults.dropSends()),
+                fields.flag(PARALLEL).orElse(defaults.parallel()),
+                fields.flag(ACCEPT_GAP).orElse(defaults.acceptGap()),
+                fields.number(RATE, 0, ReplayRequest.MAX_RATE_PER_SECOND)
+                        .map(Long::intValue)
+                        .orElse(defaults.ratePerSecond()));
+    }
+
+    private static long parse(String id) {
+        if (!id.matches("[0-9]{1,18}")) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER, "recoveryId", ErrorText.truncate(id), "a number");
+        }
+        return Long.parseLong(id);
+    }
+
+    private static Map<String, Object> counts(RecoveryPreview.Part part) {
+        return new TreeMap<>(Map.of(
+                part.kind() == EndpointKind.QUEUE ? "queueName" : "topicEndpointName",
+                part.name(),
+                "matchingMsgCount",
+                part.redoMsgs(),
+                "keptMsgCount",
+                part.waitingMsgs(),
+                "missingMsgCount",
+                part.missingMsgs(),
+                "gap",
+                part.gap()));
+    }
+
+    private Response respond(VpnCall call, Function<Recoveries, RecoveryStatus> operation) {
+        return ObjectQuery.read(call.semp(), COLUMNS)
+                .respond(row(call, operation.apply(recoveries(call))))
+                .build();
+    }
+
+    private Recoveries recoveries(VpnCall call) {
+        return replay.recoveries(call.managementCaller());
+    }
+
+    /** Rows are listed by their key as text. */
+    private static Row row(VpnCall call, RecoveryStatus status) {
+        return new Row(
+                String.format(Locale.ROOT, "%019d", status.id()),
+                ATTRIBUTES.read(status, call.vpn()),
+                call.links(List.of(), "action", "recoveries", Long.toString(status.id())));
+    }
+}
