@@ -2,6 +2,7 @@ package io.reprise.broker.it.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.it.cli.Cli;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.process.JavaProcess;
@@ -157,6 +158,15 @@ public final class Shop implements AutoCloseable {
     /** Sends all further requests to the node with this index, as a load balancer would. At first they go to node 0. */
     public void useNode(int index) {
         server = servers.get(index);
+    }
+
+    /** Returns the {@code reprise} command, as the owner runs it. */
+    public Cli command() {
+        return Cli.at(server.httpUri(), OWNER.name(), OWNER.password());
+    }
+
+    public void deploy(WebArchive another) {
+        servers.forEach(each -> each.management().deploy(another));
     }
 
     public RepriseClient broker() {

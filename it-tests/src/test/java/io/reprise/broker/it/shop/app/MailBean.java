@@ -37,6 +37,7 @@ public class MailBean extends ShopBean implements MessageListener {
             throw new IllegalArgumentException("No mailbox for " + idAndCustomer[1]);
         }
         lock(idAndCustomer[0]).mails++;
+        book(message);
     }
 
     private static int post(String customer) {

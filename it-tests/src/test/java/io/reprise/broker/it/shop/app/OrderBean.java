@@ -4,9 +4,6 @@ import jakarta.annotation.Resource;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
 import jakarta.ejb.MessageDrivenContext;
-import jakarta.inject.Inject;
-import jakarta.jms.JMSConnectionFactory;
-import jakarta.jms.JMSContext;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
@@ -19,16 +16,13 @@ public class OrderBean extends ShopBean implements MessageListener {
 
     private static final long PAYMENT_TIMEOUT_MILLIS = 2_000;
 
-    @Inject
-    @JMSConnectionFactory(FACTORY)
-    JMSContext jms;
-
     @Resource
     MessageDrivenContext context;
 
     @Override
     public void onMessage(Message message) {
         ShopOrder order = ShopOrder.parse(text(message));
+        book(message);
         database.persist(order);
         jms.createProducer().send(jms.createQueue(UpdateBean.QUEUE), "reserve " + order.id);
         jms.createProducer()

@@ -15,6 +15,7 @@ public class UpdateBean extends ShopBean implements MessageListener {
     public void onMessage(Message message) {
         String[] actionAndId = text(message).split(" ", -1);
         ShopOrder order = lock(actionAndId[1]);
+        book(message);
         switch (actionAndId[0]) {
             case "reserve" -> order.reservations++;
             case "time-out" -> order.timeOut();

@@ -1,0 +1,57 @@
+package io.reprise.broker.it.recovery;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.it.campaign.Campaign;
+import io.reprise.broker.it.shop.Shop;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A recovery gives the shop the same tables and receipts. */
+class ShopRecoveryIT {
+
+    private static final int CAMPAIGN_ROUNDS = 15;
+
+    @Tag("system")
+    @ParameterizedTest
+    @EnumSource(Shop.Transactions.class)
+    void anOrderedRecoveryGivesTheSameTablesAndAParallelOneDoesNot(Shop.Transactions transactions, @TempDir Path folder)
+            throws Exception {
+        try (ShopRounds rounds = new ShopRounds(transactions, 1, folder)) {
+            rounds.start();
+            rounds.run(ShopRounds.Fault.NONE);
+            rounds.run(ShopRounds.Fault.NONE);
+            rounds.recoverAgain(1, "--drop-sends");
+
+            assertThatThrownBy(() -> rounds.recoverAgain(2, "--drop-sends --parallel"))
+                    .hasMessageMatching("(?s).*(the journal|dead-lettered).*");
+        }
+    }
+
+    @Tag("campaign")
+    @Timeout(1_800)
+    @ParameterizedTest
+    @EnumSource(Shop.Transactions.class)
+    void everyBackupRecoversOnTwoNodesDespiteKillsAndFailovers(Shop.Transactions transactions, @TempDir Path folder)
+            throws Exception {
+        List<ShopRounds.Fault> faults = List.of(ShopRounds.Fault.values());
+        try (ShopRounds rounds = new ShopRounds(transactions, 2, folder)) {
+            rounds.start();
+            for (int round = 0; round < CAMPAIGN_ROUNDS; round++) {
+                rounds.run(round < faults.size() ? faults.get(round) : ShopRounds.Fault.NONE);
+                Campaign.log(transactions + " round " + (round + 1) + "; redone so far: " + rounds.redone());
+            }
+            rounds.recoverAgain(CAMPAIGN_ROUNDS - 2, "--drop-sends");
+            Campaign.recordResult(
+                    "Backups of the shop with " + transactions + " transactions, restored and recovered in order",
+                    CAMPAIGN_ROUNDS,
+                    String.valueOf(Campaign.seed()),
+                    rounds.redone() + " messages redone; the same tables and receipts");
+        }
+    }
+}
