@@ -52,7 +52,7 @@ test("a guided recovery waits for open work, and redoes what was consumed since 
   await ui.sees("dead-lettered while the database was broken");
   await ui.link("Done").click();
   await ui.sees("complete");
-  await ui.button("Delete").click();
+  await ui.button("Delete", ui.row("nightly")).click();
   await ui.confirm("Delete");
   await ui.sees("No restore points");
 

@@ -93,7 +93,11 @@ function Choose({ point }) {
         names("Topic endpoints", "topicEndpoints", stored.topicEndpointNames),
       ),
       h(Field, { type: "checkbox", name: "dropSends", label: "Drop what consumers send again" }),
-      h(Field, { type: "checkbox", name: "parallel", label: "Work in parallel, because no message depends on another" }),
+      h(Field, {
+        type: "checkbox",
+        name: "parallel",
+        label: "Work in parallel, because no message depends on another",
+      }),
     ),
   );
 }

@@ -38,6 +38,10 @@ public final class EndpointRedo {
 
     private volatile EndpointReplay replay = EndpointReplay.NONE;
     private volatile long knownOrder;
+
+    /** The acknowledged copy whose bean may still be committing its database. The backlogs can forget that it was a copy. */
+    private long committingMsgId;
+
     private volatile @Nullable RecoveryGate gate;
 
     EndpointRedo(DispatchMonitor monitor) {
@@ -78,6 +82,12 @@ public final class EndpointRedo {
     }
 
     void removed(long msgId, boolean acknowledged) {
+        EngineDelivery copy = beansTakeTurns() && monitor.backlogs().isCopy(msgId)
+                ? monitor.messages().claims().deliveryOf(msgId)
+                : null;
+        if (copy != null) {
+            committingMsgId = copy.session().beanCommit().unfinishedMsgId().orElse(0);
+        }
         if (!recovered.isEmpty()) {
             recovered.remove(msgId);
         }
@@ -155,7 +165,7 @@ public final class EndpointRedo {
     private boolean anotherBeanHasCopy(EngineSession session) {
         BiPredicate<EngineSession, Long> precedes = (other, msgId) -> other != session
                 && other.beanCommit().isBean()
-                && monitor.backlogs().isCopy(msgId);
+                && (msgId == committingMsgId || monitor.backlogs().isCopy(msgId));
         return monitor.messages().claims().anyMatches(precedes)
                 || monitor.flows().all().stream()
                         .flatMap(flow -> flow.sessions().stream())

@@ -126,6 +126,7 @@ final class ReplayFeeder {
                     .await();
         }
         if (dispatch == null || !replay.state().holdsBack()) {
+            redoSource = null;
             if (!replay.state().isRunning()) {
                 onEnd.run();
             }

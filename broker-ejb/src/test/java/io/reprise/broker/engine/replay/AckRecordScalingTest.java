@@ -80,7 +80,7 @@ class AckRecordScalingTest {
         assertThat(longer - shorter).isLessThan(1 << 20);
     }
 
-    /** Measures after the first 2,000 messages, when most of the redo is still ahead. */
+    /** Measures what a cancellation frees after the first 2,000 messages, when most of the redo is still ahead. */
     private static long redoHeapBytes(int messages) {
         try (ScalingBroker broker = new ScalingBroker(ScalingBroker.Data.UNTIDY)) {
             Caller caller = Caller.management(Broker.DEFAULT_VPN);
@@ -89,13 +89,11 @@ class AckRecordScalingTest {
             broker.publish(messages, 100, n -> ScalingBroker.toQueue("q", 0).build());
             broker.engine().broker.replay().restorePoints(caller).create(RestorePointRequest.named("p"));
             broker.drain("q", messages, 100);
-            broker.reopen();
             Recoveries recoveries = broker.engine().broker.replay().recoveries(caller);
             long id = recoveries
                     .begin(new RecoveryRequest("p", EndpointNames.ofQueues("q"), RecoveryOptions.DEFAULT))
                     .id();
-            broker.core().reader().clear();
-            long before = ScalingBroker.heapBytes();
+
             recoveries.redo(id, RecoveryOptions.DEFAULT);
             DeliverySession session = broker.engine()
                     .vpn
@@ -107,7 +105,9 @@ class AckRecordScalingTest {
                             .commit(WorkUnit.acknowledging(TestVpn.next(session)))
                             .orThrow());
             broker.core().reader().clear();
-            return ScalingBroker.heapBytes() - before;
+            long during = ScalingBroker.heapBytes();
+            recoveries.cancel(id);
+            return during - ScalingBroker.heapBytes();
         }
     }
 
