@@ -88,7 +88,7 @@ final class ShopRounds implements AutoCloseable {
     void run(Fault fault) throws Exception {
         String point = "round" + ++round;
         if (fault != Fault.NONE) {
-            shop.command().run("nodes hand-over node0").ok();
+            handOverTo(0);
         }
         orderUntilARandomMoment();
         backUp(point);
@@ -148,7 +148,7 @@ final class ShopRounds implements AutoCloseable {
         new PageShell(folder).run("./mariadb < " + point + "/shop.sql");
         int saved = journal().size();
         if (fault == Fault.HANDOVER_DURING_RESTORE) {
-            shop.command().run("nodes hand-over node1").ok();
+            handOverTo(1);
         }
         boolean interrupts = fault == Fault.KILL_DURING_REDO || fault == Fault.HANDOVER_DURING_REDO;
         CompletableFuture<Cli.Result> result = CompletableFuture.supplyAsync(
@@ -157,7 +157,7 @@ final class ShopRounds implements AutoCloseable {
         if (fault == Fault.KILL_DURING_REDO) {
             killOwner();
         } else if (interrupts) {
-            shop.command().run("nodes hand-over node1").ok();
+            handOverTo(1);
         }
         await(result::isDone);
         assertThat(result.join().ok()).contains("Recovered. Messages redone: " + (original.size() - saved) + ".");
@@ -183,6 +183,12 @@ final class ShopRounds implements AutoCloseable {
                 .isEqualTo(receipts.stream().sorted().toList());
         assertThat(shop.ordersWhere("reservations = 1 AND timeouts = 1 AND mails = 1"))
                 .hasSize(orders);
+    }
+
+    private void handOverTo(int node) {
+        shop.command()
+                .run("nodes hand-over " + shop.cluster().node(node).name())
+                .ok();
     }
 
     /** The node's XA branches are decided only when it runs again. */
