@@ -28,8 +28,16 @@ public final class ReadOnlyServer {
     }
 
     static boolean isReachedBy(Connection connection) throws SQLException {
+        return holds(connection, ServerCheck.IS_READ_ONLY);
+    }
+
+    static boolean hasBinaryLog(Connection connection) throws SQLException {
+        return holds(connection, "@@log_bin");
+    }
+
+    private static boolean holds(Connection connection, String condition) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT " + ServerCheck.IS_READ_ONLY)) {
+                ResultSet row = statement.executeQuery("SELECT " + condition)) {
             return row.next() && row.getBoolean(1);
         }
     }

@@ -25,6 +25,9 @@ public final class SwitchoverGuard {
     /** Whether the server is read-only, and that does not hinder this connection: it only reads, or its user is exempt. */
     private volatile boolean unhindered;
 
+    /** Whether the server has a binary log, without which it has no replica. Null until the first prepare. */
+    private volatile @Nullable Boolean mayHaveReplica;
+
     private interface Completion {
         void runOn(XAResource resource) throws XAException;
     }
@@ -38,14 +41,14 @@ public final class SwitchoverGuard {
 
     /** The first check keeps the old primary's binary log unchanged. Only the second proves that the replica gets the branch. */
     public int prepare(Xid xid) throws XAException {
-        boolean readOnly = isReadOnly();
+        boolean readOnly = isDemoted();
         if (readOnly && !unhindered && wouldRefuseCommit(xid)) {
             throw abort(xid);
         }
         unhindered = readOnly;
         int vote = driver.prepare(xid);
         lastPrepared = xid;
-        if (!readOnly && isReadOnly()) {
+        if (!readOnly && isDemoted()) {
             throw abort(xid);
         }
         return vote;
@@ -159,9 +162,12 @@ public final class SwitchoverGuard {
         }
     }
 
-    private boolean isReadOnly() throws XAException {
+    private boolean isDemoted() throws XAException {
         try {
-            return ReadOnlyServer.isReachedBy(connection.getConnection());
+            if (mayHaveReplica == null) {
+                mayHaveReplica = ReadOnlyServer.hasBinaryLog(connection.getConnection());
+            }
+            return mayHaveReplica && ReadOnlyServer.isReachedBy(connection.getConnection());
         } catch (SQLException e) {
             throw failure(XAException.XAER_RMFAIL, e);
         }
