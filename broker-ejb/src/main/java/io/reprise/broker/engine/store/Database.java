@@ -106,7 +106,7 @@ public final class Database implements VpnCatalog {
         }
     }
 
-    @Override
+    /** Returns the warnings about MariaDB's settings that were logged at the start. */
     public List<String> warnings() {
         return warnings;
     }

@@ -13,9 +13,6 @@ import java.util.Optional;
 
 /** Lists, creates and opens the stored VPNs of a broker. {@link Database} implements it on MariaDB. Thread-safe. */
 public interface VpnCatalog extends AutoCloseable {
-    /** Returns warnings about database settings that are slow or risky, but allowed. */
-    List<String> warnings();
-
     /** Returns the names of all VPNs in sorted order. They always include {@code default}. */
     List<String> vpnNames();
 

@@ -305,7 +305,6 @@ public final class EngineBroker implements BrokerSpi {
     /** Connects to the database and registers its VPNs. Returns those that were not registered before. */
     private List<VpnSupervisor> connect() {
         VpnCatalog catalog = connector.get();
-        catalog.warnings().forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
         List<VpnSupervisor> added = List.of();
         boolean listed = false;
         try {

@@ -38,11 +38,6 @@ public final class InMemoryVpnCatalog implements VpnCatalog {
     }
 
     @Override
-    public List<String> warnings() {
-        return List.of();
-    }
-
-    @Override
     public synchronized List<String> vpnNames() {
         return stores.keySet().stream().filter(name -> vpn(name).isPresent()).toList();
     }
