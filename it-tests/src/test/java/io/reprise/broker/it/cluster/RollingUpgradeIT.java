@@ -47,7 +47,7 @@ class RollingUpgradeIT {
 
     @BeforeEach
     void startThePreviousRelease() throws Exception {
-        previous = previousEar();
+        previous = PreviousRelease.ear(folder);
         Campaign.log("starting the previous release");
         cluster = new OrderCluster("upgrade");
         cluster.start(previous);
@@ -66,16 +66,6 @@ class RollingUpgradeIT {
     private static void process(ClusterNode node, String text) {
         cli(node).run("publish --queue ledger " + text).ok();
         assertThat(cli(node).run("consume ledger --count 1").ok()).isEqualTo(text + "\n");
-    }
-
-    private Path previousEar() throws InterruptedException {
-        Path scripts = Path.of("src/test/release");
-        List<String> output = new PageShell(folder)
-                .withPrograms(scripts)
-                .run("previous-ear.sh")
-                .lines()
-                .toList();
-        return Path.of(output.get(output.size() - 1));
     }
 
     @AfterEach

@@ -1,0 +1,115 @@
+package io.reprise.broker.it.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.manual.PageShell;
+import io.reprise.broker.it.server.ClusterNode;
+import io.reprise.broker.it.shop.MailService;
+import io.reprise.broker.it.shop.Shop;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Two nodes of the previous release are upgraded, taken back, upgraded again and finalized, while the shop takes orders. */
+@Tag("system")
+class ShopUpgradeIT {
+
+    private static final int ORDERS_AT_ONCE = 3;
+    private static final String COMPLETE = "reservations = 1 AND timeouts = 1 AND mails = 1";
+
+    @TempDir
+    private Path folder;
+
+    private int orders;
+
+    @ParameterizedTest
+    @EnumSource(Shop.Transactions.class)
+    void everyOrderIsProcessedOnceAndABackupOfThePreviousReleaseRecovers(Shop.Transactions transactions)
+            throws Exception {
+        Path previous = PreviousRelease.ear(folder);
+        try (MailService mail = new MailService();
+                EmbeddedMariaDb database = EmbeddedMariaDb.startTemporary();
+                Shop shop = new Shop(database, mail, transactions, Map.of(), 2, List.of())) {
+            PageShell.wrapDatabaseClients(folder, database);
+            mail.start();
+            shop.start(previous);
+            shop.broker().createReplayLog("all", Map.of("maxSpoolUsage", 100));
+            order(shop);
+            backUp(shop);
+
+            onEachNode(shop, ClusterNode::redeploy);
+            onEachNode(shop, node -> node.deployBroker(previous));
+            onEachNode(shop, ClusterNode::redeploy);
+            orderDuring(shop, () -> shop.command().run("upgrade finalize --yes").ok());
+            assertEveryOrderIsComplete(shop);
+
+            recover(shop);
+            assertEveryOrderIsComplete(shop);
+        }
+    }
+
+    /** Begins at the node that owns nothing. Orders go to the other node. */
+    private void onEachNode(Shop shop, Consumer<ClusterNode> maintenance) throws Exception {
+        List<ClusterNode> nodes = shop.cluster().nodes();
+        shop.command().run("nodes hand-over " + nodes.get(0).name()).ok();
+        for (int index : List.of(1, 0)) {
+            shop.useNode(1 - index);
+            orderDuring(shop, () -> maintenance.accept(nodes.get(index)));
+            Shop.QUEUES.forEach(queue -> shop.broker().awaitConsumers(queue, nodes.size(), Shop.TIMEOUT));
+        }
+    }
+
+    private void orderDuring(Shop shop, Runnable step) throws Exception {
+        CompletableFuture<Void> running = CompletableFuture.runAsync(step);
+        do {
+            order(shop);
+        } while (!running.isDone());
+        running.join();
+    }
+
+    /** Returns when one of the new orders is stored. Its time-out is then still to come. */
+    private void order(Shop shop) throws Exception {
+        int before = orders;
+        orders += ORDERS_AT_ONCE;
+        shop.order(IntStream.rangeClosed(before + 1, orders).mapToObj(id -> id + "," + id + ",ann,PAID"));
+        await().atMost(Shop.TIMEOUT)
+                .until(() -> !shop.ordersWhere("id > " + before).isEmpty());
+    }
+
+    private void backUp(Shop shop) {
+        shop.command()
+                .run(
+                        "restore-point create released --queue " + String.join(" --queue ", Shop.QUEUES) + " --exec",
+                        inFolder("./mariadb-dump --single-transaction --databases shop > shop.sql"))
+                .ok();
+    }
+
+    private void recover(Shop shop) {
+        assertThat(shop.command()
+                        .run("recover released --drop-sends --yes --exec", inFolder("./mariadb < shop.sql"))
+                        .ok())
+                .contains("Recovered.");
+    }
+
+    private String inFolder(String command) {
+        return "cd '" + folder + "' && " + command;
+    }
+
+    private void assertEveryOrderIsComplete(Shop shop) throws SQLException {
+        Shop.QUEUES.forEach(queue -> shop.broker().awaitDrained(queue, Shop.TIMEOUT));
+        assertThat(shop.deadLetters()).isEmpty();
+        await().atMost(Shop.TIMEOUT).until(shop::transactionRecords, List::isEmpty);
+        assertThat(shop.ordersWhere(COMPLETE))
+                .isEqualTo(IntStream.rangeClosed(1, orders).boxed().toList());
+    }
+}
