@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -73,6 +74,23 @@ class HandoverTest {
                     .isEqualTo(sent.get(node));
         }
         assertThat(cluster.owner(VPN)).isSameAs(cluster.node(2));
+    }
+
+    @Test
+    void aHandoverWaitsForTheHandshakeWithANewMember() throws Exception {
+        cluster.node(0).port().hold();
+        cluster.add("new", "new");
+        soon().until(() -> cluster.node(1).peers().members().size() == 4);
+        cluster.node(0).port().awaitDelivered();
+
+        FutureTask<ClusterSpi.Move> handover =
+                new FutureTask<>(() -> handoversAt(0).handOver(VPN, "new"));
+        Thread caller = new Thread(handover);
+        caller.start();
+        soon().until(() -> handover.isDone() || caller.getState() == Thread.State.TIMED_WAITING);
+        cluster.node(0).port().release();
+
+        assertThat(handover.get()).isEqualTo(new ClusterSpi.Move(VPN, "node0", "new"));
     }
 
     private static List<String> send(InMemoryCluster.Node node, AtomicBoolean running) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Moves VPNs at an administrator's request. The node that has the request asks the owner to {@link VpnRelease release} the VPN, and waits
@@ -56,7 +57,7 @@ final class VpnHandovers implements ClusterSpi.Handovers {
     }
 
     private void requireMember(String node) {
-        List<String> members = members();
+        List<String> members = members(peer -> peer.node().equals(node));
         if (members.contains(node)) {
             return;
         }
@@ -68,8 +69,8 @@ final class VpnHandovers implements ClusterSpi.Handovers {
                         + String.join(", ", members));
     }
 
-    private List<String> members() {
-        return routes.peers().members().stream().map(Peers.Peer::node).toList();
+    private List<String> members(Predicate<Peers.Peer> wanted) {
+        return routes.awaitPeers(wanted).stream().map(Peers.Peer::node).toList();
     }
 
     private String nodeOf(Target target) {
@@ -103,7 +104,7 @@ final class VpnHandovers implements ClusterSpi.Handovers {
     /** Returns each member's VPNs, except those that cannot be moved now because they are damaged or have no reachable owner. */
     private Map<String, Deque<String>> servedByMember() {
         Map<String, Deque<String>> owned = new TreeMap<>();
-        members().forEach(node -> owned.put(node, new ArrayDeque<>()));
+        members(peer -> false).forEach(node -> owned.put(node, new ArrayDeque<>()));
         for (String name : routes.local().vpnNames()) {
             Optional.ofNullable(routes.findKnown(name))
                     .map(vpn -> vpn.route().target())
