@@ -10,6 +10,7 @@ import io.reprise.broker.it.shop.MailService;
 import io.reprise.broker.it.shop.Shop;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -61,6 +62,10 @@ class ShopUpgradeIT {
     /** Begins at the node that owns nothing. Orders go to the other node. */
     private void onEachNode(Shop shop, Consumer<ClusterNode> maintenance) throws Exception {
         List<ClusterNode> nodes = shop.cluster().nodes();
+        // The previous release refuses a handover to a node that it does not list yet.
+        await().atMost(Shop.TIMEOUT)
+                .until(() ->
+                        shop.command().run("nodes").ok().contains(nodes.get(0).name()));
         shop.command().run("nodes hand-over " + nodes.get(0).name()).ok();
         for (int index : List.of(1, 0)) {
             shop.useNode(1 - index);
@@ -83,6 +88,7 @@ class ShopUpgradeIT {
         orders += ORDERS_AT_ONCE;
         shop.order(IntStream.rangeClosed(before + 1, orders).mapToObj(id -> id + "," + id + ",ann,PAID"));
         await().atMost(Shop.TIMEOUT)
+                .pollInterval(Duration.ofMillis(500))
                 .until(() -> !shop.ordersWhere("id > " + before).isEmpty());
     }
 
