@@ -99,7 +99,9 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
 
     RecoveryStatus status() {
         StoredRecovery.Progress progress = counted();
-        Optional<Consumption> head = gate().flatMap(RecoveryGate::head);
+        Optional<String> pause = pause();
+        // Skipping a message would not end a pause, so none is named.
+        Optional<Consumption> head = pause.isPresent() ? Optional.empty() : gate().flatMap(RecoveryGate::head);
         if (progress.state() == RecoveryState.STOPPED) {
             long open = core.callOnCommitter(state -> endpoints().stream()
                     .mapToLong(endpoint -> endpoint.pauseGate().openDeliveries(core.dispatch(), state))
@@ -109,7 +111,8 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
                     : progress.become(RecoveryState.STOPPING, "Deliveries still open: " + open + ".");
         } else if (progress.state() == RecoveryState.REDOING) {
             progress = progress.become(
-                    RecoveryState.REDOING, head.map(this::obstacle).orElseGet(this::missingConsumer));
+                    RecoveryState.REDOING,
+                    head.map(this::obstacle).or(() -> pause).orElseGet(this::missingConsumer));
         }
         return new RecoveryStatus(
                 recovery.id(),
@@ -122,6 +125,15 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
                 progress.missing(),
                 progress.reason().isEmpty() ? 0 : head.map(Consumption::msgId).orElse(0L),
                 progress.reason());
+    }
+
+    private Optional<String> pause() {
+        return endpoints().stream()
+                .filter(endpoint -> endpoint.storedSummary().replayedMessages() > 0
+                        && endpoint.pauseGate().isClosed())
+                .findFirst()
+                .map(endpoint -> "Waiting for the end of a backup's pause of "
+                        + endpoint.config().label() + ".");
     }
 
     private String missingConsumer() {

@@ -119,7 +119,7 @@ final class RecoveryPlanner {
                 0,
                 0,
                 sum(Part::missing),
-                Stream.concat(gaps, erasures()).collect(Collectors.joining(" ")));
+                Stream.concat(gaps, omissions()).collect(Collectors.joining(" ")));
     }
 
     RecoveryPreview preview() {
@@ -141,12 +141,7 @@ final class RecoveryPlanner {
     }
 
     private List<String> warnings() {
-        List<String> warnings = new ArrayList<>(erasures().toList());
-        long repeated = repeatedAcks();
-        if (repeated > 0) {
-            warnings.add("Each message is redone once. Further deliveries since the point, as by a replay, are not: "
-                    + repeated + ".");
-        }
+        List<String> warnings = new ArrayList<>(omissions().toList());
         if (!point.endpoints().equals(EndpointNames.ALL)) {
             core.directory().all().stream()
                     .filter(point::isFor)
@@ -164,6 +159,14 @@ final class RecoveryPlanner {
                         ? "What consumers send in a redone transaction is dropped. Other outputs, such as HTTP calls, are repeated."
                         : "Consumers will send their outputs again, so a message between two recovered queues can come twice. The broker drops only those that repeat a duplicate id.");
         return warnings;
+    }
+
+    /** Describes the work that is not redone, although the log has no gap. */
+    private Stream<String> omissions() {
+        long repeated = repeatedAcks();
+        String repeats = "Each message is redone once. Further deliveries since the point, as by a replay, are not: "
+                + repeated + ".";
+        return repeated == 0 ? erasures() : Stream.concat(erasures(), Stream.of(repeats));
     }
 
     private Stream<String> erasures() {

@@ -27,6 +27,7 @@ import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -140,6 +141,48 @@ class RecoveryStateTest extends RecoveryFixture {
         assertThatThrownBy(() -> stop("p")).hasMessageContaining("A replay to queue 'q' is running");
         assertThat(finish(1)).containsExactly("a");
         assertThat(recoveries().preview(from("p")).warnings().get(0)).contains("redone once");
+    }
+
+    @Test
+    void isIncompleteIfAMessageReachedAQueueTwice() {
+        for (String source : List.of("billing", "shipping")) {
+            broker.administration()
+                    .createEndpoint(
+                            EndpointKind.QUEUE,
+                            source,
+                            TestVpn.queue().with(Map.of("deadMsgQueue", "q")),
+                            TestVpn.filters("orders"));
+        }
+        publish("orders", "fails on both");
+        Stream.of("billing", "shipping")
+                .forEach(source -> broker.administration()
+                        .messages(EndpointKind.QUEUE, source)
+                        .deadLetter(""));
+        consume(2);
+
+        long id = recover(RecoveryOptions.DEFAULT);
+        redo(1);
+
+        RecoveryStatus ended = soon().until(
+                        () -> recoveries().get(id), status -> status.state().hasEnded());
+        assertThat(ended.state()).isEqualTo(RecoveryState.INCOMPLETE);
+        assertThat(ended.reason()).contains("redone once");
+        assertThat(ended.skippedMsgs()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void saysThatItWaitsForTheEndOfAnEarlierBackupsPause(boolean parallel) {
+        process("a");
+        String pause = points().pause(BOTH, Duration.ofHours(1)).id();
+        long id = recover(parallel ? PARALLEL : RecoveryOptions.DEFAULT);
+        session("q");
+        soon().until(() -> !backlog("q").isEmpty());
+
+        assertThat(recoveries().get(id).reason()).contains("a backup's pause");
+        assertThat(recoveries().get(id).blockingMsgId()).isZero();
+        points().resume(pause);
+        assertThat(redo(1)).containsExactly("a");
     }
 
     @Test
