@@ -292,6 +292,21 @@ class ApplicationRecoveryIT {
         awaitEndOfRecoveries();
     }
 
+    @Test
+    void aStoppedRecoveryWarnsWhoeverEnablesDeliveryAndKeepsItsOptionsForAnotherBackup() {
+        Cli cli = bookings.cli;
+        cli.run("queue create fallback --set egressEnabled=false").ok();
+        cli.run("restore-point create older --queue fallback").ok();
+        cli.run("restore-point create unreadable --queue fallback").ok();
+        String enable = "queue update fallback --set egressEnabled=true";
+        assertThat(cli.run(enable).err()).isEmpty();
+        cli.run("recover unreadable --drop-sends --pause --yes").ok();
+
+        assertThat(cli.run(enable).err()).contains("Delivery has not resumed", "reprise recovery list");
+        assertThat(cli.run("recover older --restored").ok()).contains("is dropped", "Recovered.");
+        assertThat(cli.run("recovery list").ok()).containsPattern("older +complete");
+    }
+
     /** Until then, no point can be taken for the whole VPN. */
     private static void awaitEndOfRecoveries() {
         Awaitility.await().until(() -> !bookings.cli.run("recovery list").ok().contains("redoing"));

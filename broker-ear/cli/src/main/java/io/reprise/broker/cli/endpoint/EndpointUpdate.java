@@ -3,6 +3,7 @@ package io.reprise.broker.cli.endpoint;
 import io.reprise.broker.cli.argument.Durations;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.definition.Losses;
+import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
@@ -34,6 +35,21 @@ record EndpointUpdate(Endpoint endpoint, Map<String, String> settings) {
                 changes.isEmpty()
                         ? capitalized(endpoint.describe()) + " already has these settings."
                         : "Changed " + endpoint.describe() + ". " + changes);
+        if (Boolean.TRUE.equals(attributes.get("egressEnabled")) && after.getBoolean("ingressEnabled")) {
+            warnIfStillStopped(session);
+        }
+    }
+
+    /** A recovery or a backup's pause stops delivery whatever the settings are. */
+    private void warnIfStillStopped(Session session) {
+        try {
+            JsonObject state = session.semp().monitor(endpoint.path());
+            if (Fields.text(state, "condition").equals("disabled")) {
+                session.terminal().note("Warning: Delivery has not resumed. " + Fields.text(state, "conditionReason"));
+            }
+        } catch (CommandFailure failure) {
+            session.terminal().note("Cannot check that delivery has resumed: " + failure.getMessage());
+        }
     }
 
     /** Returns the settings with the types of the management API, and the endpoint's name. */

@@ -80,12 +80,11 @@ final class BrokerRecovery implements Recovery {
         id = Fields.number(recoveries.begin(request()), RecoveryCommands.ID);
     }
 
-    /** The options of {@code --pause} stay. Without a stopped recovery, it is enough that the endpoints have {@code egressEnabled=false}. */
+    /** The options of {@code --pause} stay, also for another point. Without a stopped recovery, it is enough that the endpoints have {@code egressEnabled=false}. */
     @Override
     public void continueStopped() {
         JsonObject begun = recoveries.all().stream()
-                .filter(row -> Set.of("stopping", "stopped").contains(state(row))
-                        && Fields.text(row, "restorePoint").equals(point))
+                .filter(row -> Set.of("stopping", "stopped").contains(state(row)))
                 .filter(row -> Set.copyOf(Endpoint.listedIn(row)).equals(Set.copyOf(replays.endpoints())))
                 .findAny()
                 .orElse(null);
@@ -98,6 +97,9 @@ final class BrokerRecovery implements Recovery {
         } else {
             id = Fields.number(begun, RecoveryCommands.ID);
             Stream.of("dropSends", "parallel").filter(begun::getBoolean).forEach(option -> options.put(option, true));
+            if (!Fields.text(begun, "restorePoint").equals(point)) {
+                stop();
+            }
         }
     }
 
