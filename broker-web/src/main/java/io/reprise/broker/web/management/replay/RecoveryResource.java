@@ -35,9 +35,11 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Begins, shows and steers the recoveries of applications' databases. */
 @Path("SEMP/v2")
@@ -119,10 +121,12 @@ public final class RecoveryResource extends EngineResource {
     @RolesAllowed(Roles.ADMIN)
     public Response redo(@BeanParam VpnCall call, @PathParam("id") String id, InputStream json) {
         JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(DROP_SENDS, PARALLEL, ACCEPT_GAP, RATE));
-        RecoveryOptions options =
-                options(fields, recoveries(call).get(parse(id)).request().options());
+        UnaryOperator<RecoveryOptions> change = options(fields);
         fields.problems().throwIfAny();
-        return respond(call, recoveries -> recoveries.redo(parse(id), options));
+        return respond(call, recoveries -> {
+            RecoveryStatus stored = recoveries.get(parse(id));
+            return recoveries.redo(stored.id(), change.apply(stored.request().options()));
+        });
     }
 
     @PUT
@@ -163,19 +167,22 @@ public final class RecoveryResource extends EngineResource {
         RecoveryRequest request = new RecoveryRequest(
                 fields.text(POINT, allowed).orElse(""),
                 EndpointNameFields.read(fields),
-                options(fields, RecoveryOptions.DEFAULT));
+                options(fields).apply(RecoveryOptions.DEFAULT));
         fields.problems().throwIfAny();
         return request;
     }
 
-    private static RecoveryOptions options(JsonFields fields, RecoveryOptions defaults) {
-        return new RecoveryOptions(
-                fields.flag(DROP_SENDS).orElse(defaults.dropSends()),
-                fields.flag(PARALLEL).orElse(defaults.parallel()),
-                fields.flag(ACCEPT_GAP).orElse(defaults.acceptGap()),
-                fields.number(RATE, 0, ReplayRequest.MAX_RATE_PER_SECOND)
-                        .map(Long::intValue)
-                        .orElse(defaults.ratePerSecond()));
+    /** Reads the given options now, and returns a function that takes the others from its argument. */
+    private static UnaryOperator<RecoveryOptions> options(JsonFields fields) {
+        Optional<Boolean> dropSends = fields.flag(DROP_SENDS);
+        Optional<Boolean> parallel = fields.flag(PARALLEL);
+        Optional<Boolean> acceptGap = fields.flag(ACCEPT_GAP);
+        Optional<Long> rate = fields.number(RATE, 0, ReplayRequest.MAX_RATE_PER_SECOND);
+        return defaults -> new RecoveryOptions(
+                dropSends.orElse(defaults.dropSends()),
+                parallel.orElse(defaults.parallel()),
+                acceptGap.orElse(defaults.acceptGap()),
+                rate.map(Long::intValue).orElse(defaults.ratePerSecond()));
     }
 
     private static long parse(String id) {

@@ -63,6 +63,7 @@ public final class MonitorVpns extends EngineResource {
             "clientUsernames",
             "diverts",
             "clientProfiles",
+            "advice",
             "alarms",
             "msgHistories",
             "recentTraffic",
