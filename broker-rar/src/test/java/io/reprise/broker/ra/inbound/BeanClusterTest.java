@@ -3,9 +3,19 @@ package io.reprise.broker.ra.inbound;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.EndpointNames;
+import io.reprise.broker.model.replay.Recoveries;
+import io.reprise.broker.model.replay.RecoveryOptions;
+import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryState;
+import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterExecutor;
 import io.reprise.broker.ra.environment.EngineAccess;
@@ -17,6 +27,7 @@ import jakarta.jms.JMSException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,21 +36,25 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A transacted bean on the node that does not own the VPN. */
+/** A transacted bean in a cluster, by default on the node that does not own the VPN. */
 @Tag("no-linked-rerun")
 class BeanClusterTest {
     @RegisterExtension
     final TwoNodes nodes = new TwoNodes();
 
     private final List<Integer> received = new CopyOnWriteArrayList<>();
+
+    private final RepriseActivationSpec spec = new RepriseActivationSpec();
 
     private volatile Consumer<Integer> listener = received::add;
 
@@ -62,14 +77,17 @@ class BeanClusterTest {
     }
 
     private void activate(int sessions, int batchSize) throws Exception {
+        activate(1, sessions, batchSize);
+    }
+
+    private void activate(int node, int sessions, int batchSize) throws Exception {
         PooledAdapterExecutor works = new PooledAdapterExecutor(Executors.newScheduledThreadPool(sessions + 1));
         nodes.closedLater(works.pool()::shutdown);
-        EngineAccess engine = new EngineAccess(works, () -> nodes.node(1)::broker);
+        EngineAccess engine = new EngineAccess(works, () -> nodes.node(node)::broker);
         InboundDelivery inbound = new InboundDelivery(
                 new AdapterEnvironment(engine, works, TestTransactions.server(), InstantSource.system()),
                 RepriseQueue::new);
         nodes.closedLater(inbound::stopAll);
-        RepriseActivationSpec spec = new RepriseActivationSpec();
         spec.setDestinationLookup("orders");
         spec.setMaxSession(String.valueOf(sessions));
         spec.setMaxMessagesPerTransaction(String.valueOf(batchSize));
@@ -139,6 +157,45 @@ class BeanClusterTest {
         } finally {
             finish.complete(null);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "0, 7", "1, 1", "1, 7"})
+    void aRecoveryKeepsTheOrderOfABeanThatBatchesAndPauses(int node, int batchSize) throws Exception {
+        Caller caller = Caller.management(Broker.DEFAULT_VPN);
+        Replay replay = nodes.node(0).api().replay();
+        nodes.node(0)
+                .administration()
+                .createReplayLog(
+                        "log",
+                        ReplayLogSettings.DEFAULTS.with(
+                                Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 10)));
+        replay.restorePoints(caller).create(RestorePointRequest.named("p"));
+        LockedRow row = new LockedRow();
+        listener = row::append;
+        spec.setMaxSequentialDeliveryFailures("2");
+        spec.setFailurePauseInterval("PT1S");
+        put(0, 60);
+        activate(node, 4, batchSize);
+        soon().until(() -> row.committed.size() == 60);
+
+        Recoveries recoveries = replay.recoveries(caller);
+        long id = recoveries
+                .begin(new RecoveryRequest("p", EndpointNames.ofQueues("orders"), RecoveryOptions.DEFAULT))
+                .id();
+        soon().until(() -> recoveries.get(id), status -> status.state() == RecoveryState.STOPPED);
+        LockedRow restored = new LockedRow();
+        AtomicInteger failures = new AtomicInteger(3);
+        listener = number -> {
+            restored.append(number);
+            if (number == 30 && failures.getAndDecrement() > 0) {
+                throw new IllegalStateException("An outage");
+            }
+        };
+        recoveries.redo(id, RecoveryOptions.DEFAULT);
+
+        soon().until(() -> recoveries.get(id), status -> status.state() == RecoveryState.COMPLETE);
+        soon().untilAsserted(() -> assertThat(restored.committed).isEqualTo(row.committed));
     }
 
     @Tag("campaign")
