@@ -527,6 +527,14 @@
       <build>
         <plugins>
           <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <!-- Outside a server, its logger finder queues every log record for ever, which the heap measurements would count -->
+              <classpathDependencyExcludes>org.jboss.modules:jboss-modules</classpathDependencyExcludes>
+            </configuration>
+          </plugin>
+          <plugin>
             <!-- A separate JVM, because Maven's own is tuned for the build (.mvn/jvm.config) -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
