@@ -84,6 +84,7 @@
     <version.palantir>2.103.0</version.palantir>
     <!-- Tests -->
     <version.junit>5.14.1</version.junit>
+    <version.bytebuddy>1.18.14</version.bytebuddy>
     <version.beanutils>1.11.0</version.beanutils>
     <version.protonj>0.34.1</version.protonj>
     <version.jqwik>1.10.1</version.jqwik>

@@ -46,6 +46,13 @@
       <artifactId>hibernate-core</artifactId>
     </dependency>
     <dependency>
+      <!-- For Hibernate, whose own choice is twice as large -->
+      <groupId>net.bytebuddy</groupId>
+      <artifactId>byte-buddy</artifactId>
+      <version>${version.bytebuddy}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>com.zaxxer</groupId>
       <artifactId>HikariCP</artifactId>
     </dependency>
