@@ -9,6 +9,7 @@ import io.reprise.broker.model.spi.consumer.ConsecutiveFailures;
 import io.reprise.broker.model.spi.consumer.PausePolicy;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,10 @@ final class OutageRule {
     private final DispatchMonitor monitor;
 
     private volatile @Nullable StoredPause pause;
+
+    /** The bean's oldest pause when one of its flows was unbound, until this one succeeds or resumes. */
+    private volatile @Nullable StoredPause inherited;
+
     private long nextProbeMillis;
     private @Nullable EngineSession choosing;
     private @Nullable EngineDelivery probe;
@@ -121,6 +126,7 @@ final class OutageRule {
     void succeeded(EngineDelivery delivery) {
         failed.succeeded(delivery.token());
         streak.reset();
+        inherited = null;
         StoredPause current = pause;
         if (current != null && (delivery.isProbe() || (!current.outage() && nextProbeMillis != NEVER))) {
             resume();
@@ -158,6 +164,7 @@ final class OutageRule {
     void resume() {
         if (pause != null) {
             pause = null;
+            inherited = null;
             probe = null;
             resumedToken = monitor.context().tokens().next();
             monitor.pausedBeans().changed(this);
@@ -167,6 +174,16 @@ final class OutageRule {
     /** Does not need the monitor. */
     Optional<StoredPause> pause() {
         return Optional.ofNullable(pause);
+    }
+
+    void inherit(StoredPause oldest) {
+        StoredPause known = inherited;
+        inherited = known == null || oldest.sinceMillis() < known.sinceMillis() ? oldest : known;
+    }
+
+    /** Returns nothing unless this flow is paused. Does not need the monitor. */
+    Stream<StoredPause> pausesToStore() {
+        return pause().stream().flatMap(own -> Stream.concat(Stream.of(own), Stream.ofNullable(inherited)));
     }
 
     /** Does not need the monitor. */

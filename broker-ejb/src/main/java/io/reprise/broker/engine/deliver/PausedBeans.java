@@ -123,7 +123,12 @@ final class PausedBeans {
 
     // ---- Methods that require the monitor ----
 
+    /** A stopping owner unbinds twins one by one. Their interrupted deliveries may pause them, which must not replace the older pause. */
     void unbound(EngineFlow flow) {
+        OutageRule leaving = flow.outageRule();
+        if (leaving != null) {
+            pauseToStore(leaving).ifPresent(oldest -> withKey(leaving.key()).forEach(twin -> twin.inherit(oldest)));
+        }
         rules.removeIf(rule -> rule.flow == flow);
     }
 
@@ -173,7 +178,7 @@ final class PausedBeans {
     /** Does not need the monitor. */
     private Optional<StoredPause> pauseToStore(OutageRule changed) {
         return Stream.concat(Stream.of(changed), withKey(changed.key()))
-                .flatMap(rule -> rule.pause().stream())
+                .flatMap(OutageRule::pausesToStore)
                 .min(Comparator.comparingLong(StoredPause::sinceMillis));
     }
 

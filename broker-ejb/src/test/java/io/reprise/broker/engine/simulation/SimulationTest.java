@@ -93,6 +93,15 @@ class SimulationTest {
                 .isEmpty();
     }
 
+    /** A bean has been paused on one node for minutes, and the owner's restart interrupts its deliveries on another. */
+    @Test
+    void restartKeepsTheOldestPauseOfABean() {
+        search.run(
+                Trace.parse(
+                        "outage-cluster:804780732:0,1,2,8,9,10,11,12,13,14,37,38,39,40,41,42,43,44,45,46,70,71,72,73,74,75,76,77,78,79,80,81,82,88,89,90,91,92"));
+        search.assertClean();
+    }
+
     private static Step bindOverLink(int slot, String queue, int credit) {
         return new ConsumerSteps.Bind(slot, queue, Client.Kind.REMOTE, Selection.ALL, credit, 1, false);
     }
