@@ -39,7 +39,8 @@ final class CrashStack implements AutoCloseable {
     /** A timeout that is generous enough for any step on a busy machine. */
     static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    private static final Path FOLDER = Path.of("target", "it", "crash").toAbsolutePath();
+    private static final Path FOLDER =
+            Path.of("target", "it", "crash-" + ProcessHandle.current().pid()).toAbsolutePath();
     private static final TransactionDecisions DECISIONS =
             new TransactionDecisions(FOLDER.resolve("server/data/tx-object-store"));
     private static final ApplicationUser ADMIN = ApplicationUser.withGeneratedPassword(
