@@ -553,8 +553,17 @@
                 </goals>
                 <configuration>
                   <target>
-                    <java classname="io.reprise.broker.it.bench.BrokerBenchmark" classpathref="maven.test.classpath"
+                    <java classname="io.reprise.broker.it.bench.BrokerBenchmark"
                           fork="true" failonerror="true" dir="${project.basedir}/..">
+                      <classpath>
+                        <!-- Without the logger finder, as above -->
+                        <restrict>
+                          <path refid="maven.test.classpath"/>
+                          <not>
+                            <name name="*jboss-modules-*.jar"/>
+                          </not>
+                        </restrict>
+                      </classpath>
                       <syspropertyset>
                         <propertyref prefix="bench."/>
                         <propertyref prefix="reprise."/>

@@ -20,10 +20,14 @@
 /* In the order of the components of Delays.java. */
 enum kind { ROUND_TRIP, DATABASE_FLUSH, SERVER_FLUSH, KINDS };
 
-static struct counter {
-    _Atomic int64_t count;
-    _Atomic int64_t nanos;
-} *counters;
+static struct {
+    struct {
+        _Atomic int64_t count;
+        _Atomic int64_t nanos;
+    } counters[KINDS];
+    /* Delays.java switches this while the processes run. */
+    _Atomic bool enabled;
+} *shared;
 
 static bool is_database;
 
@@ -32,8 +36,8 @@ static _Thread_local bool answered;
 
 __attribute__((constructor)) static void map_counters(void) {
     int file = open(COUNTERS, O_RDWR | O_CLOEXEC);
-    counters = mmap(NULL, KINDS * sizeof *counters, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
-    if (counters == MAP_FAILED) {
+    shared = mmap(NULL, sizeof *shared, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
+    if (shared == MAP_FAILED) {
         perror(COUNTERS);
         exit(EXIT_FAILURE);
     }
@@ -48,12 +52,15 @@ static int64_t now_nanos(void) {
 }
 
 static void delay(enum kind kind, long nanos) {
+    if (!shared->enabled) {
+        return;
+    }
     int64_t start = now_nanos();
     struct timespec left = {.tv_nsec = nanos};
     while (clock_nanosleep(CLOCK_MONOTONIC, 0, &left, &left) == EINTR) {
     }
-    counters[kind].count++;
-    counters[kind].nanos += now_nanos() - start;
+    shared->counters[kind].count++;
+    shared->counters[kind].nanos += now_nanos() - start;
 }
 
 static int flush(long system_call, int file) {
@@ -72,7 +79,7 @@ int fdatasync(int file) {
 /* A request that arrived before this answer was pipelined, and shares the current round trip. */
 ssize_t send(int socket, const void *bytes, size_t length, int flags) {
     int waiting = 0;
-    answered = is_database && ioctl(socket, FIONREAD, &waiting) == 0 && waiting == 0;
+    answered = is_database && shared->enabled && ioctl(socket, FIONREAD, &waiting) == 0 && waiting == 0;
     return sendto(socket, bytes, length, flags, NULL, 0);
 }
 

@@ -3,7 +3,9 @@ package io.reprise.broker.it.bench;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.server.ServerSettings;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
 
@@ -11,8 +13,7 @@ import org.jboss.dmr.ModelNode;
  * Configures the server's Artemis broker for the benchmark. It creates the queues, provides enough connections and
  * threads for every sender and session, and allows local transactions on managed connections.
  *
- * <p>Paging is disabled for every queue except the one that measures paging. {@code bench.journalTimeout} sets the
- * journal buffer timeout, in nanoseconds.
+ * <p>Paging is disabled for every queue except the one that measures paging.
  */
 final class ArtemisSetup {
     private static final long NO_PAGING_BELOW_BYTES = 1L << 30;
@@ -24,9 +25,25 @@ final class ArtemisSetup {
         this.management = management;
     }
 
+    /**
+     * Returns the journal buffer timeouts to try, unless {@code bench.journalTimeout} fixes one. The server starts with
+     * the first. The last two are WildFly's defaults for libaio and NIO.
+     */
+    static List<Duration> journalTimeouts() {
+        String fixed = System.getProperty("bench.journalTimeout");
+        return fixed != null
+                ? List.of(Duration.ofNanos(Long.parseLong(fixed)))
+                : Stream.of(4_000, 100_000, 500_000, 3_333_333)
+                        .map(Duration::ofNanos)
+                        .toList();
+    }
+
     /** The server must be restarted afterwards. */
     void run() {
-        write(server(), "journal-buffer-timeout", new ModelNode(Long.getLong("bench.journalTimeout", 4_000)));
+        write(
+                server(),
+                "journal-buffer-timeout",
+                new ModelNode(journalTimeouts().get(0).toNanos()));
         write(address("pooled-connection-factory", "activemq-ra"), "max-pool-size", new ModelNode(POOL_SIZE));
         write(address("pooled-connection-factory", "activemq-ra"), "allow-local-transactions", new ModelNode(true));
         write(server(), "thread-pool-max-size", new ModelNode(POOL_SIZE));

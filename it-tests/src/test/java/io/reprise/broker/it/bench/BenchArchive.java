@@ -20,6 +20,12 @@ final class BenchArchive {
         return new BenchArchive(peer, List.of(beans)).create();
     }
 
+    static WebArchive journalTimeout() {
+        return ShrinkWrap.create(WebArchive.class, JournalTimeoutServlet.APPLICATION + ".war")
+                .addClass(JournalTimeoutServlet.class)
+                .setManifest(new StringAsset("Dependencies: " + JournalTimeoutServlet.MODULES + "\n"));
+    }
+
     private WebArchive create() {
         return ShrinkWrap.create(WebArchive.class, peer.application())
                 .addClasses(
@@ -37,6 +43,7 @@ final class BenchArchive {
                         TimingBean.class,
                         ReplayServlet.class,
                         Sender.class,
+                        TableQueue.class,
                         Window.class)
                 .addAsWebInfResource(new StringAsset(webXml()), "web.xml")
                 .addAsWebInfResource(new StringAsset(ejbJarXml()), "ejb-jar.xml")

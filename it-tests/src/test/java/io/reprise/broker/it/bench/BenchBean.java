@@ -31,6 +31,10 @@ enum BenchBean {
         return type;
     }
 
+    int sessions() {
+        return sessions;
+    }
+
     String queue() {
         return "bench-" + name().toLowerCase(Locale.ROOT);
     }

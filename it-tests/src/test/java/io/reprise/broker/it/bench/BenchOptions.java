@@ -3,6 +3,7 @@ package io.reprise.broker.it.bench;
 import io.reprise.broker.it.database.MariaDbSettings;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -21,9 +22,9 @@ import java.util.stream.Stream;
  * @param ahead {@code bench.ahead}: how many messages senders may be ahead of receivers
  * @param replayed {@code bench.replayed}: the number of messages in the log that is replayed
  * @param streams {@code bench.streams}: the number of live subscribers that use server-sent events, at least one
- * @param binlog {@code bench.binlog}: whether the database writes a durable binary log
+ * @param environment {@code bench.networked} and {@code bench.binlog}: the conditions of the whole run
  * @param artemisJdbc {@code bench.artemisJdbc}: whether Artemis keeps its messages in the database
- * @param binlogRows {@code bench.binlogRows}: the rows that are measured again after the binary log is switched on
+ * @param repeats the rows that are measured again in other environments, in an order that restarts the database once
  * @param profiled {@code bench.profile}: the rows that get a {@link Profile}
  */
 record BenchOptions(
@@ -36,11 +37,19 @@ record BenchOptions(
         int ahead,
         int replayed,
         int streams,
-        boolean binlog,
+        Environment environment,
         boolean artemisJdbc,
-        List<String> binlogRows,
+        List<Repeat> repeats,
         List<String> profiled) {
     private static final String ENGINE_PROPERTY_PREFIX = "reprise.engine.";
+    private static final Duration MIN_WARM_UP = Duration.ofMillis(250);
+
+    /** The rows that an option names, and what it adds to the run's environment. */
+    record Repeat(String option, Environment added, List<String> rows) {
+        Repeat(String option, Environment added) {
+            this(option, added, list(option));
+        }
+    }
 
     static BenchOptions fromSystem() {
         List<String> peers = list("bench.peers");
@@ -56,10 +65,37 @@ record BenchOptions(
                 Integer.getInteger("bench.ahead", 2_000),
                 Integer.getInteger("bench.replayed", 200_000),
                 Math.max(1, Integer.getInteger("bench.streams", 5_000)),
-                Boolean.getBoolean("bench.binlog"),
+                new Environment(Boolean.getBoolean("bench.networked"), Boolean.getBoolean("bench.binlog")),
                 Boolean.getBoolean("bench.artemisJdbc"),
-                list("bench.binlogRows"),
+                Stream.of(
+                                new Repeat("bench.networkedRows", Environment.NETWORKED),
+                                new Repeat("bench.networkedBinlogRows", Environment.NETWORKED_BINLOG),
+                                new Repeat("bench.binlogRows", Environment.BINLOG))
+                        .filter(repeat -> !repeat.rows().isEmpty())
+                        .toList(),
                 list("bench.profile"));
+    }
+
+    BenchOptions withWindow(Duration length) {
+        return new BenchOptions(
+                rounds,
+                warmUpRounds,
+                length,
+                rows,
+                exact,
+                peers,
+                ahead,
+                replayed,
+                streams,
+                environment,
+                artemisJdbc,
+                repeats,
+                profiled);
+    }
+
+    boolean needsDelays() {
+        return environment.networked()
+                || repeats.stream().anyMatch(repeat -> repeat.added().networked());
     }
 
     /** Touching the heap in advance keeps page faults out of the measurements. */
@@ -69,12 +105,7 @@ record BenchOptions(
 
     /** Returns the settings of a new database in this folder. */
     MariaDbSettings database(Path folder) {
-        MariaDbSettings settings = MariaDbSettings.temporary(folder);
-        return binlog ? withBinlog(settings) : settings;
-    }
-
-    static MariaDbSettings withBinlog(MariaDbSettings settings) {
-        return settings.with("--log-bin=binlog").with("--sync-binlog=1");
+        return environment.database(folder);
     }
 
     /** Returns the engine's system properties that are set for this run. */
@@ -86,7 +117,7 @@ record BenchOptions(
 
     /** Returns the duration of the unmeasured warm-up before each measurement. */
     Duration warmUp() {
-        return window.dividedBy(8);
+        return Collections.max(List.of(MIN_WARM_UP, window.dividedBy(8)));
     }
 
     boolean selects(String row) {

@@ -67,11 +67,15 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                 rate(
                         "mdb-15-xa",
                         "Bean inserts a row through XA",
-                        workloads -> workloads.deliver(Traffic.to(BenchBean.XA))),
+                        workloads -> workloads.deliverInserting(BenchBean.XA)),
                 rate(
                         "mdb-15-shared",
                         "The same bean; opt-in shared transaction, Artemis XA",
-                        workloads -> workloads.deliver(Traffic.to(BenchBean.SHARED))),
+                        workloads -> workloads.deliverInserting(BenchBean.SHARED)),
+                unpaired(
+                        "skip-locked-15",
+                        "No broker: the shared bean's work from a SKIP LOCKED table",
+                        workloads -> workloads.tableInsteadOf(BenchBean.SHARED)),
                 rate(
                         "mdb-15-batch",
                         "Backlog; opt-in batches of 100, Artemis unbatched",
@@ -126,9 +130,14 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
         return rate(name, workload, workloads -> workloads.remote(load));
     }
 
-    /** Returns this row as it is reported while the database writes a binary log, which does not concern Artemis. */
-    BenchRow withBinlog() {
-        return unpaired(name + "-binlog", workload + "; with the binary log", measurement);
+    /** Returns this row as it is reported when it is repeated in another environment. */
+    BenchRow in(Environment environment) {
+        return new BenchRow(name + environment.rowSuffix(), workload + environment.workloadSuffix(), kind, measurement);
+    }
+
+    /** Ranks the samples of this row. Higher is better. */
+    double score(Sample sample) {
+        return kind == Kind.LATENCY ? -sample.measured().p50Micros() : sample.perSecond();
     }
 
     private static Stream<BenchRow> variants() {

@@ -57,10 +57,13 @@ final class BenchServer implements AutoCloseable {
     private final WildFlyServer server;
     private final int artemisPort = FreePort.any();
     private @Nullable RepriseClient client;
+    private Environment environment;
+    private Duration journalTimeout = ArtemisSetup.journalTimeouts().get(0);
 
-    private BenchServer(EmbeddedMariaDb database, WildFlyServer server) {
+    private BenchServer(EmbeddedMariaDb database, WildFlyServer server, Environment environment) {
         this.database = database;
         this.server = server;
+        this.environment = environment;
     }
 
     /** Starts the database and the server on new data, and deploys the broker and the applications. */
@@ -69,12 +72,8 @@ final class BenchServer implements AutoCloseable {
         WildFlyServer server = WildFlyServer.create(ServerSettings.in(folder.resolve("server"))
                 .withConfiguration(ServerConfiguration.reprise()
                         .withArtemis()
-                        .with(new ApplicationDatasource(
-                                InsertingBean.DATASOURCE,
-                                ApplicationDatasource.Kind.XA,
-                                jdbcUrl(database),
-                                database.user(),
-                                database.password())))
+                        .with(datasource(InsertingBean.DATASOURCE, ApplicationDatasource.Kind.XA, database))
+                        .with(datasource(TableQueue.DATASOURCE, ApplicationDatasource.Kind.LAST_RESOURCE, database)))
                 .withDatabase(database)
                 .withJavaOptions(BenchOptions.serverJavaOptions())
                 // The default delays each two-phase commit by milliseconds.
@@ -87,7 +86,7 @@ final class BenchServer implements AutoCloseable {
                 .withProperty("reprise.wire.idleTimeout", "600000")
                 .withMdbPool(64)
                 .withUser(USER));
-        BenchServer started = new BenchServer(database, server);
+        BenchServer started = new BenchServer(database, server, options.environment());
         boolean done = false;
         try {
             server.start();
@@ -101,12 +100,18 @@ final class BenchServer implements AutoCloseable {
         }
     }
 
+    private static ApplicationDatasource datasource(
+            String name, ApplicationDatasource.Kind kind, EmbeddedMariaDb database) {
+        return new ApplicationDatasource(name, kind, jdbcUrl(database), database.user(), database.password());
+    }
+
     private void deploy(BenchOptions options) throws IOException, SQLException {
         try (Connection connection = database.connect();
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE DATABASE orders");
             statement.execute(
                     "CREATE TABLE " + InsertingBean.TABLE + " (id BIGINT AUTO_INCREMENT PRIMARY KEY, sent BIGINT)");
+            statement.execute(TableQueue.CREATE);
         }
         artemis().run();
         artemis().listenOn(artemisPort);
@@ -125,6 +130,7 @@ final class BenchServer implements AutoCloseable {
         }
         options.peers().forEach(peer -> server.management().deploy(BenchArchive.of(peer, BenchBean.values())));
         server.management().deploy(IdleServletArchive.create());
+        server.management().deploy(BenchArchive.journalTimeout());
     }
 
     /** These settings apply to both brokers. */
@@ -197,9 +203,31 @@ final class BenchServer implements AutoCloseable {
                 .asLong());
     }
 
-    /** Restarts the database with a durable binary log. The server keeps running, and so stays warm. */
-    void switchBinlogOn() {
-        database.restartWith(BenchOptions::withBinlog);
+    void setJournalTimeout(Duration timeout) throws IOException, InterruptedException {
+        if (!timeout.equals(journalTimeout)) {
+            call("POST", "/" + JournalTimeoutServlet.APPLICATION + "/timeout?nanos=" + timeout.toNanos());
+            journalTimeout = timeout;
+        }
+    }
+
+    Environment environment() {
+        return environment;
+    }
+
+    /** The server keeps running, and so stays warm. */
+    void switchTo(Environment next) throws IOException, SQLException {
+        if (next.binlog() != environment.binlog()) {
+            restartDatabase(next);
+        }
+        if ((queryLong("SELECT @@log_bin") == 1) != next.binlog()) {
+            throw new IllegalStateException("MariaDB's binary log does not match " + next);
+        }
+        Delays.setAdded(next.networked());
+        environment = next;
+    }
+
+    private void restartDatabase(Environment next) {
+        database.restartWith(settings -> next.database(settings.folder()));
         server.management()
                 .call(Operations.createOperation(
                         "flush-all-connection-in-pool",
@@ -210,6 +238,7 @@ final class BenchServer implements AutoCloseable {
                 .ignoreExceptions()
                 .untilAsserted(() ->
                         HttpSender.single(httpUri(), BenchRow.UNPAGED_QUEUE).run());
+        purge(Peer.REPRISE, BenchRow.UNPAGED_QUEUE);
     }
 
     long binlogBytes() throws SQLException {
@@ -227,7 +256,7 @@ final class BenchServer implements AutoCloseable {
 
     String databaseLatency() throws SQLException {
         try (Connection connection = database.connect()) {
-            return Networked.probe(connection);
+            return Networked.probe(connection, environment);
         }
     }
 
@@ -247,7 +276,11 @@ final class BenchServer implements AutoCloseable {
     }
 
     String call(Peer peer, String method, String path) throws IOException, InterruptedException {
-        URI address = server.httpUri().resolve("/bench-%s/%s".formatted(peer.label(), path));
+        return call(method, "/bench-%s/%s".formatted(peer.label(), path));
+    }
+
+    private String call(String method, String path) throws IOException, InterruptedException {
+        URI address = server.httpUri().resolve(path);
         HttpResponse<String> response = http.send(
                 HttpRequest.newBuilder(address)
                         .timeout(CALL_TIMEOUT)
@@ -255,7 +288,7 @@ final class BenchServer implements AutoCloseable {
                         .build(),
                 BodyHandlers.ofString());
         if (response.statusCode() != 200) {
-            throw new IllegalStateException(path + " over " + peer.label() + " failed: see " + server.log());
+            throw new IllegalStateException(path + " failed: see " + server.log());
         }
         return response.body();
     }

@@ -1,15 +1,10 @@
 package io.reprise.broker.it.bench;
 
 import io.reprise.broker.model.spi.wire.Protocol;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -24,7 +19,7 @@ public final class BrokerBenchmark {
     private static final Path FOLDER = Path.of(System.getProperty("bench.folder", "target/bench"));
 
     private final PrintStream out = System.out;
-    private final Set<String> failedRows = new HashSet<>();
+    private final Comparison comparison;
     private final Report report;
     private final BenchOptions options;
     private final BenchServer server;
@@ -34,6 +29,7 @@ public final class BrokerBenchmark {
         this.options = options;
         this.server = server;
         this.report = report;
+        this.comparison = new Comparison(server, options, report, FOLDER);
         this.reprise = new Workloads(server, options, Peer.REPRISE);
     }
 
@@ -45,7 +41,7 @@ public final class BrokerBenchmark {
         NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         BenchOptions options = BenchOptions.fromSystem();
         requireSelected(options, options.profiled(), "bench.profile");
-        requireSelected(options, options.binlogRows(), "bench.binlogRows");
+        options.repeats().forEach(repeat -> requireSelected(options, repeat.rows(), repeat.option()));
         Report report = new Report("Artemis");
         try {
             runAll(options, report);
@@ -101,57 +97,41 @@ public final class BrokerBenchmark {
                         .measure(report);
             }
         }
-        compare(BenchRow.selected(options));
+        List<BenchRow> rows = BenchRow.selected(options);
+        if (!rows.isEmpty()) {
+            new Rounds(server, options).run(round -> comparison.runRound(rows, round));
+        }
         if (MqttBenchmark.isSelected(options)) {
             MqttBenchmark.run(server, options, FOLDER);
         }
         for (BenchRow row : named(options.profiled())) {
             out.println(profile.write(row, reprise));
         }
-        repeatWithBinlog(named(options.binlogRows()));
+        for (BenchOptions.Repeat repeat : options.repeats()) {
+            repeat(repeat);
+        }
+        Delays.setAdded(options.environment().networked());
         if (options.selects(IdleCpu.ROW)) {
             new IdleCpu(server).measure(report);
         }
-        if (!failedRows.isEmpty()) {
-            throw new IllegalStateException("These rows failed: " + failedRows);
+        if (!comparison.failedRows().isEmpty()) {
+            throw new IllegalStateException("These rows failed: " + comparison.failedRows());
         }
-    }
-
-    /** The brokers take turns going first. */
-    private void compare(List<BenchRow> rows) throws Exception {
-        if (rows.isEmpty()) {
-            return;
-        }
-        List<Workloads> brokers = new ArrayList<>();
-        options.peers().forEach(peer -> brokers.add(new Workloads(server, options, peer)));
-        new Rounds(server, options).run(round -> {
-            for (BenchRow row : rows) {
-                for (Workloads broker : brokers) {
-                    measure(row, broker, round);
-                }
-            }
-            Collections.reverse(brokers);
-        });
     }
 
     private List<BenchRow> named(List<String> names) {
         return BenchRow.selected(options).stream()
-                .filter(row -> names.contains(row.name()) && !failedRows.contains(row.name()))
+                .filter(row ->
+                        names.contains(row.name()) && !comparison.failedRows().contains(row.name()))
                 .toList();
     }
 
-    private void repeatWithBinlog(List<BenchRow> rows) throws Exception {
-        if (rows.isEmpty()) {
-            return;
-        }
-        server.switchBinlogOn();
-        for (int round = Rounds.WARM_UP; round <= options.rounds(); round++) {
-            for (BenchRow row : rows) {
-                long before = server.binlogBytes();
-                measure(row.withBinlog(), reprise, round);
-                out.printf("The binary log grew by %,d B%n", server.binlogBytes() - before);
-            }
-        }
+    private void repeat(BenchOptions.Repeat repeat) throws Exception {
+        server.switchTo(options.environment().plus(repeat.added()));
+        printEnvironment();
+        List<BenchRow> rows =
+                named(repeat.rows()).stream().map(row -> row.in(repeat.added())).toList();
+        new Rounds(server, options).runAgain(round -> comparison.runRound(rows, round));
     }
 
     private void printEnvironment() throws Exception {
@@ -161,41 +141,11 @@ public final class BrokerBenchmark {
                 systemLoad(),
                 Runtime.version(),
                 server.databaseVersion(),
-                options.binlog() ? "on" : "off",
+                server.environment().binlog() ? "on" : "off",
                 options.artemisJdbc() ? "JDBC" : server.artemisJournal(),
                 options.rounds(),
                 options.window().toSeconds());
         out.println(server.databaseLatency());
-    }
-
-    /** A row that fails is left out of the later rounds. */
-    private void measure(BenchRow row, Workloads broker, int round) throws IOException {
-        boolean isReprise = broker.peer() == Peer.REPRISE;
-        if (failedRows.contains(row.name()) || (row.kind() == BenchRow.Kind.UNPAIRED && !isReprise)) {
-            return;
-        }
-        Sample sample;
-        try {
-            sample = broker.measure(row);
-        } catch (Exception failure) {
-            failedRows.add(row.name());
-            out.printf("%s failed on %s: %s%n", row.name(), broker.peer().label(), failure);
-            return;
-        }
-        sample.print(round, row.name(), broker.peer().label());
-        if (round != Rounds.WARM_UP) {
-            record(row, isReprise, sample);
-        }
-    }
-
-    private void record(BenchRow row, boolean isReprise, Sample sample) throws IOException {
-        if (row.kind() != BenchRow.Kind.LATENCY) {
-            report.addRate(row.name(), row.workload(), isReprise, sample);
-        }
-        if (row.kind() == BenchRow.Kind.LATENCY || row.kind() == BenchRow.Kind.RATE_AND_LATENCY) {
-            report.addLatency(row.name(), row.workload(), isReprise, sample);
-        }
-        report.write(FOLDER, "summary");
     }
 
     private static double systemLoad() {

@@ -1,6 +1,7 @@
 package io.reprise.broker.it.bench;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -15,7 +16,8 @@ import java.util.Locale;
  */
 record Delays(Counter roundTrips, Counter databaseFlushes, Counter serverFlushes) {
     static final String FILE_PROPERTY = "bench.delayCounters";
-    static final int FILE_BYTES = 6 * Long.BYTES;
+    private static final int SWITCH_OFFSET = 6 * Long.BYTES;
+    private static final int FILE_BYTES = SWITCH_OFFSET + 1;
 
     record Counter(long count, long nanos) {
         private static Counter read(ByteBuffer file) {
@@ -33,14 +35,31 @@ record Delays(Counter roundTrips, Counter databaseFlushes, Counter serverFlushes
         }
     }
 
-    static boolean areAdded() {
+    /** Whether this JVM was started with the library that adds the delays. */
+    static boolean areAvailable() {
         return System.getProperty(FILE_PROPERTY) != null;
+    }
+
+    static byte[] newFile(boolean added) {
+        byte[] file = new byte[FILE_BYTES];
+        file[SWITCH_OFFSET] = (byte) (added ? 1 : 0);
+        return file;
+    }
+
+    /** Switches the delays on or off in every process. */
+    static void setAdded(boolean added) throws IOException {
+        if (areAvailable()) {
+            try (RandomAccessFile file = new RandomAccessFile(System.getProperty(FILE_PROPERTY), "rw")) {
+                file.seek(SWITCH_OFFSET);
+                file.writeBoolean(added);
+            }
+        }
     }
 
     static Delays now() {
         try {
             ByteBuffer file = ByteBuffer.wrap(
-                            areAdded()
+                            areAvailable()
                                     ? Files.readAllBytes(Path.of(System.getProperty(FILE_PROPERTY)))
                                     : new byte[FILE_BYTES])
                     .order(ByteOrder.nativeOrder());
@@ -55,6 +74,10 @@ record Delays(Counter roundTrips, Counter databaseFlushes, Counter serverFlushes
                 roundTrips.since(before.roundTrips),
                 databaseFlushes.since(before.databaseFlushes),
                 serverFlushes.since(before.serverFlushes));
+    }
+
+    boolean isEmpty() {
+        return roundTrips.count + databaseFlushes.count + serverFlushes.count == 0;
     }
 
     /** Formats how many delays of each kind a message had, and their mean length. */

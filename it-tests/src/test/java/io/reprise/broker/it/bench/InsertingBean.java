@@ -13,6 +13,7 @@ import javax.sql.DataSource;
 public class InsertingBean implements MessageListener {
     static final String DATASOURCE = "Orders";
     static final String TABLE = "orders.received";
+    static final String INSERT = "INSERT INTO " + TABLE + " (sent) VALUES (?)";
 
     @Resource(lookup = "java:jboss/datasources/" + DATASOURCE)
     private DataSource orders;
@@ -20,7 +21,7 @@ public class InsertingBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
         try (Connection connection = orders.getConnection();
-                PreparedStatement insert = connection.prepareStatement("INSERT INTO " + TABLE + " (sent) VALUES (?)")) {
+                PreparedStatement insert = connection.prepareStatement(INSERT)) {
             insert.setLong(1, System.currentTimeMillis());
             insert.executeUpdate();
         } catch (SQLException failure) {

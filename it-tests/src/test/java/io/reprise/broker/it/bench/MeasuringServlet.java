@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import javax.sql.DataSource;
 
 /** Runs the server-side part of a {@link Workloads workload}, and responds with a {@link LoadResult#line}. */
 @WebServlet("/measure")
@@ -25,6 +26,9 @@ public class MeasuringServlet extends HttpServlet {
 
     @Resource(name = "jms/factory")
     private transient ConnectionFactory factory;
+
+    @Resource(lookup = "java:jboss/datasources/" + TableQueue.DATASOURCE)
+    private transient DataSource jobs;
 
     @Resource
     private transient ManagedThreadFactory threads;
@@ -55,6 +59,13 @@ public class MeasuringServlet extends HttpServlet {
             case "send" -> load.run(threads, sender::call);
             case "context" -> load.run(threads, () -> contextPerSend(destination, bodyBytes));
             case "deliver" -> deliver(load, sender::call, intParameter(request, "ahead"));
+            case "table" -> {
+                TableQueue table = new TableQueue(jobs, bodyBytes);
+                yield table.withWorkers(
+                        intParameter(request, "workers"),
+                        threads,
+                        () -> deliver(load, table::sender, intParameter(request, "ahead")));
+            }
             case "pace" -> pace(load, sender, intParameter(request, "rate"));
             case "fill" -> fill(sender.call(), intParameter(request, "count"), window);
             case "await" -> {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-/** {@code bench.networked}: models a database across a network, and slower disks. Requires Linux and a C compiler. */
+/** Models a database across a network, and slower disks. Requires Linux and a C compiler. */
 final class Networked {
     private static final Duration ROUND_TRIP = Duration.ofMillis(1);
     private static final Duration FLUSH = Duration.ofMillis(2);
@@ -24,13 +24,14 @@ final class Networked {
 
     /** Whether the delays are asked for, and this JVM was started without them. */
     static boolean needsRestart() {
-        return Boolean.getBoolean("bench.networked") && !Delays.areAdded();
+        return BenchOptions.fromSystem().needsDelays() && !Delays.areAvailable();
     }
 
     /** Runs the program in a JVM like this one, which passes the delays on to every process that it starts. */
     static void restart(Class<?> program, Path folder) throws IOException, InterruptedException {
         Path counters = Files.write(
-                Files.createDirectories(folder).toAbsolutePath().resolve("delays.bin"), new byte[Delays.FILE_BYTES]);
+                Files.createDirectories(folder).toAbsolutePath().resolve("delays.bin"),
+                Delays.newFile(BenchOptions.fromSystem().environment().networked()));
         List<String> command =
                 new ArrayList<>(List.of(ProcessHandle.current().info().command().orElseThrow()));
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
@@ -76,7 +77,7 @@ final class Networked {
     }
 
     /** Times a round trip and a commit as a client sees them, in any run. Fails if they lack a delay that should be there. */
-    static String probe(Connection connection) throws SQLException {
+    static String probe(Connection connection, Environment environment) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             double roundTrip = medianNanos(statement, "DO 1");
             double commit = medianNanos(statement, "INSERT INTO " + InsertingBean.TABLE + " (sent) VALUES (0)");
@@ -85,7 +86,7 @@ final class Networked {
                     "A round trip takes %.2f ms, and a commit %.2f ms more",
                     roundTrip / 1e6,
                     (commit - roundTrip) / 1e6);
-            if (Delays.areAdded()
+            if (environment.networked()
                     && (roundTrip < ROUND_TRIP.toNanos()
                             || commit < ROUND_TRIP.plus(FLUSH).toNanos())) {
                 throw new IllegalStateException("The delays do not reach this MariaDB. " + result);

@@ -3,6 +3,7 @@ package io.reprise.broker.it.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -16,6 +17,7 @@ final class Report {
 
     private final Map<String, String> workloads = new HashMap<>();
     private final Map<String, Row> rows = new LinkedHashMap<>();
+    private final Map<String, Duration> journalTimeouts = new LinkedHashMap<>();
     private final String otherName;
 
     /** @param otherName the broker that Reprise is compared with */
@@ -51,6 +53,10 @@ final class Report {
         series(name + "-p99", "µs", isReprise).add(sample.measured().p99Micros(), sample);
     }
 
+    void setJournalTimeout(String name, Duration timeout) {
+        journalTimeouts.put(name, timeout);
+    }
+
     private Series series(String name, String unit, boolean isReprise) {
         Row row = rows.computeIfAbsent(name, unused -> new Row(name, unit, new Series(), new Series()));
         return isReprise ? row.reprise() : row.other();
@@ -74,6 +80,11 @@ final class Report {
                             Double.isNaN(row.ratio()) ? "" : number(row.ratio()),
                             cpu(row.reprise()),
                             cpu(row.other())));
+        }
+        if (!journalTimeouts.isEmpty()) {
+            table.append("%n| Row | %s's journal buffer timeout |%n|---|--:|%n".formatted(otherName));
+            journalTimeouts.forEach(
+                    (name, timeout) -> table.append("| `%s` | %s |%n".formatted(name, JournalTrials.text(timeout))));
         }
         return table.toString();
     }

@@ -18,8 +18,17 @@ record Rounds(BenchServer server, BenchOptions options) {
     }
 
     void run(Round round) throws Exception {
+        runAfterWarmUp(round, options.warmUpRounds());
+    }
+
+    /** For rows whose code is compiled already. Discards only the rounds that {@link JournalTrials} needs. */
+    void runAgain(Round round) throws Exception {
+        runAfterWarmUp(round, Math.min(options.warmUpRounds(), JournalTrials.DECIDING_PASSES));
+    }
+
+    private void runAfterWarmUp(Round round, int maxWarmUpRounds) throws Exception {
         double compiling = 100;
-        for (int i = 0; i < options.warmUpRounds() && compiling > WARM_PERCENT; i++) {
+        for (int i = 0; i < maxWarmUpRounds && (compiling > WARM_PERCENT || i < JournalTrials.DECIDING_PASSES); i++) {
             compiling = run(round, WARM_UP);
         }
         for (int number = 1; number <= options.rounds(); number++) {

@@ -39,15 +39,15 @@ record Sample(LoadResult measured, CpuTime cpu) {
                 .collect(Collectors.joining("/"));
     }
 
-    /** Empty unless the run is networked. */
+    /** Empty unless the measurement was networked. */
     String delays() {
-        return Delays.areAdded() ? "; " + cpu.delays().perMessage(perSecond() * cpu.elapsed() / 1e9) : "";
+        return cpu.delays().isEmpty() ? "" : "; " + cpu.delays().perMessage(perSecond() * cpu.elapsed() / 1e9);
     }
 
     void print(int round, String row, String broker) {
         System.out.printf(
                 Locale.ROOT,
-                "round %d  %-18s %-8s %7.0f/s  p50 %6.0f µs  p99 %6.0f µs  CPU %5.0f µs  %s %%%s%n",
+                "round %d  %-18s %-19s %7.0f/s  p50 %6.0f µs  p99 %6.0f µs  CPU %5.0f µs  %s %%%s%n",
                 round,
                 row,
                 broker,

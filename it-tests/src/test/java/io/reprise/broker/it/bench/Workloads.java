@@ -15,19 +15,28 @@ final class Workloads {
 
     private static final int MESSAGE_HISTORY_MB = 10;
     private static final int MAX_AHEAD_BYTES = 20_000_000;
-    private static final int MIN_BACKLOG = 3_000;
+    private static final int MIN_BACKLOG = 1_000;
     private static final int MAX_BACKLOG = Integer.getInteger("bench.backlog", 100_000);
 
     private final BenchServer server;
     private final BenchOptions options;
     private final Peer peer;
-    private final Map<Traffic, Double> lastRates = new HashMap<>();
+    private final Map<Traffic, Double> lastRates;
     private final Set<String> usedQueues = new HashSet<>();
 
     Workloads(BenchServer server, BenchOptions options, Peer peer) {
+        this(server, options, peer, new HashMap<>());
+    }
+
+    private Workloads(BenchServer server, BenchOptions options, Peer peer, Map<Traffic, Double> lastRates) {
         this.server = server;
         this.options = options;
         this.peer = peer;
+        this.lastRates = lastRates;
+    }
+
+    Workloads withWindowDividedBy(int divisor) {
+        return new Workloads(server, options.withWindow(options.window().dividedBy(divisor)), peer, lastRates);
     }
 
     Peer peer() {
@@ -86,6 +95,19 @@ final class Workloads {
         return sample;
     }
 
+    Sample deliverInserting(BenchBean bean) throws Exception {
+        return timed(peer, "deliver&ahead=" + aheadOfInserts(), Traffic.to(bean));
+    }
+
+    Sample tableInsteadOf(BenchBean bean) throws Exception {
+        return timed(peer, "table&workers=" + bean.sessions() + "&ahead=" + aheadOfInserts(), Traffic.to(bean));
+    }
+
+    /** With the full lead, senders would pause for most of a measurement of these slow rows. */
+    private int aheadOfInserts() {
+        return Math.max(1, options.ahead() / 4);
+    }
+
     Sample deliverLimited(BenchBean bean) throws Exception {
         server.client().changeQueue(bean.queue(), Map.of("maxRedelivery", 4, "redeliveryDelayEnabled", true));
         try {
@@ -112,7 +134,7 @@ final class Workloads {
         Traffic traffic = Traffic.to(bean).inTransactions();
         double wanted = Math.max(
                 MIN_BACKLOG,
-                lastRates.getOrDefault(traffic, 0.0) * options.window().toSeconds());
+                lastRates.getOrDefault(traffic, 0.0) * options.window().toMillis() / 1e3);
         int count = (int) Math.ceil(Math.min(MAX_BACKLOG, wanted) / traffic.messagesPerCommit())
                 * traffic.messagesPerCommit();
         server.setPaused(peer, bean.queue(), true);
