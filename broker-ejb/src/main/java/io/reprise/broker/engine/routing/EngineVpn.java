@@ -127,13 +127,18 @@ public final class EngineVpn implements VpnSpi {
 
     @Override
     public CommitOutcome prepare(Xid xid, WorkUnit unit) {
+        return submitPrepare(xid, unit).await();
+    }
+
+    @Override
+    public PendingOutcome submitPrepare(Xid xid, WorkUnit unit) {
         if (!unit.sessionChanges().isEmpty()) {
-            return new Rejected(ErrorCode.NOT_SUPPORTED, "A unit that changes a client session cannot be prepared");
+            return PendingOutcome.of(
+                    new Rejected(ErrorCode.NOT_SUPPORTED, "A unit that changes a client session cannot be prepared"));
         }
 
         BranchId branch = BranchId.of(xid);
-        return encodeAndSubmit(unit, (publishing, encoded) -> publishing.prepare(branch, encoded))
-                .await();
+        return encodeAndSubmit(unit, (publishing, encoded) -> publishing.prepare(branch, encoded));
     }
 
     @Override
@@ -279,11 +284,12 @@ public final class EngineVpn implements VpnSpi {
 
     @Override
     public CommitOutcome commitPrepared(Xid xid) {
-        CommitOutcome outcome = complete(BranchId.of(xid), true, null);
-        if (outcome instanceof CommitOutcome.Stored stored) {
-            client.stored(stored.messages(), 0);
-        }
-        return outcome;
+        return submitCommitPrepared(xid).await();
+    }
+
+    @Override
+    public PendingOutcome submitCommitPrepared(Xid xid) {
+        return submitCompletion(BranchId.of(xid), true, null, stored -> client.stored(stored.messages(), 0));
     }
 
     @Override
@@ -292,28 +298,36 @@ public final class EngineVpn implements VpnSpi {
     }
 
     CommitOutcome complete(BranchId branch, boolean commit, @Nullable TransactionView heuristic) {
+        return submitCompletion(branch, commit, heuristic, stored -> {}).await();
+    }
+
+    private PendingOutcome submitCompletion(
+            BranchId branch,
+            boolean commit,
+            @Nullable TransactionView heuristic,
+            Consumer<CommitOutcome.Stored> onStored) {
         return rejectingFailures(epoch -> {
             PreparedBodies bodies = commit ? epoch.state(Publishing.class).bodies(branch) : PreparedBodies.NONE;
             PendingOutcome outcome = epoch.state(Publishing.class)
-                    .complete(new BranchCompletion(branch, commit, bodies.bodies(), heuristic));
+                    .complete(new BranchCompletion(branch, commit, bodies.bodies(), heuristic), onStored);
             deleteIfRejected(outcome, bodies.upload(), epoch);
-            return outcome.await();
+            return outcome;
         });
     }
 
     @Override
     public CommitOutcome forgetHeuristic(Xid xid) {
-        return rejectingFailures(
-                epoch -> epoch.state(Publishing.class).forget(BranchId.of(xid)).await());
+        return rejectingFailures(epoch -> epoch.state(Publishing.class).forget(BranchId.of(xid)))
+                .await();
     }
 
-    private CommitOutcome rejectingFailures(Function<VpnEpoch, CommitOutcome> work) {
+    private PendingOutcome rejectingFailures(Function<VpnEpoch, PendingOutcome> work) {
         try {
             return work.apply(scope.epoch());
         } catch (BrokerException e) {
-            return new Rejected(e.code(), String.valueOf(e.getMessage()));
+            return PendingOutcome.refused(e);
         } catch (StoreUnavailableException e) {
-            return new Rejected(ErrorCode.DATABASE_UNAVAILABLE, String.valueOf(e.getMessage()));
+            return PendingOutcome.of(new Rejected(ErrorCode.DATABASE_UNAVAILABLE, String.valueOf(e.getMessage())));
         }
     }
 

@@ -9,6 +9,7 @@ import io.reprise.broker.engine.slot.SlotLeases;
 import io.reprise.broker.engine.slot.SlotRecovery;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /** Queues publishes and XA steps for the VPN's commit thread, while this server owns the VPN. Thread-safe. */
 public final class Publishing {
@@ -106,11 +108,19 @@ public final class Publishing {
                 .orElse(PreparedBodies.NONE);
     }
 
-    PendingOutcome complete(BranchCompletion completion) {
+    /** @param onStored runs on the commit thread, before the caller is answered */
+    PendingOutcome complete(BranchCompletion completion, Consumer<CommitOutcome.Stored> onStored) {
         return core.offer(new Operation(core.timeoutMillis()) {
             @Override
             protected boolean decide(Draft draft) {
                 return branches.complete(completion, this, draft);
+            }
+
+            @Override
+            protected void onSettled(CommitOutcome result) {
+                if (result instanceof CommitOutcome.Stored stored) {
+                    onStored.accept(stored);
+                }
             }
 
             @Override

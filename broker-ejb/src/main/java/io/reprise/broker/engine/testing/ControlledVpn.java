@@ -58,12 +58,17 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
 
     @Override
     public CommitOutcome prepare(Xid xid, WorkUnit unit) {
+        return submitPrepare(xid, unit).await();
+    }
+
+    @Override
+    public PendingOutcome submitPrepare(Xid xid, WorkUnit unit) {
         if (fails(unit)) {
-            return FAILURE;
+            return PendingOutcome.of(FAILURE);
         }
         Delivery lost = faults.takeLostAcknowledgement(unit);
-        CommitOutcome outcome = vpn.prepare(xid, adjust(unit, lost));
-        if (lost != null && outcome instanceof CommitOutcome.Stored) {
+        PendingOutcome outcome = vpn.submitPrepare(xid, adjust(unit, lost));
+        if (lost != null && outcome.await() instanceof CommitOutcome.Stored) {
             faults.prepared(xid, lost);
         }
         return outcome;
@@ -71,8 +76,16 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
 
     @Override
     public CommitOutcome commitPrepared(Xid xid) {
-        CommitOutcome outcome = vpn.commitPrepared(xid);
-        faults.completed(xid).ifPresent(lost -> new LostAcknowledgement(scope, lost).deliverAgain());
+        return submitCommitPrepared(xid).await();
+    }
+
+    @Override
+    public PendingOutcome submitCommitPrepared(Xid xid) {
+        PendingOutcome outcome = vpn.submitCommitPrepared(xid);
+        faults.completed(xid).ifPresent(lost -> {
+            outcome.await();
+            new LostAcknowledgement(scope, lost).deliverAgain();
+        });
         return outcome;
     }
 

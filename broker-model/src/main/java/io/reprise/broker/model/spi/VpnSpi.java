@@ -30,7 +30,13 @@ public interface VpnSpi extends DeliverySettler {
 
     CommitOutcome prepare(Xid xid, WorkUnit unit);
 
+    /** Like {@link #prepare}, but does not wait for the log entry. Await the outcome before completing the branch. */
+    PendingOutcome submitPrepare(Xid xid, WorkUnit unit);
+
     CommitOutcome commitPrepared(Xid xid);
+
+    /** Like {@link #commitPrepared}, but does not wait for the log entry. */
+    PendingOutcome submitCommitPrepared(Xid xid);
 
     CommitOutcome rollbackPrepared(Xid xid);
 

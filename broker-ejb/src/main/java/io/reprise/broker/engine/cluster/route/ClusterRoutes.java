@@ -207,7 +207,7 @@ public final class ClusterRoutes implements Routes, Membership {
         return new ClusterVpn(
                 route,
                 sends,
-                new BranchSteps(route, sends),
+                new BranchSteps(route, sends, workers),
                 new RouteAlarms(route, engine, peers, clock, workers),
                 deleted);
     }

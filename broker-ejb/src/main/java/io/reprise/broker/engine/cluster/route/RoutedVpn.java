@@ -117,23 +117,32 @@ record RoutedVpn(
 
     @Override
     public CommitOutcome prepare(Xid xid, WorkUnit unit) {
-        return withUploads(unit, whole -> PendingOutcome.of(run(Step.PREPARE, xid, whole)))
-                .await();
+        return submitPrepare(xid, unit).await();
+    }
+
+    @Override
+    public PendingOutcome submitPrepare(Xid xid, WorkUnit unit) {
+        return withUploads(unit, whole -> submitStep(Step.PREPARE, xid, whole));
     }
 
     @Override
     public CommitOutcome commitPrepared(Xid xid) {
-        return run(Step.COMMIT_PREPARED, xid, new WorkUnit());
+        return submitCommitPrepared(xid).await();
+    }
+
+    @Override
+    public PendingOutcome submitCommitPrepared(Xid xid) {
+        return submitStep(Step.COMMIT_PREPARED, xid, new WorkUnit());
     }
 
     @Override
     public CommitOutcome rollbackPrepared(Xid xid) {
-        return run(Step.ROLLBACK_PREPARED, xid, new WorkUnit());
+        return submitStep(Step.ROLLBACK_PREPARED, xid, new WorkUnit()).await();
     }
 
     @Override
     public CommitOutcome forgetHeuristic(Xid xid) {
-        return run(Step.FORGET, xid, new WorkUnit());
+        return submitStep(Step.FORGET, xid, new WorkUnit()).await();
     }
 
     @Override
@@ -152,8 +161,8 @@ record RoutedVpn(
         return vpn.sends().submit(new SendRequest(step, caller, clientName, null, unit, slot), local);
     }
 
-    private CommitOutcome run(Step step, Xid xid, WorkUnit unit) {
-        return vpn.branches().run(new SendRequest(step, caller, clientName, BranchId.of(xid), unit), local);
+    private PendingOutcome submitStep(Step step, Xid xid, WorkUnit unit) {
+        return vpn.branches().submit(new SendRequest(step, caller, clientName, BranchId.of(xid), unit), local);
     }
 
     @Override

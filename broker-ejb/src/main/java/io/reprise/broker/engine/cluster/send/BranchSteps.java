@@ -6,10 +6,16 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.CommitOutcome.Unknown;
+import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.VpnSpi;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 
 /**
  * Sends the XA steps of one VPN. A decision whose outcome is unknown is repeated at the next owner, so that a failover does not leave
@@ -20,33 +26,48 @@ public final class BranchSteps {
 
     private final OwnerRoute route;
     private final SendQueue sends;
+    private final Executor workers;
     private final Set<BranchId> preparedHere = ConcurrentHashMap.newKeySet();
 
-    public BranchSteps(OwnerRoute route, SendQueue sends) {
+    public BranchSteps(OwnerRoute route, SendQueue sends, Executor workers) {
         this.route = route;
         this.sends = sends;
+        this.workers = workers;
     }
 
-    /** Blocks until the step's outcome. */
-    public CommitOutcome run(SendRequest request, VpnSpi local) {
+    public PendingOutcome submit(SendRequest request, VpnSpi local) {
         BranchId branch = Objects.requireNonNull(request.branch());
-        if (request.step() != Step.PREPARE) {
-            return decide(request, local, preparedHere.remove(branch));
-        }
-        CommitOutcome outcome = sends.submit(request, local).await();
-        if (outcome instanceof Stored) {
-            preparedHere.add(branch);
-        }
-        return outcome;
+        boolean prepares = request.step() == Step.PREPARE;
+        boolean knownPrepared = !prepares && preparedHere.remove(branch);
+        PendingSend step = new PendingSend(request, local, List.of());
+        sends.submit(request, local).whenSettled(Runnable::run, outcome -> {
+            if (prepares && outcome instanceof Stored) {
+                preparedHere.add(branch);
+            }
+            if (!prepares && outcome instanceof Unknown) {
+                settleOnWorker(step, outcome, () -> repeat(step, local, outcome, knownPrepared));
+            } else {
+                step.settle(outcome);
+            }
+        });
+        return step;
     }
 
-    private CommitOutcome decide(SendRequest request, VpnSpi local, boolean knownPrepared) {
-        long startNanos = System.nanoTime();
-        CommitOutcome outcome = sends.submit(request, local).await();
+    private void settleOnWorker(PendingSend step, CommitOutcome fallback, Supplier<CommitOutcome> blocking) {
+        try {
+            var unused = CompletableFuture.supplyAsync(blocking, workers)
+                    .whenComplete((outcome, failure) -> step.settle(failure == null ? outcome : fallback));
+        } catch (RejectedExecutionException stopping) {
+            step.settle(fallback);
+        }
+    }
+
+    private CommitOutcome repeat(PendingSend step, VpnSpi local, CommitOutcome first, boolean knownPrepared) {
+        CommitOutcome outcome = first;
         for (int attempt = 1;
-                outcome instanceof Unknown && attempt < MAX_ATTEMPTS && route.refusalSince(startNanos) == null;
+                outcome instanceof Unknown && attempt < MAX_ATTEMPTS && route.refusalSince(step.createdNanos) == null;
                 attempt++) {
-            CommitOutcome repeated = sends.submit(request, local).await();
+            CommitOutcome repeated = sends.submit(step.request, local).await();
             if (repeated instanceof Rejected rejected) {
                 return switch (rejected.code()) {
                     // XA recovery tries every VPN. A missing branch therefore proves that the first attempt succeeded

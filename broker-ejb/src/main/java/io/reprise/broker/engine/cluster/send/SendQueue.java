@@ -236,7 +236,7 @@ public final class SendQueue {
         if (target == null) {
             return null;
         }
-        // An XA step blocks. Its caller waits for it, so no later request depends on its order.
+        // An XA step may block. Its caller waits for it, so no later request depends on its order.
         Runnable start = () -> start(queued, target);
         return queued.send().request.step().blocks() ? () -> workers.execute(start) : start;
     }

@@ -59,8 +59,8 @@ public record SendRequest(
     PendingOutcome run(VpnSpi vpn) {
         return switch (step) {
             case COMMIT -> vpn.submit(unit);
-            case PREPARE -> PendingOutcome.of(vpn.prepare(xid(), unit));
-            case COMMIT_PREPARED -> PendingOutcome.of(vpn.commitPrepared(xid()));
+            case PREPARE -> vpn.submitPrepare(xid(), unit);
+            case COMMIT_PREPARED -> vpn.submitCommitPrepared(xid());
             case ROLLBACK_PREPARED -> PendingOutcome.of(vpn.rollbackPrepared(xid()));
             case FORGET -> PendingOutcome.of(vpn.forgetHeuristic(xid()));
             case LEASE_SLOT, COMPLETE_SLOT -> Objects.requireNonNull(slot).run(vpn, unit);

@@ -10,7 +10,7 @@ public enum Step {
     LEASE_SLOT,
     COMPLETE_SLOT;
 
-    /** Whether running the step blocks until its outcome. */
+    /** Whether running the step may block, on the database or until its outcome. */
     boolean blocks() {
         return this != COMMIT && this != COMPLETE_SLOT;
     }
