@@ -18,6 +18,7 @@ import io.reprise.broker.ra.environment.EngineAccess;
 import io.reprise.broker.ra.environment.PendingSubscriptions;
 import io.reprise.broker.ra.environment.ServerTransactions;
 import io.reprise.broker.ra.environment.WorkManagerExecutor;
+import io.reprise.broker.ra.environment.XaOverlap;
 import io.reprise.broker.ra.inbound.ActivationWatch;
 import io.reprise.broker.ra.inbound.BeanAdvice;
 import io.reprise.broker.ra.inbound.InboundDelivery;
@@ -77,6 +78,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         parseDrainTimeout();
         WireSettings wire = readSettings(() -> WireSettings.read(System.getProperties()));
         Optional<SharingSettings> sharing = readSettings(SharingSettings::ofSenders);
+        readSettings(XaOverlap.ENABLED::read);
         int ceiling = readSettings(() -> DeliveryThreads.readCeiling(System.getProperties()));
         try {
             WorkManagerExecutor executor = new WorkManagerExecutor(context);

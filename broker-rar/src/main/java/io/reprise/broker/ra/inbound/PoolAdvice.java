@@ -19,6 +19,7 @@ record PoolAdvice(List<BeanProfile> beans, Report report) {
     void check() throws Exception {
         checkBeanPools();
         checkRecovery();
+        checkPrepare();
         Set<String> names = new TreeSet<>(ConfiguredPools.dataSources());
         beans.stream().flatMap(BeanProfile::resources).forEach(names::add);
         Set<String> inMemory = ConfiguredPools.inMemoryDataSources();
@@ -57,6 +58,15 @@ record PoolAdvice(List<BeanProfile> beans, Report report) {
                         bean.className(),
                         "Its pool has " + instances + " instances for " + bean.sessions() + " sessions.");
             }
+        }
+    }
+
+    private void checkPrepare() throws Exception {
+        if (NarayanaLog.OF_SERVER.preparesAsynchronously() && ConfiguredPools.hasXaDataSource()) {
+            report.add(
+                    AdviceCode.ASYNC_PREPARE,
+                    "WildFly",
+                    "A shared transaction on an XA datasource needs two phases instead of one.");
         }
     }
 

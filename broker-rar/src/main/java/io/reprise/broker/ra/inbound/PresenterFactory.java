@@ -2,6 +2,7 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
+import io.reprise.broker.ra.environment.XaOverlap;
 import io.reprise.broker.ra.shared.SharedDataSource;
 import io.reprise.broker.ra.shared.SharingSettings;
 import io.reprise.broker.ra.xa.VpnAccess;
@@ -19,6 +20,7 @@ final class PresenterFactory {
     private final ActivationSettings.Delivery settings;
     private final AdapterEnvironment environment;
     private final @Nullable SharedDataSource sharedDataSource;
+    private final @Nullable XaOverlap overlap;
 
     /**
      * @param dataSources creates the shared datasource
@@ -35,6 +37,7 @@ final class PresenterFactory {
         this.live = settings.flow().live().isPresent();
         this.settings = settings.delivery();
         this.environment = environment;
+        this.overlap = XaOverlap.ifEnabled(environment.transactions());
         int messages = this.settings.maxMessagesPerTransaction();
         if (messages > 1 && (live || !transacted)) {
             throw new InvalidPropertyException("maxMessagesPerTransaction = '" + messages + "': "
@@ -90,7 +93,7 @@ final class PresenterFactory {
             return new LiveSettlement(receiver);
         }
         if (transacted) {
-            return new TransactedSettlement(receiver, vpn, environment.executor(), sharedDataSource);
+            return new TransactedSettlement(receiver, vpn, environment.executor(), sharedDataSource, overlap);
         }
         return settings.dupsOk()
                 ? new DupsOkSettlement(receiver, vpn, System::nanoTime)

@@ -8,6 +8,7 @@ import io.reprise.broker.ra.shared.SharedDataSource;
 import io.reprise.broker.ra.xa.Branch;
 import io.reprise.broker.ra.xa.BranchParticipant;
 import io.reprise.broker.ra.xa.BranchState;
+import io.reprise.broker.ra.xa.OverlapHost;
 import io.reprise.broker.ra.xa.VpnAccess;
 import io.reprise.broker.ra.xa.VpnXaResource;
 import java.util.ArrayList;
@@ -39,11 +40,12 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
             CreditReceiver receiver,
             VpnAccess access,
             AdapterExecutor executor,
-            @Nullable SharedDataSource sharedDataSource) {
+            @Nullable SharedDataSource sharedDataSource,
+            @Nullable OverlapHost overlapHost) {
         this.containerWait = new ContainerWait(executor);
         this.receiver = receiver;
         this.sharedDataSource = sharedDataSource;
-        this.resource = VpnXaResource.of(access, this, sharedDataSource);
+        this.resource = VpnXaResource.ofBean(access, this, sharedDataSource, overlapHost);
     }
 
     @Override

@@ -42,6 +42,21 @@ public final class EnlistedResources {
         return names;
     }
 
+    /** Resources that joined the branch of another do not count. */
+    public static boolean hasSeveralXaBranches(Transaction transaction) {
+        XAResource[] resources = of(transaction);
+        return resources.length > 1
+                && Stream.of(resources)
+                                .filter(resource -> !NamedResource.isNonXa(resource))
+                                .count()
+                        > 1;
+    }
+
+    /** Returns whether recovery forgets a branch that its named resource does not list. With JTS it does not [WILDFLY.md 66]. */
+    public static boolean recoversByName(Transaction transaction) {
+        return provided(transaction).getClass().getPackageName().endsWith(".transaction.arjunacore");
+    }
+
     /** Returns whether a transaction has a non-XA datasource of this name. */
     public static boolean isNonXa(Transaction transaction, String jndiName) {
         return Stream.of(of(transaction))

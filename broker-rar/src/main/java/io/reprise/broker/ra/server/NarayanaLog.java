@@ -44,9 +44,15 @@ public record NarayanaLog(Callable<ClassLoader> narayana) {
                 .as(Integer.class));
     }
 
+    /** Returns whether a transaction's resources prepare at the same time, on threads of their own. */
+    public boolean preparesAsynchronously() throws Exception {
+        return load("coordinator.TxControl").call("getAsyncPrepare").as(Boolean.class);
+    }
+
     void probe() throws Exception {
         lookUp("0:0:0:0:1");
         recoveryPeriod();
+        preparesAsynchronously();
     }
 
     private ServerClass load(String name) throws Exception {

@@ -1,8 +1,7 @@
 package io.reprise.broker.ra.shared;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
-import java.util.Locale;
+import io.reprise.broker.ra.environment.BooleanProperty;
 import java.util.Optional;
 
 /**
@@ -30,21 +29,10 @@ public record SharingSettings(String jndiName, boolean required) {
 
     /** Like {@link #ofSenders}, with the activation properties that override the system properties. */
     public static Optional<SharingSettings> ofBean(Optional<String> jndiName, Optional<Boolean> required) {
-        boolean isRequired = required.orElseGet(SharingSettings::isRequiredByDefault);
+        boolean isRequired = required.orElseGet(new BooleanProperty(REQUIRED_PROPERTY, false)::read);
         return Optional.of(jndiName.orElseGet(() -> System.getProperty(PROPERTY, ""))
                         .strip())
                 .filter(name -> !name.isEmpty() && !name.equalsIgnoreCase(NONE))
                 .map(name -> new SharingSettings(name, isRequired));
-    }
-
-    private static boolean isRequiredByDefault() {
-        String value = System.getProperty(REQUIRED_PROPERTY, "false");
-        return switch (value.strip().toLowerCase(Locale.ROOT)) {
-            case "true" -> true;
-            case "false" -> false;
-            default ->
-                throw new BrokerException(
-                        ErrorCode.INVALID_PARAMETER, REQUIRED_PROPERTY + " = '" + value + "'; allowed: true, false");
-        };
     }
 }

@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.xa;
 
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.lang.System.Logger;
@@ -9,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import javax.transaction.xa.Xid;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An XA transaction branch in one VPN: its work unit, which commits atomically, its participants and its state.
@@ -18,20 +21,39 @@ public final class Branch {
     private static final Logger LOG = SafeLogger.of(Branch.class);
 
     private final BranchRegistry registry;
-    private final BranchName id;
+    private final BranchName enlistedId;
     private final WorkUnit unit = new WorkUnit();
     private final List<BranchParticipant> participants = new ArrayList<>(2);
+    private volatile BranchName id;
+    private @Nullable PendingOutcome startedStep;
     private BranchState state = BranchState.ACTIVE;
     private boolean commitAttempted;
     private int writtenSize = -1;
 
     Branch(BranchRegistry registry, BranchName id) {
         this.registry = registry;
+        this.enlistedId = id;
         this.id = id;
     }
 
+    /** Returns the name under which the engine stores the branch. */
     BranchName id() {
         return id;
+    }
+
+    /** Returns the name under which participants join the branch. */
+    BranchName enlistedId() {
+        return enlistedId;
+    }
+
+    /** Gives an active branch a second Xid, under which it will be stored. Returns false if it is no longer active. */
+    synchronized boolean storeAs(Xid xid) {
+        if (state != BranchState.ACTIVE) {
+            return false;
+        }
+        id = BranchName.of(id.vpnName(), xid);
+        registry.addStoredName(this);
+        return true;
     }
 
     OnePhaseCommits onePhaseCommits() {
@@ -59,7 +81,7 @@ public final class Branch {
      * find it in that state. If a prepare, commit or rollback is in progress, this waits for it, and restores the
      * interrupt status afterwards.
      *
-     * @return the resulting state: a final one, {@code PREPARED}, {@code PREPARE_UNKNOWN} or {@code LEASED}
+     * @return the resulting state: a final one, one that is in doubt, or {@code LEASED}
      */
     public BranchState rollBackIfAbandoned() {
         boolean abandoned;
@@ -108,6 +130,18 @@ public final class Branch {
     /** Leaves {@code DECIDING} for a state in which the branch still awaits its commit or rollback. */
     synchronized void leaveInDoubt(BranchState next) {
         transitionTo(next);
+    }
+
+    /** Like {@link #leaveInDoubt}, while the engine still runs a prepare or commit. The next decision must await it. */
+    synchronized void leaveStarted(BranchState next, PendingOutcome step) {
+        startedStep = step;
+        transitionTo(next);
+    }
+
+    synchronized @Nullable PendingOutcome takeStartedStep() {
+        PendingOutcome step = startedStep;
+        startedStep = null;
+        return step;
     }
 
     /** Returns the number of messages that the work unit sends or acknowledges. */

@@ -7,11 +7,13 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.CommitOutcome.Unknown;
+import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.VpnSpi;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import javax.transaction.xa.XAException;
@@ -32,15 +34,22 @@ import javax.transaction.xa.Xid;
 record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
     private static final Logger LOG = SafeLogger.of(BranchCompleter.class);
     private static final Set<BranchState> UNPREPARED = EnumSet.of(BranchState.ACTIVE, BranchState.ROLLBACK_ONLY);
-    private static final Set<BranchState> IN_DOUBT = EnumSet.of(BranchState.PREPARED, BranchState.PREPARE_UNKNOWN);
+    private static final Set<BranchState> BEFORE_VOTE =
+            EnumSet.of(BranchState.ACTIVE, BranchState.ROLLBACK_ONLY, BranchState.PREPARING);
+    private static final Set<BranchState> IN_DOUBT =
+            EnumSet.of(BranchState.PREPARING, BranchState.PREPARED, BranchState.PREPARE_UNKNOWN);
     private static final Set<BranchState> UNDECIDED = EnumSet.of(
-            BranchState.ACTIVE, BranchState.ROLLBACK_ONLY, BranchState.PREPARED, BranchState.PREPARE_UNKNOWN);
+            BranchState.ACTIVE,
+            BranchState.ROLLBACK_ONLY,
+            BranchState.PREPARING,
+            BranchState.PREPARED,
+            BranchState.PREPARE_UNKNOWN);
 
     void commitOnePhase(Branch branch, Duration timeout) throws XAException {
         if (isInSlot(branch)) {
             return;
         }
-        beginFirstPhase(branch);
+        beginFirstPhase(branch, UNPREPARED);
         if (branch.unit().isEmpty()) {
             branch.settle(BranchState.COMMITTED);
             return;
@@ -57,16 +66,30 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
         throw XaFailure.of(rejected ? XAException.XA_RBROLLBACK : XAException.XAER_RMFAIL, branch.id(), outcome);
     }
 
+    /** Starts the prepare of an active branch. {@link #prepare} reports the outcome. */
+    void startPrepare(Branch branch, Xid xid) {
+        if (branch.beginDecision(Set.of(BranchState.ACTIVE)) == BranchState.ACTIVE) {
+            branch.leaveStarted(BranchState.PREPARING, submitToEngine(vpn -> vpn.submitPrepare(xid, branch.unit())));
+        }
+    }
+
+    /** Starts the commit of a prepared branch. {@link #commitPrepared} reports the outcome. */
+    void startCommit(Branch branch, Xid xid) {
+        if (branch.beginDecision(Set.of(BranchState.PREPARED)) == BranchState.PREPARED) {
+            branch.leaveStarted(BranchState.PREPARED, submitToEngine(vpn -> vpn.submitCommitPrepared(xid)));
+        }
+    }
+
     int prepare(Branch branch, Xid xid) throws XAException {
         if (isInSlot(branch)) {
             return XAResource.XA_RDONLY;
         }
-        beginFirstPhase(branch);
+        beginFirstPhase(branch, BEFORE_VOTE);
         if (branch.unit().isEmpty()) {
             branch.settle(BranchState.COMMITTED);
             return XAResource.XA_RDONLY;
         }
-        CommitOutcome outcome = callEngine(vpn -> vpn.prepare(xid, branch.unit()));
+        CommitOutcome outcome = awaitOrCall(branch, vpn -> vpn.prepare(xid, branch.unit()));
         LOG.log(Level.DEBUG, "branch {0} prepare: {1}", branch.id(), outcome);
         if (outcome instanceof Stored) {
             branch.leaveInDoubt(BranchState.PREPARED);
@@ -83,7 +106,7 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
     void commitPrepared(Branch branch, Xid xid) throws XAException {
         begin(branch, Set.of(BranchState.PREPARED));
         boolean triedBefore = branch.markCommitAttempted();
-        CommitOutcome outcome = callEngine(vpn -> vpn.commitPrepared(xid));
+        CommitOutcome outcome = awaitOrCall(branch, vpn -> vpn.commitPrepared(xid));
         LOG.log(Level.DEBUG, "branch {0} commit: {1}", branch.id(), outcome);
         settleIfHeuristic(branch, outcome);
         if (outcome instanceof Stored || (isUnknownBranch(outcome) && triedBefore)) {
@@ -115,6 +138,7 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
 
     private void rollbackNow(Branch branch, Xid xid) throws XAException {
         switch (begin(branch, UNDECIDED)) {
+            case PREPARING -> rollbackAfterStartedPrepare(branch, xid);
             case PREPARED -> rollbackPrepared(branch, xid);
             case PREPARE_UNKNOWN -> rollbackAfterUnknownPrepare(branch, xid);
             default -> branch.completeAndFailDeliveries(BranchState.ROLLED_BACK);
@@ -163,6 +187,18 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
         }
     }
 
+    /** Waits for the prepare first, because a rollback could overtake it [LOG.md L5]. */
+    private void rollbackAfterStartedPrepare(Branch branch, Xid xid) throws XAException {
+        CommitOutcome prepare = Objects.requireNonNull(branch.takeStartedStep()).await();
+        if (prepare instanceof Stored) {
+            rollbackPrepared(branch, xid);
+        } else if (prepare instanceof Rejected) {
+            branch.completeAndFailDeliveries(BranchState.ROLLED_BACK);
+        } else {
+            rollbackAfterUnknownPrepare(branch, xid);
+        }
+    }
+
     /**
      * Rolls back a branch whose prepare had an unknown outcome. If it was prepared and this fails, recovery finds it
      * without a commit record and rolls it back.
@@ -196,8 +232,8 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
         return true;
     }
 
-    private void beginFirstPhase(Branch branch) throws XAException {
-        if (begin(branch, UNPREPARED) == BranchState.ROLLBACK_ONLY) {
+    private void beginFirstPhase(Branch branch, Set<BranchState> from) throws XAException {
+        if (begin(branch, from) == BranchState.ROLLBACK_ONLY) {
             branch.completeAndFailDeliveries(BranchState.ROLLED_BACK);
             throw XaFailure.of(XAException.XA_RBROLLBACK, "branch " + branch.id() + " is marked for rollback");
         }
@@ -212,8 +248,17 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
         return before;
     }
 
-    /** Failing to reach the engine is a rejection. An exception from the call itself is an unknown outcome. */
+    private CommitOutcome awaitOrCall(Branch branch, Function<VpnSpi, CommitOutcome> operation) {
+        PendingOutcome started = branch.takeStartedStep();
+        return started == null ? callEngine(operation) : started.await();
+    }
+
     private CommitOutcome callEngine(Function<VpnSpi, CommitOutcome> operation) {
+        return submitToEngine(operation.andThen(PendingOutcome::of)).await();
+    }
+
+    /** Failing to reach the engine is a rejection. An exception from the call itself is an unknown outcome. */
+    private PendingOutcome submitToEngine(Function<VpnSpi, PendingOutcome> operation) {
         VpnSpi vpn;
         try {
             vpn = access.vpn();
@@ -221,14 +266,14 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
                 vpn.requireAvailable();
             }
         } catch (BrokerException e) {
-            return new Rejected(e.code(), String.valueOf(e.getMessage()));
+            return PendingOutcome.refused(e);
         } catch (RuntimeException e) {
-            return new Rejected(ErrorCode.VPN_DOWN, "VPN " + access.name() + ": " + e);
+            return PendingOutcome.of(new Rejected(ErrorCode.VPN_DOWN, "VPN " + access.name() + ": " + e));
         }
         try {
             return operation.apply(vpn);
         } catch (RuntimeException | Error e) {
-            return new Unknown("VPN " + access.name() + " failed: " + e);
+            return PendingOutcome.of(new Unknown("VPN " + access.name() + " failed: " + e));
         }
     }
 

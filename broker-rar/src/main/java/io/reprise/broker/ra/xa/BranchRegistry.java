@@ -55,7 +55,7 @@ public final class BranchRegistry {
         }
     }
 
-    /** Returns the number of uncompleted branches. Steady growth indicates a leak. */
+    /** Returns the number of Xids of uncompleted branches. Steady growth indicates a leak. */
     public int size() {
         return branches.size();
     }
@@ -73,7 +73,12 @@ public final class BranchRegistry {
         return branches.get(BranchName.of(vpnName, xid));
     }
 
+    void addStoredName(Branch branch) {
+        branches.put(branch.id(), branch);
+    }
+
     void forget(Branch branch) {
+        branches.remove(branch.enlistedId(), branch);
         branches.remove(branch.id(), branch);
     }
 }

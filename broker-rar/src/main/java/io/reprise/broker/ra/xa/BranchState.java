@@ -6,6 +6,8 @@ public enum BranchState {
     ROLLBACK_ONLY,
     /** A prepare, commit or rollback is in progress in the engine, and no other may start. */
     DECIDING,
+    /** The prepare was started, and nobody has awaited its outcome yet; see {@link OverlappedCommit}. */
+    PREPARING,
     /** Durably prepared, and waiting for the transaction manager to commit or roll back. */
     PREPARED,
     /** The outcome of the prepare is unknown, so the branch must be rolled back. */
@@ -27,7 +29,7 @@ public enum BranchState {
             case ROLLBACK_ONLY -> next == DECIDING || next == ROLLED_BACK;
             case DECIDING -> next != ACTIVE && next != DECIDING;
             case LEASED -> next.isFinal();
-            case PREPARED, PREPARE_UNKNOWN -> next == DECIDING;
+            case PREPARING, PREPARED, PREPARE_UNKNOWN -> next == DECIDING;
             case COMMITTED, ROLLED_BACK, OUTCOME_UNKNOWN -> false;
         };
     }

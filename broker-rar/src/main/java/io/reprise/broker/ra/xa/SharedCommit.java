@@ -19,7 +19,7 @@ final class SharedCommit implements Synchronization {
      * Each registration during {@code beforeCompletion} moves this behind those made so far [WILDFLY.md 46]: Hibernate's flush, and then
      * whatever the flush has registered, such as a CDI observer that sends a message.
      */
-    private static final int DEFERRALS = 3;
+    static final int DEFERRALS = 3;
 
     private static final System.Logger LOG = SafeLogger.of(SharedCommit.class);
 

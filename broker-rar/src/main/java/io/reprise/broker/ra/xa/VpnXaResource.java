@@ -22,6 +22,7 @@ public final class VpnXaResource implements XAResource {
     private final VpnAccess access;
     private final @Nullable BranchParticipant participant;
     private final @Nullable SlotWriter slotWriter;
+    private final @Nullable OverlapHost overlapHost;
     private final BranchCompleter completer;
     private final RecoveredBranches branchesOfThisVpn;
     private final RecoveredBranches scannedBranches;
@@ -31,8 +32,16 @@ public final class VpnXaResource implements XAResource {
     private volatile @Nullable BranchRegistry registry;
     private volatile Duration timeout = DEFAULT_TIMEOUT;
 
-    private VpnXaResource(VpnAccess access, @Nullable BranchParticipant participant, @Nullable SlotWriter slotWriter) {
+    /** Belongs to the latest branch. A bean's session has one transaction at a time. */
+    private volatile @Nullable OverlappedCommit overlapped;
+
+    private VpnXaResource(
+            VpnAccess access,
+            @Nullable BranchParticipant participant,
+            @Nullable SlotWriter slotWriter,
+            @Nullable OverlapHost overlapHost) {
         this.slotWriter = slotWriter;
+        this.overlapHost = overlapHost;
         this.access = access;
         this.participant = participant;
         this.completer = new BranchCompleter(access, true);
@@ -47,12 +56,21 @@ public final class VpnXaResource implements XAResource {
 
     /** @param slotWriter the application's datasource, in whose transaction the branches that this resource begins may commit */
     public static VpnXaResource of(VpnAccess access, BranchParticipant participant, @Nullable SlotWriter slotWriter) {
-        return new VpnXaResource(access, participant, slotWriter);
+        return new VpnXaResource(access, participant, slotWriter, null);
+    }
+
+    /** @param overlapHost null if a two-phase commit waits for each of the broker's writes before it calls the next resource */
+    public static VpnXaResource ofBean(
+            VpnAccess access,
+            BranchParticipant participant,
+            @Nullable SlotWriter slotWriter,
+            @Nullable OverlapHost overlapHost) {
+        return new VpnXaResource(access, participant, slotWriter, overlapHost);
     }
 
     /** Creates a resource that recovers this VPN's branches but cannot be enlisted. It needs no closing. */
     public static VpnXaResource forRecovery(VpnAccess access) {
-        return new VpnXaResource(access, null, null);
+        return new VpnXaResource(access, null, null, null);
     }
 
     @Override
@@ -85,11 +103,21 @@ public final class VpnXaResource implements XAResource {
 
     @Override
     public int prepare(Xid xid) throws XAException {
+        OverlappedCommit successor = successorOf(xid);
+        if (successor != null) {
+            successor.startPrepare();
+            return XA_OK;
+        }
         return completer.prepare(require(xid), xid);
     }
 
     @Override
     public void commit(Xid xid, boolean onePhase) throws XAException {
+        OverlappedCommit successor = successorOf(xid);
+        if (successor != null) {
+            successor.startCommit();
+            return;
+        }
         Branch branch = onePhase ? require(xid) : find(xid);
         if (branch == null) {
             recoveredBranches().commit(xid);
@@ -102,6 +130,9 @@ public final class VpnXaResource implements XAResource {
 
     @Override
     public void rollback(Xid xid) throws XAException {
+        if (successorOf(xid) != null) {
+            return;
+        }
         Branch branch = find(xid);
         if (branch == null) {
             recoveredBranches().rollback(xid);
@@ -123,6 +154,11 @@ public final class VpnXaResource implements XAResource {
         }
         recovering = true;
         return scannedBranches.list();
+    }
+
+    private @Nullable OverlappedCommit successorOf(Xid xid) {
+        OverlappedCommit latest = overlapped;
+        return latest != null && latest.hasTakenOver(xid) ? latest : null;
     }
 
     private BranchCompleter secondPhase() {
@@ -205,6 +241,10 @@ public final class VpnXaResource implements XAResource {
         }
         if (slotWriter != null && !(xid instanceof LocalXid)) {
             SharedCommit.watch(branch, access, slotWriter);
+        }
+        if (overlapHost != null) {
+            OverlappedCommit next = new OverlappedCommit(branch, access, overlapHost);
+            overlapped = overlapHost.register(next) ? next : null;
         }
     }
 

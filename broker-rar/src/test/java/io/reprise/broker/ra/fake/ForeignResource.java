@@ -7,7 +7,7 @@ import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 
 /** Another resource manager, such as a database. It records the calls that it receives. */
-public final class ForeignResource implements XAResource {
+public class ForeignResource implements XAResource {
     public final List<String> calls = new ArrayList<>();
     private boolean refusesToPrepare;
     private boolean failsToCommit;

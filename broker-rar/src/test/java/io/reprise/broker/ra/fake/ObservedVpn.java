@@ -97,7 +97,7 @@ public final class ObservedVpn {
         scriptedAfter.put(call, outcome);
     }
 
-    /** Holds submitted units back until they are awaited or {@link #settleAll} is called. */
+    /** Holds submitted units and XA steps back until they are awaited or {@link #settleAll} is called. */
     public void hold() {
         holding = true;
     }
@@ -221,10 +221,22 @@ public final class ObservedVpn {
             if (unit.ticket() != null && unit.isEmpty()) {
                 return target.submit(unit);
             }
+            return runOrHold(() -> commit(unit));
+        }
+
+        public PendingOutcome submitPrepare(Xid xid, WorkUnit unit) {
+            return runOrHold(() -> prepare(xid, unit));
+        }
+
+        public PendingOutcome submitCommitPrepared(Xid xid) {
+            return runOrHold(() -> commitPrepared(xid));
+        }
+
+        private PendingOutcome runOrHold(Supplier<CommitOutcome> step) {
             if (!holding) {
-                return PendingOutcome.of(commit(unit));
+                return PendingOutcome.of(step.get());
             }
-            HeldCommit pending = new HeldCommit(() -> commit(unit));
+            HeldCommit pending = new HeldCommit(step);
             held.add(pending);
             return pending;
         }

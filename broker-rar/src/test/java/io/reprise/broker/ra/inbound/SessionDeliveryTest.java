@@ -11,6 +11,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.ra.environment.XaOverlap;
 import io.reprise.broker.ra.fake.FixedAccess;
 import io.reprise.broker.ra.fake.ForeignResource;
 import io.reprise.broker.ra.fake.ManualAdapterExecutor;
@@ -490,7 +491,12 @@ class SessionDeliveryTest {
     }
 
     private SessionDelivery start() {
-        return start(receiver -> new TransactedSettlement(receiver, access(), new ManualAdapterExecutor(broker), null));
+        return start(receiver -> new TransactedSettlement(
+                receiver,
+                access(),
+                new ManualAdapterExecutor(broker),
+                null,
+                XaOverlap.ifEnabled(TestTransactions.server())));
     }
 
     private SessionDelivery start(Function<CreditReceiver, Settlement> settlement) {

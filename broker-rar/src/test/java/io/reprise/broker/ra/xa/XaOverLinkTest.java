@@ -9,6 +9,9 @@ import org.junit.jupiter.api.Tag;
 @Tag("system")
 class XaOverLinkTest {
     @Nested
+    class OverlappedCommitSuite extends OverlappedCommitTest {}
+
+    @Nested
     class NarayanaSuite extends NarayanaTest {}
 
     @Nested

@@ -5,12 +5,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The release with which this code can share a cluster. */
-final class PreviousRelease {
+public final class PreviousRelease {
 
     private PreviousRelease() {}
 
     /** Returns its EAR, which the first call on a machine builds from the Git history. */
-    static Path ear(Path workFolder) throws InterruptedException {
+    public static Path ear(Path workFolder) throws InterruptedException {
         List<String> output = new PageShell(workFolder)
                 .withPrograms(Path.of("src/test/release"))
                 .run("previous-ear.sh")

@@ -23,6 +23,10 @@ class CrashPoint implements XAResource {
 
     /** The point at which a transaction with three resources is interrupted. */
     enum CommitPhase {
+        /** The broker's prepare has started, and the database's has not. The transaction must roll back. */
+        MIDDLE_PREPARE,
+        /** The database is prepared, and the broker has not voted. */
+        AFTER_DATABASE_PREPARE,
         /**
          * All other resources are prepared, and the transaction manager has not decided. The transaction must roll
          * back.
@@ -30,10 +34,20 @@ class CrashPoint implements XAResource {
         LAST_PREPARE,
         /** The decision to commit is logged, and no resource has committed. The transaction must commit. */
         FIRST_COMMIT,
-        /** The broker's branch is committed, and the database's is not. */
+        /** The broker's commit has started, and the database's has not. */
         MIDDLE_COMMIT,
+        /** The database has committed, and the broker has not confirmed its commit. */
+        AFTER_DATABASE_COMMIT,
         /** All other resources are committed, and the decision is still in the transaction log. */
-        LAST_COMMIT
+        LAST_COMMIT;
+
+        boolean isPrepare() {
+            return compareTo(LAST_PREPARE) <= 0;
+        }
+
+        boolean isEnlistedAfterDatabase() {
+            return this == AFTER_DATABASE_PREPARE || this == AFTER_DATABASE_COMMIT;
+        }
     }
 
     private static final int HALT_EXIT_CODE = 137;
@@ -48,7 +62,7 @@ class CrashPoint implements XAResource {
     static CrashPoint at(CommitPhase phase) {
         return switch (phase) {
             case FIRST_COMMIT -> new FirstResource();
-            case MIDDLE_COMMIT -> new CrashPoint(phase);
+            case MIDDLE_PREPARE, AFTER_DATABASE_PREPARE, MIDDLE_COMMIT, AFTER_DATABASE_COMMIT -> new CrashPoint(phase);
             case LAST_PREPARE, LAST_COMMIT -> new LastResource(phase);
         };
     }
@@ -77,13 +91,13 @@ class CrashPoint implements XAResource {
         } catch (IOException failure) {
             throw (XAException) new XAException(XAException.XA_RBROLLBACK).initCause(failure);
         }
-        interruptIf(phase == CommitPhase.LAST_PREPARE);
+        interruptIf(phase.isPrepare());
         return XA_OK;
     }
 
     @Override
     public void commit(Xid xid, boolean onePhase) throws XAException {
-        interruptIf(phase != CommitPhase.LAST_PREPARE);
+        interruptIf(!phase.isPrepare());
         forget(xid);
     }
 
@@ -141,9 +155,10 @@ class CrashPoint implements XAResource {
     }
 
     /** Returns the resource to enlist if this transaction is the first to take a request to stall. */
-    static Optional<CrashPoint> forStall() {
+    static Optional<CrashPoint> forStall(boolean afterDatabase) {
         for (CommitPhase phase : CommitPhase.values()) {
-            if (LoadFolder.stallRequest(phase).toFile().delete()) {
+            if (phase.isEnlistedAfterDatabase() == afterDatabase
+                    && LoadFolder.stallRequest(phase).toFile().delete()) {
                 CrashPoint point = at(phase);
                 point.stalls = true;
                 return Optional.of(point);

@@ -17,6 +17,7 @@ import io.reprise.broker.it.suite.RepriseClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /**
@@ -41,7 +43,7 @@ final class CrashStack implements AutoCloseable {
 
     private static final Path FOLDER =
             Path.of("target", "it", "crash-" + ProcessHandle.current().pid()).toAbsolutePath();
-    private static final TransactionDecisions DECISIONS =
+    static final TransactionDecisions DECISIONS =
             new TransactionDecisions(FOLDER.resolve("server/data/tx-object-store"));
     private static final ApplicationUser ADMIN = ApplicationUser.withGeneratedPassword(
             "admin", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
@@ -65,11 +67,20 @@ final class CrashStack implements AutoCloseable {
 
     /** Starts all components on new data. */
     static CrashStack start() throws IOException, SQLException {
+        return start(BrokerEar.file(), Map.of());
+    }
+
+    static CrashStack start(Path ear, Map<String, String> properties) throws IOException, SQLException {
         EmbeddedMariaDb database = startDatabase();
         Path applicationFolder = FOLDER.resolve("application-database");
         EmbeddedMariaDb applicationDatabase = EmbeddedMariaDb.start(MariaDbSettings.temporary(applicationFolder));
-        return start(new CrashStack(
-                database, applicationDatabase, applicationDatabase::connect, settings(FOLDER, applicationDatabase)));
+        return start(
+                new CrashStack(
+                        database,
+                        applicationDatabase,
+                        applicationDatabase::connect,
+                        settings(FOLDER, applicationDatabase).withProperties(properties)),
+                ear);
     }
 
     /** Deletes the data of the last run, and starts the broker's database. */
@@ -89,16 +100,18 @@ final class CrashStack implements AutoCloseable {
     static CrashStack startShared(
             EmbeddedMariaDb database, EffectDatabase effects, UnaryOperator<ServerSettings> sharing)
             throws SQLException {
-        return start(new CrashStack(database, database, effects, sharing.apply(settings(FOLDER, database))));
+        return start(
+                new CrashStack(database, database, effects, sharing.apply(settings(FOLDER, database))),
+                BrokerEar.file());
     }
 
-    private static CrashStack start(CrashStack stack) throws SQLException {
+    private static CrashStack start(CrashStack stack, Path ear) throws SQLException {
         WildFlyServer server = stack.server;
         boolean started = false;
         try {
             createEffectTable(stack.effects);
             server.start();
-            server.management().deploy(BrokerEar.file());
+            server.management().deploy(ear, BrokerEar.NAME);
             stack.client().awaitReady(TIMEOUT);
             server.management().deploy(LoadArchive.create());
             stack.awaitConsumers();
@@ -166,6 +179,19 @@ final class CrashStack implements AutoCloseable {
     void killServer() {
         endTimes.put(server.pid(), System.currentTimeMillis());
         server.kill();
+    }
+
+    /** Swaps the broker in the content repository of the killed server, so that the deployed version gets no chance to recover. */
+    void replaceBroker(Path deployed, Path replacement) throws IOException {
+        try (Stream<Path> files = Files.walk(FOLDER.resolve("server/data/content"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (Files.mismatch(file, deployed) < 0) {
+                    Files.copy(replacement, file, StandardCopyOption.REPLACE_EXISTING);
+                    return;
+                }
+            }
+        }
+        throw new IllegalStateException(deployed + " is not deployed");
     }
 
     /** Blocks one of the load's transactions in each phase of a two-phase commit, until the server is killed. */

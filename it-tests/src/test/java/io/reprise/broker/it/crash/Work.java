@@ -44,16 +44,21 @@ public class Work implements MessageListener {
         try {
             Presentation.record(message);
             LoadMessage work = LoadMessage.of(message);
-            if (work.isForwarded() && !work.lastResource()) {
-                CrashPoint.forStall().ifPresent(this::enlist);
-            }
+            stallIfRequested(work, false);
             effects.add(work, STEP, message.getIntProperty("JMSXDeliveryCount"));
+            stallIfRequested(work, true);
             if (work.isForwarded()) {
                 CrashPoint.forHold().ifPresent(this::enlist);
                 forward(work);
             }
         } catch (JMSException failure) {
             throw new IllegalStateException(failure);
+        }
+    }
+
+    private void stallIfRequested(LoadMessage work, boolean afterDatabase) {
+        if (work.isForwarded() && !work.lastResource()) {
+            CrashPoint.forStall(afterDatabase).ifPresent(this::enlist);
         }
     }
 

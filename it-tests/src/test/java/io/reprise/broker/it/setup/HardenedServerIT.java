@@ -148,7 +148,7 @@ class HardenedServerIT {
                         "java:/Careless: It has 20 connections for 70 sessions",
                         "CarelessBean: Its pool has 64 instances for 70 sessions",
                         "every 120 s")
-                .doesNotContain("ExampleDS", "RepriseDS", "not-checked");
+                .doesNotContain("ExampleDS", "RepriseDS", "not-checked", "async-prepare");
         assertThat(ModelNode.fromJSONString(CLI.run("status --json").ok())
                         .get("advice")
                         .asList())
@@ -159,7 +159,7 @@ class HardenedServerIT {
     /** Runs last, because it restarts the server. */
     @Test
     @Order(Integer.MAX_VALUE)
-    void statusFollowsAServerWithOtherInternalsAndBetterSettings() throws IOException {
+    void statusFollowsAServerWithOtherInternalsAndSettings() throws IOException {
         server.close();
         renameField(
                 "org/jboss/jts",
@@ -173,12 +173,13 @@ class HardenedServerIT {
         start(
                 "-DRecoveryEnvironmentBean.periodicRecoveryPeriod=10",
                 "-Djboss.tx.node.id=own",
+                "-DCoordinatorEnvironmentBean.asyncPrepare=true",
                 "-Dreprise.outageExceptions=java.net.SocketException");
         BROKER.changeQueue("careless", Map.of("maxRedelivery", 5));
 
         eventually(() -> assertThat(CLI.run("status").ok())
                 .contains("server-hook-failed", "rollback-caller", "_rollbackOnlyCallerStacktrace", "setRollbackOnly")
-                .contains("http2-connection", "destination-split", "bean-pool-too-small")
+                .contains("http2-connection", "destination-split", "bean-pool-too-small", "async-prepare")
                 .doesNotContain(
                         "slow-xa-recovery", "default-node-identifier", "no-outage-settings", "no-delivery-limit"));
         assertThat(BROKER.alarms("server-hook-failed")).hasSize(2);

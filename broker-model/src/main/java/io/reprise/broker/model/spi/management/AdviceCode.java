@@ -17,6 +17,8 @@ public enum AdviceCode {
     SLOW_XA_RECOVERY(
             "Set RecoveryEnvironmentBean.periodicRecoveryPeriod to 10.",
             "redelivery.md#a-restart-of-the-applications-database"),
+    ASYNC_PREPARE(
+            "Leave CoordinatorEnvironmentBean.asyncPrepare off.", "jakarta-messaging.md#a-beans-two-phase-commit"),
     SHARED_DATASOURCE_OPTIONAL(
             "Set sharedDataSourceRequired to true.", "shared-transactions.md#if-the-datasource-is-unusable"),
     DATASOURCE_TOO_SMALL(
