@@ -53,7 +53,7 @@ record QueueControl(CoreConnection connection, Caller caller, EndpointView endpo
 
     private long count(String selector) {
         if (selector.isEmpty()) {
-            return statistics().spooledMsgCount();
+            return statistics().totalMsgCount();
         }
         long newest = statistics().newestMsgId();
         long count = 0;

@@ -49,6 +49,9 @@ final class SessionQueues {
     /** Announced as every address's default. A Jakarta Messaging consumer repeats it, and a bean, which has several consumers, does not. */
     private static final int ONE_CONSUMER = 1;
 
+    /** A bean sends its address only to create a subscription. It does so whenever it is told an address that is not its own. */
+    private static final String NO_BEANS_ADDRESS = "#unknown";
+
     private final CoreConnection connection;
     private final Addresses addresses;
     private final CoreNames names;
@@ -64,7 +67,7 @@ final class SessionQueues {
     /** The existing subscription that the session named last. A queue may have the same name. */
     private String lastSubscription = "";
 
-    /** How {@link #lastSubscription} was described to the client. One that then consumes without creating it has the same text. */
+    /** The client's text, if it consumes from {@link #lastSubscription} without changing it. Null unless it has named its address. */
     private @Nullable SubscriberText described;
 
     private record Declared(QueueConfiguration queue, ConsumerRequest request) {}
@@ -118,11 +121,13 @@ final class SessionQueues {
                 asQueue ? null : addresses.subscription(name).orElse(null);
         lastSubscription = subscription == null ? "" : name;
         if (subscription != null) {
-            described = text(
-                    isLastAddress(subscription) ? lastAddress : "",
-                    CoreSelectors.filter(subscription.settings().selector()));
+            QueueConfiguration reported = configuration(name, subscription);
+            described = isLastAddress(subscription) ? text(lastAddress, reported.getFilterString()) : null;
+            if (bean && described == null) {
+                reported.setAddress(NO_BEANS_ADDRESS);
+            }
             // Another user's subscription is refused. With its topic concealed, the client would try to delete it.
-            return description(configuration(name, subscription), addresses.statistics(subscription));
+            return description(reported, addresses.statistics(subscription));
         }
         if (queue.isEmpty() || (!asQueue && name.startsWith(connection.clientName() + "."))) {
             // If the client did mean the queue, it asks again with the prefix.
@@ -134,10 +139,13 @@ final class SessionQueues {
     void create(CreateQueueMessage_V2 request) {
         String name = request.getQueueName().toString();
         String address = request.getAddress().toString();
+        SubscriberText text = text(address, request.getFilterString());
         if (request.isDurable() && !request.isRequiresResponse()) {
             // A reconnected client resumes its subscription. It is not recreated: another client may have changed it.
             lastSubscription = name;
             described = null;
+        } else if (bean && name.equals(lastSubscription) && isUnchanged(name, text)) {
+            described = text;
         } else if (!name.equals(address)) {
             if (!request.isRequiresResponse() && address.startsWith(CoreNames.TEMPORARY_TOPIC_PREFIX)) {
                 // A reconnected client recreates its subscriptions, but not their temporary topics.
@@ -152,6 +160,16 @@ final class SessionQueues {
                     ErrorCode.NOT_SUPPORTED,
                     "A client cannot create queue '" + name + "'. Declare it, or use the management API");
         }
+    }
+
+    private boolean isUnchanged(String name, SubscriberText text) {
+        return addresses
+                .subscription(name)
+                .filter(view -> names.topic(text.address()).equals(topicOf(view)))
+                .map(view -> text(
+                        text.address(), CoreSelectors.filter(view.settings().selector())))
+                .filter(text::equals)
+                .isPresent();
     }
 
     void create(CreateSharedQueueMessage request) {
@@ -195,7 +213,7 @@ final class SessionQueues {
     }
 
     /**
-     * A bean deletes its durable subscription only to create it again, whenever the selector's text differs from the reported filter. The
+     * A bean deletes its durable subscription only to create it again, whenever its address or selector differs from the reported text. The
      * creation then replaces the subscription if it really differs.
      */
     void delete(SessionDeleteQueueMessage request) {
@@ -339,7 +357,7 @@ final class SessionQueues {
         return new SessionQueueQueryResponseMessage_V3(new QueueQueryResult(
                 queue.setPurgeOnNoConsumers(false),
                 statistics == null ? 0 : statistics.bindCount(),
-                statistics == null ? 0 : statistics.spooledMsgCount(),
+                statistics == null ? 0 : statistics.totalMsgCount(),
                 false,
                 true,
                 null));

@@ -3,6 +3,8 @@ package io.reprise.broker.ra.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.ra.artemis.Rights.Right;
 import io.reprise.broker.ra.artemis.SecuritySettings;
 import jakarta.jms.JMSConsumer;
@@ -16,6 +18,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
 import org.apache.activemq.artemis.api.core.RoutingType;
+import org.apache.activemq.artemis.api.core.SimpleString;
 import org.apache.activemq.artemis.api.jms.management.JMSManagementHelper;
 import org.junit.jupiter.api.Test;
 
@@ -94,6 +97,22 @@ final class CoreManagementTest extends CoreFixture {
         consumer.close();
         assertThat(invoke(context, "broker", "destroyQueue", JOBS, true, true)).isEqualTo("done");
         assertThat(read(context, jobs, "messageCount")).startsWith("failed not-found");
+    }
+
+    @Test
+    void countsTheMessagesThatWaitForADrain() throws Exception {
+        JMSContext context = manager();
+        put("listed");
+        broker.broker().routing().transfers("default").hold(new EndpointKey(EndpointKind.QUEUE, "orders"));
+        put("a", "b", "c");
+
+        assertThat(read(context, ORDERS, "messageCount")).isEqualTo("4");
+        assertThat(invoke(context, ORDERS, "countMessages")).isEqualTo("4");
+        assertThat(coreSession(context)
+                        .queueQuery(SimpleString.of("jms.queue.orders"))
+                        .getMessageCount())
+                .isEqualTo(4);
+        assertThat(invoke(context, ORDERS, "removeAllMessages")).isEqualTo("4");
     }
 
     @Test

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
+import io.reprise.broker.model.spi.transfer.EndpointBacklog;
+import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.spi.wire.ConnectionView;
+import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.ra.jms.RepriseTopic;
 import jakarta.jms.InvalidDestinationRuntimeException;
 import jakarta.jms.JMSConsumer;
@@ -158,6 +161,50 @@ final class CoreSubscriptionTest extends CoreFixture {
         sessions.get(1).start();
 
         assertThat(consumer.receive(WAIT_MILLIS)).isNotNull();
+    }
+
+    /** Artemis's resource adapter sends its address only if the reported one differs. */
+    @Test
+    void aBeanThatResumesASubscriptionMakesItsAddressKnown() throws Exception {
+        ClientSession session = sessionBesideSubscription();
+        session.addMetaData("resource-adapter", "inbound");
+
+        if (!session.queueQuery(SimpleString.of("bean.all"))
+                .getAddress()
+                .toString()
+                .equals("news/today")) {
+            session.deleteQueue("bean.all");
+            session.createQueue(QueueConfiguration.of("bean.all").setAddress("news/today"));
+        }
+        var consumer = session.createConsumer("bean.all");
+        session.start();
+
+        assertThat(consumer.receive(WAIT_MILLIS)).isNotNull();
+        assertThat(subscription().subscriber()).isEqualTo(new SubscriberText("news/today", "", false));
+    }
+
+    @Test
+    void aConsumerThatNamesNoAddressLeavesItUnknown() throws Exception {
+        ClientSession session = sessionBesideSubscription();
+
+        session.queueQuery(SimpleString.of("bean.all"));
+        session.createConsumer("bean.all");
+
+        assertThat(subscription().subscriber()).isNull();
+    }
+
+    /** The subscription has one message, and has had no subscriber. */
+    private ClientSession sessionBesideSubscription() {
+        broker.broker().routing().transfers("default").adoptSubscription("bean.all", TopicFilter.of("news/today"), "");
+        context().createProducer().send(news, "kept");
+        return coreSession(context());
+    }
+
+    private EndpointBacklog subscription() {
+        return broker.broker().routing().transfers("default").backlogs().stream()
+                .filter(backlog -> !backlog.key().isQueue())
+                .findAny()
+                .orElseThrow();
     }
 
     @Test

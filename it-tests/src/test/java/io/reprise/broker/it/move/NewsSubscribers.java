@@ -24,7 +24,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 public record NewsSubscribers(Shop shop) {
     public static final String USER = "remote";
     public static final String PASSWORD = "a-Password-of-his-1";
-    public static final List<String> BEANS = List.of("HeaderBean", "LineBreakBean", "RemoteBean");
+    public static final List<String> BEANS = List.of("HeaderBean", "LineBreakBean", "RemoteBean", "RemotePlainBean");
     private static final List<String> IN_SERVER = List.of("padded", "padded-shared");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -52,12 +52,14 @@ public record NewsSubscribers(Shop shop) {
                         HeaderBean.class,
                         LineBreakBean.class,
                         RemoteBean.class,
+                        RemotePlainBean.class,
                         ShopServlet.class,
                         Bodies.class)
                 .addAsWebInfResource(new StringAsset("""
                     <ejb-jar xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0">
                       <enterprise-beans>
-                        <message-driven><ejb-name>RemoteBean</ejb-name><activation-config>%s</activation-config></message-driven>
+                        <message-driven><ejb-name>RemoteBean</ejb-name><activation-config>%1$s</activation-config></message-driven>
+                        <message-driven><ejb-name>RemotePlainBean</ejb-name><activation-config>%1$s</activation-config></message-driven>
                       </enterprise-beans>
                     </ejb-jar>
                     """.formatted(remote)), "ejb-jar.xml");

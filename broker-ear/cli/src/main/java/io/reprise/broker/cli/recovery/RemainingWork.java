@@ -5,22 +5,19 @@ import io.reprise.broker.cli.endpoint.DeadLetterCommands;
 import io.reprise.broker.cli.endpoint.Endpoint;
 import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.Fields;
-import jakarta.json.JsonObject;
 import java.util.List;
 
 /** Points out the messages that a recovery leaves to be processed. */
 record RemainingWork(Session session, List<Endpoint> endpoints) {
 
-    private static final String WAITING = "spooledMsgCount";
-
     /** The replays can end long before the messages that arrived meanwhile are processed. */
     void noteWaitingMessages() {
         try {
             for (Endpoint endpoint : endpoints) {
-                JsonObject state = session.semp().monitor(endpoint.path() + "?select=" + WAITING);
-                if (Fields.number(state, WAITING) > 0) {
+                long waiting = Endpoint.messagesIn(session.semp().monitor(endpoint.path()));
+                if (waiting > 0) {
                     session.terminal()
-                            .note(endpoint.name() + " still has " + Fields.messages(state, WAITING) + " to process.");
+                            .note(endpoint.name() + " still has " + Fields.messages(waiting) + " to process.");
                 }
             }
         } catch (CommandFailure failure) {

@@ -113,7 +113,7 @@ record Diagnosis(BrokerSpi broker, TestControl control) {
                     .formatted(
                             kind.text(),
                             name,
-                            statistics.spooledMsgCount(),
+                            statistics.totalMsgCount(),
                             statistics.activeFlows(),
                             health.condition().slug(),
                             health.reason())
