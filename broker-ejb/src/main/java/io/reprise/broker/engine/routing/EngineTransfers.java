@@ -67,7 +67,7 @@ record EngineTransfers(CallScope scope) implements Transfers {
         VpnCore core = core();
         core.formatLevel().require(FormatLevel.THREE, "Keeping a subscriber's text");
         EndpointConfig subscription = core.endpoint(EndpointKind.TOPIC_ENDPOINT, name);
-        SubscriberText kept = text.isStorable() ? text.after(subscription.subscriber()) : null;
+        SubscriberText kept = text.isStorable() ? text : null;
         if (subscription.subscribesTo(List.of(topic), selector) && !Objects.equals(kept, subscription.subscriber())) {
             ConfigurationDraft.commit(core, draft -> new EndpointSteps(draft).noteSubscriber(subscription, kept));
         }

@@ -112,6 +112,7 @@ final class Audit implements Invariant {
         for (AuditedEndpoint endpoint : endpoints()) {
             endpoint.compareWith(world.monitor());
             checkTotal(world, endpoint);
+            NoteSubscriber.check(world, endpoint);
             consumers.checkProgress(world, endpoint);
             Violation.check(
                     !endpoint.config.isStagingQueue()
@@ -178,6 +179,10 @@ final class Audit implements Invariant {
                 AuditedEndpoint endpoint = endpoints.computeIfAbsent(config.id(), id -> new AuditedEndpoint(config));
                 if (endpoint.config.settings().egressEnabled()) {
                     endpoint.deliveringStep = ledger.step();
+                }
+                if (!endpoint.config.subscribesTo(
+                        config.subscriptions(), config.settings().selector())) {
+                    endpoint.subscriber = null;
                 }
                 endpoint.config = config;
             }

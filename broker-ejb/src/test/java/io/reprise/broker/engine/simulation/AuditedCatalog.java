@@ -146,6 +146,7 @@ final class AuditedCatalog {
         add.accept(1, () -> new AuditedClientSteps.Fault(choices.pick(Deployment.Fault.values()), choices.node()));
         if (choices.uses("drains")) {
             add.accept(7, () -> TransferSteps.draw(choices));
+            add.accept(3, () -> NoteSubscriber.draw(choices));
         }
         if (choices.uses("failures")) {
             add.accept(1, () -> AuditedClientSteps.Return.drawUntilPaused(choices));

@@ -6,6 +6,7 @@ import io.reprise.broker.model.endpoint.OverflowPolicy;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.spi.transfer.SubscriberText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,6 +33,10 @@ final class AuditedEndpoint {
     /** The replay that an administrator is starting. */
     @Nullable
     AuditedReplay requestedReplay;
+
+    /** The latest text that was noted for its present topic and selector. */
+    @Nullable
+    SubscriberText subscriber;
 
     /** How many messages the dry run of a requested deletion has counted, or -1. */
     long deletableMessages = -1;

@@ -126,6 +126,21 @@ class ChangeSimulationTest {
                         .isEmpty());
     }
 
+    @Test
+    void theLatestSubscribersTextLastsUntilTheSelectorOrTopicChanges() {
+        String name = RandomChoices.TOPIC_ENDPOINT;
+        assertCleanOnQueue(
+                new EndpointSteps.Create(name, EndpointSteps.Type.TOPIC_ENDPOINT, "t/1"),
+                new NoteSubscriber("t", 0, false),
+                Reconfigure.endpoint(name, "maxRedelivery", 3),
+                new AuditedClientSteps.Fault(Deployment.Fault.CRASH, 0),
+                new NoteSubscriber("jms.topic.t", 0, true),
+                new NoteSubscriber("", 1, false),
+                Reconfigure.endpoint(name, "selector", "JMSPriority > 3"),
+                new NoteSubscriber("t", 2, false),
+                new ObjectLifeSteps.ToggleTopic(name, "t/1"));
+    }
+
     private Work schedule() {
         return Work.publishing(List.of(new Send(
                 ++lastNumber,

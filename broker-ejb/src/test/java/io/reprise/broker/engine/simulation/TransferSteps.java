@@ -38,11 +38,11 @@ final class TransferSteps {
         };
     }
 
-    private static Transfers transfers(World world) {
+    static Transfers transfers(World world) {
         return world.deployment.spi(1).routing().transfers(Broker.DEFAULT_VPN);
     }
 
-    private static EndpointKey key(AuditedEndpoint endpoint) {
+    static EndpointKey key(AuditedEndpoint endpoint) {
         return new EndpointKey(endpoint.config.kind(), endpoint.config.name());
     }
 

@@ -5,12 +5,14 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.ConsumerPause;
+import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.management.ActivationState;
 import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.spi.management.EventCode;
 import io.reprise.broker.model.spi.management.ManagedActivation;
+import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.vpn.Coordination;
 import io.reprise.broker.model.work.Uninterruptibly;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
@@ -281,6 +283,13 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         if (bindsNow) {
             environment.executor().execute(this::bind);
         }
+    }
+
+    /** Returns how the bean writes a durable subscription; empty unless it has that name, topic and selector. */
+    public Optional<SubscriberText> subscriberText(String vpnName, EndpointView subscription) {
+        boolean matches = endpoint.destination().isSubscription(vpnName, subscription)
+                && settings.flow().selector().equals(subscription.settings().selector());
+        return matches ? Optional.of(settings.flow().text()) : Optional.empty();
     }
 
     @Override

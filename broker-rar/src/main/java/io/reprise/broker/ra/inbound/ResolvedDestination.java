@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 
@@ -56,6 +57,15 @@ public record ResolvedDestination(
         return kind == other.kind
                 && endpointName.equals(other.endpointName)
                 && subscriptions.equals(other.subscriptions);
+    }
+
+    boolean isSubscription(String vpn, EndpointView view) {
+        return source == Source.ENDPOINT
+                && kind == EndpointKind.TOPIC_ENDPOINT
+                && kind == view.kind()
+                && vpnName.equals(vpn)
+                && endpointName.equals(view.name())
+                && subscriptions.equals(view.subscriptions());
     }
 
     String displayName() {

@@ -23,6 +23,10 @@ public record EndpointBacklog(
         return new EndpointKey(endpoint.kind(), endpoint.name());
     }
 
+    public EndpointBacklog withSubscriber(SubscriberText text) {
+        return new EndpointBacklog(endpoint, messages, hiddenMessages, staged, text);
+    }
+
     public long allMessages() {
         return messages + hiddenMessages;
     }

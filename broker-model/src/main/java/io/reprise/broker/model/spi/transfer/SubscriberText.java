@@ -3,13 +3,12 @@ package io.reprise.broker.model.spi.transfer;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.MessageText;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The address and selector that a durable subscriber would give to Artemis, character by character. Its client deletes a subscription
  * that has any other text, with the messages.
  *
- * @param address empty if it is that of the subscription's topic
+ * @param address empty for a subscriber in the server, where WildFly derives it from the topic
  * @param selector empty for none
  * @param translated whether Artemis's client renames the header fields in the selector. Its adapter for beans does not
  */
@@ -28,11 +27,6 @@ public record SubscriberText(String address, String selector, boolean translated
     public static SubscriberText ofBean(Optional<String> selector) {
         return new SubscriberText(
                 "", selector.map(text -> text.isEmpty() ? " " : text).orElse(""), false);
-    }
-
-    /** A remote bean does not always send its address, so an earlier one stays. */
-    public SubscriberText after(@Nullable SubscriberText earlier) {
-        return address.isEmpty() && earlier != null ? new SubscriberText(earlier.address, selector, translated) : this;
     }
 
     public boolean isStorable() {

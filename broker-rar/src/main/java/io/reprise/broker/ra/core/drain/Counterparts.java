@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.core.drain;
 
+import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
@@ -15,6 +16,7 @@ import io.reprise.broker.ra.artemis.ArtemisQueue;
 import io.reprise.broker.ra.core.message.CoreNames;
 import io.reprise.broker.ra.core.message.CoreSelectors;
 import io.reprise.broker.ra.jms.SubscriptionEndpoint;
+import io.reprise.broker.ra.wire.WireSettings;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -103,7 +105,17 @@ final class Counterparts {
         if (text == null && topic.endsWith("*")) {
             throw unknown("wildcard");
         }
+        if (text == null && !topic.startsWith(CoreNames.TOPIC_PREFIX) && !wasCreatedInServer(endpoint)) {
+            throw unknown("address");
+        }
         return written.isEmpty() ? CoreNames.TOPIC_PREFIX + ArtemisNames.withoutPrefix(topic) : written;
+    }
+
+    /** Only the server's own applications have the default username, unless the listeners give it to anonymous clients. */
+    private static boolean wasCreatedInServer(EndpointView subscription) {
+        String owner = subscription.settings().owner();
+        return owner.equals(ClientIdentity.DEFAULT_USERNAME)
+                && !owner.equals(WireSettings.read(System.getProperties()).anonymousUsername());
     }
 
     /** Returns the filter for a new queue in Artemis. That of a subscription is the one that its subscriber will send. */
@@ -137,7 +149,8 @@ final class Counterparts {
                 ErrorCode.NOT_SUPPORTED,
                 "The exact text of its subscriber's " + part
                         + " is not known, and Artemis would delete the messages if it differs. "
-                        + "Finalize any upgrade, and let the subscriber connect to Reprise once more");
+                        + "Finalize any upgrade, and let the subscriber connect to Reprise once more. "
+                        + "If the VPN is disabled, run 'reprise migrate drain' first");
     }
 
     /** Whether the subscriber might find another topic or selector in Artemis than its own. It would then delete the messages. */

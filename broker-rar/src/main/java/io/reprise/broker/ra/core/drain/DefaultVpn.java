@@ -10,6 +10,8 @@ import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.declaration.DeclarationRefresh;
+import io.reprise.broker.model.spi.management.Activations;
+import io.reprise.broker.model.spi.transfer.EndpointBacklog;
 import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.model.spi.transfer.Transfers;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -19,8 +21,10 @@ import io.reprise.broker.ra.artemis.ArtemisQueue;
 import io.reprise.broker.ra.core.message.CoreNames;
 import io.reprise.broker.ra.core.message.MessageIdAliases;
 import io.reprise.broker.ra.core.message.TemporaryNames;
+import io.reprise.broker.ra.inbound.EndpointActivation;
 import io.reprise.broker.ra.jms.DeclaredQueues;
 import io.reprise.broker.ra.wire.WireClient;
+import java.util.List;
 
 /** The VPN that takes Artemis's place, with an administrator's rights. Thread-safe. */
 record DefaultVpn(BrokerSpi broker) {
@@ -32,6 +36,23 @@ record DefaultVpn(BrokerSpi broker) {
 
     Transfers transfers() {
         return broker.routing().transfers(Broker.DEFAULT_VPN);
+    }
+
+    /** Where the engine has no subscriber's text, a bean that is deployed on this server supplies its own. */
+    List<EndpointBacklog> backlogs() {
+        List<EndpointActivation> beans =
+                broker.shared(Activations.class, Activations::new).ofType(EndpointActivation.class);
+        return transfers().backlogs().stream()
+                .map(backlog -> backlog.subscriber() == null ? withTextOfBean(backlog, beans) : backlog)
+                .toList();
+    }
+
+    private static EndpointBacklog withTextOfBean(EndpointBacklog backlog, List<EndpointActivation> beans) {
+        return beans.stream()
+                .flatMap(bean -> bean.subscriberText(Broker.DEFAULT_VPN, backlog.endpoint()).stream())
+                .findFirst()
+                .map(backlog::withSubscriber)
+                .orElse(backlog);
     }
 
     VpnEndpoints endpoints() {

@@ -227,7 +227,7 @@ final class Drain implements ArtemisDrain {
         }
 
         private List<Pairing> select() {
-            List<Pairing> all = Pairing.all(stores, vpn.transfers().backlogs());
+            List<Pairing> all = Pairing.all(stores, vpn.backlogs());
             for (String name : request.names()) {
                 if (all.stream().noneMatch(pairing -> pairing.isNamed(name))) {
                     throw new BrokerException(
