@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.commit;
 
+import io.reprise.broker.engine.deliver.RemoteWakeUps;
 import io.reprise.broker.engine.deliver.VpnDispatch;
 import io.reprise.broker.engine.deliver.read.LoadedEntry;
 import io.reprise.broker.engine.deliver.read.MessageReader;
@@ -50,6 +51,8 @@ final class Committer implements Runnable {
     private final VpnState state;
     private final EndpointDirectory directory;
     private final VpnDispatch dispatch;
+    private final RemoteWakeUps wakeUps;
+    private final WakeUpPolicy wakeUpPolicy = new WakeUpPolicy();
     private final MessageReader reader;
     private final Intake intake;
     private final DeliveryMarkQueue marks;
@@ -79,6 +82,7 @@ final class Committer implements Runnable {
         this.state = dependencies.state();
         this.directory = dependencies.directory();
         this.dispatch = dependencies.dispatch();
+        this.wakeUps = dispatch.remoteWakeUps();
         this.reader = dependencies.reader();
         this.clock = dependencies.clock();
         this.counters = dependencies.counters();
@@ -109,13 +113,32 @@ final class Committer implements Runnable {
         try {
             boolean keepRunning = true;
             while (keepRunning) {
-                intake.awaitCallers();
+                awaitCallers();
+                if (wakeUps.holdsAny() && !intake.hasDueOperation()) {
+                    wakeUps.release();
+                }
                 intake.awaitWork(parked.nanosUntilDue(System.nanoTime()));
                 keepRunning = !intake.isDrained() && runTimedCycle();
             }
+            wakeUps.release();
+        } catch (RuntimeException | Error fault) {
+            rebuildAfter(fault);
         } finally {
             rejectWaiting();
         }
+    }
+
+    private void awaitCallers() {
+        if (!intake.groupCommit().expectsCallers()) {
+            intake.groupCommit().waitSkipped();
+            wakeUpPolicy.waitSkipped();
+            return;
+        }
+        if (!wakeUpPolicy.holdsDuringWait()) {
+            wakeUps.release();
+        }
+        boolean returned = intake.awaitCallers();
+        wakeUpPolicy.waitEnded(wakeUps.holdsAny(), returned);
     }
 
     private void rejectWaiting() {
@@ -186,6 +209,9 @@ final class Committer implements Runnable {
                     ErrorCode.VPN_DOWN, "VPN '" + store.vpn() + "' stepped down before the operation ran"));
         }
         parked.reportRejections();
+        if (!tasks.isEmpty()) {
+            wakeUps.release();
+        }
         tasks.forEach(this::runTask);
         tasks.clear();
         return keepRunning;
@@ -224,12 +250,16 @@ final class Committer implements Runnable {
         draft.settleAll();
     }
 
-    private void handleFatalError(Throwable fault) {
+    private void rebuildAfter(Throwable fault) {
         LOG.log(
                 System.Logger.Level.ERROR,
                 "the committer of VPN '" + store.vpn() + "' failed; recovering from the log",
                 fault);
         stopReason = CommitterStopReason.REBUILD;
+    }
+
+    private void handleFatalError(Throwable fault) {
+        rebuildAfter(fault);
         currentDraft.fail(new Unknown("being stored when the committer failed: " + fault));
         settle(currentDraft);
     }
@@ -295,6 +325,7 @@ final class Committer implements Runnable {
 
     private boolean commit(Draft draft) {
         if (draft.isFailed() || draft.isEmpty()) {
+            wakeUps.release();
             if (!draft.isFailed()) {
                 counters.duplicates.add(draft.duplicates().size());
                 forwardDuplicates(draft);
@@ -308,6 +339,7 @@ final class Committer implements Runnable {
             return true;
         }
         LogEntry entry = entry(head, draft.body());
+        wakeUps.release(); // The consumers of the previous entry work during this write.
         long startNanos = System.nanoTime();
         AppendResult result = store.append(entry);
         long nanos = System.nanoTime() - startNanos;
@@ -382,7 +414,7 @@ final class Committer implements Runnable {
             if (body != null && !head.messages().isEmpty()) {
                 reader.committed(entry.commitNo(), new LoadedEntry(head.messages(), body));
             }
-            dispatch.committed(head, state);
+            wakeUps.holdDuring(() -> dispatch.committed(head, state));
             live.committed(head, body == null ? NO_BODY : body);
             forwardDuplicates(draft);
             draft.overflowing().forEach(dispatch::overflowed);
@@ -409,6 +441,7 @@ final class Committer implements Runnable {
     }
 
     private boolean configure(ConfigurationOperation operation) {
+        wakeUps.release();
         ConfigurationPlan plan;
         try {
             plan = operation.plan(state);

@@ -90,6 +90,20 @@ final class GroupCommit {
         awaitedArrivals = 0;
     }
 
+    /** Takes the place of a wait when no callers are expected. */
+    void waitSkipped() {
+        seenArrivals = arrivals.get();
+    }
+
+    boolean expectsCallers() {
+        return awaitedArrivals != 0;
+    }
+
+    /** Returns whether most callers of the current wait have come back because they were answered. */
+    boolean callersReturned(long waitedNanos) {
+        return mostHaveReturned() && arrivedInABurst(waitedNanos);
+    }
+
     private long arrivalsDuringWait() {
         return seenArrivals - awaitedArrivals + awaitedCallers;
     }

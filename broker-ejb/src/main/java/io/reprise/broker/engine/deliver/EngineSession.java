@@ -427,7 +427,7 @@ final class EngineSession implements ConsumerSession, Claimant {
             return;
         }
         if (runnable instanceof HandOff) {
-            runnable.run();
+            dispatch.context().remoteWakeUps().run(runnable);
             return;
         }
         try {
