@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
- * Follows the record of acknowledgements, to know which messages each restore point needs. It reads each block once, and keeps a few numbers
- * per point. Without points it does nothing. Thread-safe; only {@link #risk} and {@link #firstNeededCommitNo} never wait for the database.
+ * Follows the record of acknowledgements, to know which messages each restore point needs. It keeps a few numbers per point, and
+ * the {@link RepeatedAcks}. Without points it does nothing. Thread-safe; only {@link #risk} and {@link #firstNeededCommitNo} never wait for the database.
  */
 final class PointCoverage implements BackgroundTask {
     /** The share of the log's quota, and of its age limit, that the newest point may need without an alarm. */
@@ -31,6 +31,7 @@ final class PointCoverage implements BackgroundTask {
     private final Supplier<List<StoredPoint>> points;
     private final Map<StoredPoint, Needs> needs = new ConcurrentHashMap<>();
     private final PointEndpoints endpoints;
+    private final RepeatedAcks repeats;
     private volatile String risk = "";
     private Roaring64Bitmap erased = new Roaring64Bitmap();
 
@@ -42,6 +43,7 @@ final class PointCoverage implements BackgroundTask {
         long readCommitNo;
         long oldestMsgId = Long.MAX_VALUE;
         boolean lacksMessages;
+        boolean hasRepeats;
 
         volatile boolean lacksRecord;
         volatile boolean trimmed;
@@ -55,6 +57,7 @@ final class PointCoverage implements BackgroundTask {
     PointCoverage(VpnCore core, Supplier<List<StoredPoint>> points) {
         this.core = core;
         this.endpoints = new PointEndpoints(core);
+        this.repeats = new RepeatedAcks(core);
         this.points = points;
     }
 
@@ -100,15 +103,17 @@ final class PointCoverage implements BackgroundTask {
             read(behind, lastCommitNo);
         }
         endpoints.noteDeletions();
+        repeats.follow(all.stream().filter(this::canRedoAll).toList(), lastCommitNo)
+                .forEach(point -> needsOf(point).hasRepeats = true);
         risk = all.isEmpty() ? "" : riskTo(all.get(all.size() - 1));
         return all;
     }
 
-    /** Names the covered points whose endpoints have since acknowledged a message up to this id, or are among those given. */
+    /** Names the points without a gap whose endpoints have since acknowledged a message up to this id, or are among those given. */
     synchronized List<String> needing(long throughMsgId, List<EndpointConfig> waiting) {
         refresh();
         return points.get().stream()
-                .filter(this::isCovered)
+                .filter(point -> isLogged(point) && !endpoints.lacksAny(point))
                 .filter(point -> needsOf(point).oldestMsgId <= throughMsgId
                         || waiting.stream().anyMatch(point::isFor))
                 .map(StoredPoint::name)
@@ -126,7 +131,15 @@ final class PointCoverage implements BackgroundTask {
     }
 
     private boolean isCovered(StoredPoint point) {
-        return !isLost(point) && !needsOf(point).lacksMessages && !endpoints.lacksAny(point);
+        return canRedoAll(point) && !endpoints.lacksAny(point);
+    }
+
+    private boolean canRedoAll(StoredPoint point) {
+        return isLogged(point) && !needsOf(point).hasRepeats;
+    }
+
+    private boolean isLogged(StoredPoint point) {
+        return !isLost(point) && !needsOf(point).lacksMessages;
     }
 
     /** Whether the endpoint has taken the place of one that was deleted after the point. */
@@ -193,6 +206,10 @@ final class PointCoverage implements BackgroundTask {
     /** Messages that were published after the point count even before they are consumed. */
     private String riskTo(StoredPoint newest) {
         ReplayLogConfig log = core.directory().replayLog();
+        if (isLogged(newest) && needsOf(newest).hasRepeats) {
+            return "an endpoint has consumed a message twice since " + newest.label()
+                    + ", and a recovery would redo it once";
+        }
         if (log == null || !isCovered(newest)) {
             return "the replay log no longer covers " + newest.label();
         }

@@ -63,8 +63,14 @@ final class ConsumedSteps {
             boolean isComplete = world.ledger.endpoints().stream()
                     .flatMap(endpoint -> endpoint.acks.stream())
                     .allMatch(ack -> !ack.isLostAfter(pointTick) || logged.contains(ack.sent()));
+            boolean hasRepeats = world.ledger.endpoints().stream()
+                    .map(endpoint -> endpoint.acks.stream()
+                            .filter(ack -> ack.isLostAfter(pointTick))
+                            .map(ConsumedSelection.Ack::sent)
+                            .toList())
+                    .anyMatch(consumed -> Set.copyOf(consumed).size() < consumed.size());
             Violation.check(
-                    isComplete || !points(world).get(point).covered(),
+                    (isComplete && !hasRepeats) || !points(world).get(point).covered(),
                     "restore point",
                     "%s is listed as covered",
                     point);

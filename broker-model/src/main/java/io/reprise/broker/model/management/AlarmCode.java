@@ -175,7 +175,7 @@ public enum AlarmCode {
     @SinceLevel(2)
     RESTORE_POINT_AT_RISK(
             "VPN",
-            "The replay log will soon trim, or has trimmed, messages that a recovery from the newest restore point needs.",
+            "The replay log will soon trim, or has trimmed, messages that a recovery from the newest restore point needs, or that point is not covered for another reason.",
             "Take a new backup with a restore point, or let the replay log keep more. Delete the points that you no longer need."),
     @SinceLevel(2)
     MESSAGE_SKIPPED(

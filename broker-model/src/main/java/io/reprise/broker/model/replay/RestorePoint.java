@@ -8,7 +8,7 @@ import java.time.Instant;
  *
  * @param commitNo the last commit whose acknowledgements the backup contains
  * @param endpoints those for which the point was taken
- * @param covered whether the replay log holds everything that those endpoints have acknowledged since
+ * @param covered whether a recovery can redo everything that those endpoints have acknowledged since
  */
 @SinceLevel(2)
 public record RestorePoint(
