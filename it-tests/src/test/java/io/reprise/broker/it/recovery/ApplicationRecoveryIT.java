@@ -305,6 +305,7 @@ class ApplicationRecoveryIT {
         assertThat(cli.run(enable).err()).contains("Delivery has not resumed", "reprise recovery list");
         assertThat(cli.run("recover older --restored").ok()).contains("is dropped", "Recovered.");
         assertThat(cli.run("recovery list").ok()).containsPattern("older +complete");
+        assertThat(cli.run("recover older --restored").failed(1)).contains("has already ended");
     }
 
     /** Until then, no point can be taken for the whole VPN. */
@@ -378,6 +379,7 @@ class ApplicationRecoveryIT {
 
         assertThat(cli.run("restore-point create nightly --exec true").failed(1))
                 .contains("during recovery");
+        assertThat(cli.run("recover steered --restored").failed(1)).contains("is already redoing", "recovery list");
         assertThat(cli.run("recovery skip --yes " + ids).ok()).contains("Skipped");
         assertThat(cli.run("consume steered --count 1").ok()).isEqualTo("redone\n");
         assertThat(cli.run("recovery cancel --yes " + ids.split(" ", -1)[0]).ok())

@@ -9,6 +9,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,11 +85,13 @@ final class BrokerRecovery implements Recovery {
     @Override
     public void continueStopped() {
         JsonObject begun = recoveries.all().stream()
-                .filter(row -> Set.of("stopping", "stopped").contains(state(row)))
                 .filter(row -> Set.copyOf(Endpoint.listedIn(row)).equals(Set.copyOf(replays.endpoints())))
-                .findAny()
+                .max(Comparator.comparingLong(row -> Fields.number(row, RecoveryCommands.ID)))
                 .orElse(null);
-        if (begun == null) {
+        if (begun == null || !Set.of("stopping", "stopped").contains(state(begun))) {
+            if (begun != null) {
+                refuseRepetition(begun);
+            }
             replays.continueStopped();
             stop();
         } else if (state(begun).equals("stopping")) {
@@ -100,6 +103,20 @@ final class BrokerRecovery implements Recovery {
             if (!Fields.text(begun, "restorePoint").equals(point)) {
                 stop();
             }
+        }
+    }
+
+    /** The broker cannot know whether the database was restored a second time. */
+    private void refuseRepetition(JsonObject latest) {
+        boolean hasEnded = Set.of("complete", "incomplete").contains(state(latest))
+                && Fields.text(latest, "restorePoint").equals(point);
+        if (state(latest).equals("redoing")
+                || (hasEnded && !replays.delivering().isEmpty())) {
+            throw ExitCode.FAILED.failure(
+                    "Recovery " + Fields.number(latest, RecoveryCommands.ID)
+                            + (hasEnded ? " has already ended" : " is already redoing the work") + "; see "
+                            + session.mention("recovery list")
+                            + ". Only if you have restored the database since its redo began, use --pause and restore it again.");
         }
     }
 

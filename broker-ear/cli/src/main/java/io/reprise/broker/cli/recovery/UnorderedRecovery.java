@@ -62,14 +62,18 @@ record UnorderedRecovery(Session session, List<Endpoint> endpoints, Map<String, 
 
     @Override
     public void continueStopped() {
-        List<Endpoint> running = endpoints.stream()
-                .filter(endpoint -> session.semp().config(endpoint.path()).getBoolean(EGRESS))
-                .toList();
+        List<Endpoint> running = delivering();
         if (!running.isEmpty()) {
             throw ExitCode.FAILED.failure(
                     "Delivery from " + Endpoint.names(running)
                             + " is not stopped, so what was consumed since the restore would be done twice. Use --pause, and restore the database again.");
         }
+    }
+
+    List<Endpoint> delivering() {
+        return endpoints.stream()
+                .filter(endpoint -> session.semp().config(endpoint.path()).getBoolean(EGRESS))
+                .toList();
     }
 
     @Override
