@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -190,6 +191,36 @@ public final class EndpointRedo {
         RedoStep step = step(msgId);
         EngineDelivery delivery = step == null ? null : step.delivery;
         return delivery != null && !delivery.session().isClosed();
+    }
+
+    /** Returns the first copy that a consumer has and is not settling, also in an open transaction. */
+    public Optional<ConsumerTrouble.IdleDelivery> firstOpen() {
+        return unfinished.values().stream()
+                .flatMap(step -> Stream.ofNullable(step.delivery))
+                .filter(EngineDelivery::isPresented)
+                .findFirst()
+                .map(ConsumerTrouble.IdleDelivery::of);
+    }
+
+    /** Returns how long the endpoint's first copy has had its turn, counted from the first call that found it so. */
+    public long measureWaitMillis() {
+        RecoveryGate current = gate;
+        RedoStep first = unfinishedAfter(0);
+        if (current == null
+                || first == null
+                || (isSerial() && current.head().filter(first.original::equals).isEmpty())) {
+            return 0;
+        }
+        long nowMillis = monitor.context().clock().millis();
+        if (first.dueMillis == 0) {
+            first.dueMillis = nowMillis;
+        }
+        return nowMillis - first.dueMillis;
+    }
+
+    /** Returns the id of the first copy that is not redone, if that is known. */
+    public Optional<Long> firstMsgId() {
+        return Optional.ofNullable(unfinishedAfter(0)).map(step -> step.original.msgId());
     }
 
     boolean mayHaveBeenDelivered(long copyMsgId) {

@@ -11,6 +11,9 @@ final class RedoStep {
     /** Its latest delivery in this ownership epoch. */
     volatile @Nullable EngineDelivery delivery;
 
+    /** When a check first found it next in turn; 0 before that. */
+    volatile long dueMillis;
+
     RedoStep(Consumption original) {
         this.original = original;
     }

@@ -48,6 +48,11 @@ public record Alias(
         return firstDeath != null && (!earlierSourceIds.isEmpty() || !sourceName.equals(firstDeath.endpointName()));
     }
 
+    /** Returns where the recovery began that dead-lettered the message instead of redoing it, or 0. */
+    public long recoveryCommitNo() {
+        return firstDeath == null ? 0 : firstDeath.recoveryCommitNo();
+    }
+
     /** Returns the dead-letter details that consumers see, or null once the message is back on its original source. */
     public @Nullable DeadLetter deadLetter() {
         return firstDeath != null && (dead || hasEarlierSource())

@@ -1,9 +1,22 @@
 package io.reprise.broker.engine.log;
 
 import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.forwarding.SinceLevel;
 
 /**
  * Records why, where and when (epoch milliseconds) a message was dead-lettered, and how often that endpoint had
  * delivered it.
+ *
+ * @param recoveryCommitNo where the recovery began that was redoing the message; 0 if none was [LOG.md L39]
  */
-public record DeadLetterEvent(DeathReason reason, String endpointName, long timeMillis, int deliveries) {}
+public record DeadLetterEvent(
+        DeathReason reason,
+        String endpointName,
+        long timeMillis,
+        int deliveries,
+        @SinceLevel(3) long recoveryCommitNo) {
+
+    public DeadLetterEvent(DeathReason reason, String endpointName, long timeMillis, int deliveries) {
+        this(reason, endpointName, timeMillis, deliveries, 0);
+    }
+}

@@ -53,6 +53,11 @@ public record ReplayScope(
         return new ReplayScope(selector, keepsBacklog, routes, consumed, rollForward, how);
     }
 
+    /** Whether the replay belongs to a stored recovery. */
+    public boolean isRecovery() {
+        return redo != null && redo.isRecovery();
+    }
+
     /** Returns the first commit of the recovery that the replay belongs to, or 0. */
     public long recoveryCommitNo() {
         return rollForward == null ? 0 : rollForward.beganCommitNo();

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.log;
 
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
@@ -38,6 +39,9 @@ final class SlotCodec {
 
     /** Added to the kind if the failure has a stack trace, causes or a webhook's answer. */
     private static final int HAS_FAILURE_DETAILS = 1 << 3;
+
+    /** Added to the kind if the message was dead-lettered while a recovery was redoing it. */
+    private static final int HAS_RECOVERY = 1 << 4;
 
     /** Added to the priority if keys follow, because the byte of flags is full. */
     private static final int HAS_KEYS = 1 << 7;
@@ -154,10 +158,12 @@ final class SlotCodec {
         DeliveryFailure failure = alias.dead() ? alias.failure() : null;
         int deadKind = failure == null ? DEAD : DEAD_WITH_FAILURE;
         int kind = firstDeath == null ? COPY : alias.dead() ? deadKind : RETRIED;
+        boolean hasRecovery = firstDeath != null && firstDeath.recoveryCommitNo() != 0;
         List<Long> earlierSourceIds = alias.earlierSourceIds();
         out.writeVarLong(alias.rootMsgId())
                 .writeByte(kind
                         | (earlierSourceIds.isEmpty() ? 0 : HAS_EARLIER_SOURCES)
+                        | (hasRecovery ? HAS_RECOVERY : 0)
                         | (kind == DEAD_WITH_FAILURE && failure != null && FailureCodec.hasDetails(failure)
                                 ? HAS_FAILURE_DETAILS
                                 : 0));
@@ -171,15 +177,23 @@ final class SlotCodec {
         }
         out.writeByte(firstDeath.reason().ordinal()).writeString(firstDeath.endpointName());
         out.writeVarLong(firstDeath.timeMillis()).writeVarInt(firstDeath.deliveries());
+        if (hasRecovery) {
+            writeRecovery(out, firstDeath);
+        }
         if (failure != null) {
             FailureCodec.write(out, failure);
         }
     }
 
+    @SinceLevel(3)
+    private static void writeRecovery(WireWriter out, DeadLetterEvent death) {
+        out.writeVarLong(death.recoveryCommitNo());
+    }
+
     private static Alias readAlias(WireReader in) {
         long rootMsgId = in.readVarLong();
         int flags = in.readByte();
-        int kind = flags & ~(HAS_EARLIER_SOURCES | HAS_FAILURE_DETAILS);
+        int kind = flags & ~(HAS_EARLIER_SOURCES | HAS_FAILURE_DETAILS | HAS_RECOVERY);
         List<Long> earlierSourceIds = new ArrayList<>(0);
         for (int left = (flags & HAS_EARLIER_SOURCES) == 0 ? 0 : in.readCount(); left > 0; left--) {
             earlierSourceIds.add(in.readVarLong());
@@ -190,7 +204,12 @@ final class SlotCodec {
             return new Alias(rootMsgId, false, sourceId, sourceName, null);
         }
         DeathReason reason = EntryCodec.readEnum(in, DeathReason.values(), "death reason");
-        DeadLetterEvent firstDeath = new DeadLetterEvent(reason, in.readString(), in.readVarLong(), in.readVarInt());
+        DeadLetterEvent firstDeath = new DeadLetterEvent(
+                reason,
+                in.readString(),
+                in.readVarLong(),
+                in.readVarInt(),
+                (flags & HAS_RECOVERY) == 0 ? 0 : in.readVarLong());
         DeliveryFailure failure =
                 kind == DEAD_WITH_FAILURE ? FailureCodec.read(in, (flags & HAS_FAILURE_DETAILS) != 0) : null;
         return new Alias(

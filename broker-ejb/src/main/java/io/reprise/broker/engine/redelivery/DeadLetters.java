@@ -18,6 +18,7 @@ import io.reprise.broker.engine.log.Alias;
 import io.reprise.broker.engine.log.DeadLetterEvent;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.traffic.Traffic;
 import io.reprise.broker.model.delivery.DeadLetter;
@@ -81,7 +82,8 @@ final class DeadLetters {
         DeadLetterEvent earlierDeath =
                 slot.alias() == null ? null : slot.alias().firstDeath();
         DeadLetterEvent firstDeath = earlierDeath == null
-                ? new DeadLetterEvent(reason, source.name(), draft.nowMillis(), deliveries)
+                ? new DeadLetterEvent(
+                        reason, source.name(), draft.nowMillis(), deliveries, recoveryCommitNo(ref, draft))
                 : earlierDeath;
         Alias alias = new Alias(
                 slot.rootMsgId(),
@@ -99,6 +101,14 @@ final class DeadLetters {
         place(slot.movedTo(placement, slot.senderExpirationMillis(), alias), draft);
         draft.removeDeadLettered(ref, toRemoval(reason));
         return true;
+    }
+
+    /** Returns 0 unless the message is a copy of a stored recovery, which implies format level 3. */
+    private static long recoveryCommitNo(AckRef ref, Draft draft) {
+        EndpointState source = draft.state().endpoint(ref.endpointId());
+        ReplayScope scope =
+                source == null ? ReplayScope.REPLACE : source.replay().scopeOf(ref.generation());
+        return scope.isRecovery() ? scope.recoveryCommitNo() : 0;
     }
 
     /**

@@ -24,7 +24,7 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
  * The messages that an endpoint acknowledged in a {@link ConsumedPeriod}, and what a replay of them would lack [LOG.md L38].
  *
  * @param logged the published ids of those that the replay log holds
- * @param missing the number of the others
+ * @param all the published ids, also of those that it lacks
  * @param unrecordedBeforeMillis the start of the record if the period begins before it; otherwise 0
  * @param rollForward null unless the period begins at a restore point
  * @param recreated whether an earlier endpoint of this name consumed some of them
@@ -33,7 +33,7 @@ record ConsumedMessages(
         ConsumedPeriod period,
         CommitRange commits,
         Roaring64Bitmap logged,
-        long missing,
+        Roaring64Bitmap all,
         long unrecordedBeforeMillis,
         @Nullable RollForward rollForward,
         boolean recreated) {
@@ -105,10 +105,10 @@ record ConsumedMessages(
     /** A replay that takes over the work of an unfinished one continues its recovery. A point in between then misses nothing. */
     private static long recoveryBegin(EndpointReplay previous, StoredPoint point, long lastCommitNo) {
         // No point lies within a stored recovery.
-        Redo redo = previous.scope().redo();
-        RollForward unfinished = previous.state() == ReplayState.COMPLETE || (redo != null && redo.isRecovery())
-                ? null
-                : previous.scope().rollForward();
+        RollForward unfinished =
+                previous.state() == ReplayState.COMPLETE || previous.scope().isRecovery()
+                        ? null
+                        : previous.scope().rollForward();
         return unfinished != null && point.commitNo() < unfinished.beganCommitNo()
                 ? unfinished.beganCommitNo()
                 : lastCommitNo + 1;
@@ -122,9 +122,8 @@ record ConsumedMessages(
             @Nullable RollForward rollForward,
             boolean recreated) {
         Roaring64Bitmap logged = new LogReader(core.store(), core.entries()).loggedAmong(found.msgIds());
-        long missing = found.msgIds().getLongCardinality() - logged.getLongCardinality();
         return new ConsumedMessages(
-                period, found.commits(), logged, missing, unrecordedBeforeMillis, rollForward, recreated);
+                period, found.commits(), logged, found.msgIds(), unrecordedBeforeMillis, rollForward, recreated);
     }
 
     /** Returns the ids of the erased messages in the replay log. */
@@ -141,6 +140,11 @@ record ConsumedMessages(
         return config == null ? core.clock().millis() : config.createdMillis();
     }
 
+    /** Returns how many of them the replay log lacks. */
+    long missing() {
+        return all.getLongCardinality() - logged.getLongCardinality();
+    }
+
     /** Says what a replay would lack; empty if nothing. */
     String gap() {
         List<String> gaps = new ArrayList<>();
@@ -150,9 +154,9 @@ record ConsumedMessages(
         if (unrecordedBeforeMillis != 0) {
             gaps.add("acknowledgements are recorded only from " + Instant.ofEpochMilli(unrecordedBeforeMillis));
         }
-        if (missing > 0) {
-            gaps.add("the replay log lacks " + missing + " of the " + (missing + logged.getLongCardinality())
-                    + " consumed messages");
+        if (missing() > 0) {
+            gaps.add(
+                    "the replay log lacks " + missing() + " of the " + all.getLongCardinality() + " consumed messages");
         }
         return String.join(", and ", gaps);
     }

@@ -71,7 +71,7 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
 
     private Optional<String> failure() {
         if (endpoints().size() < recovery.generations().size()) {
-            return Optional.of("One of its endpoints was deleted.");
+            return Optional.of("One of its endpoints was deleted. Cancel the recovery, or begin another.");
         }
         return gate().flatMap(gate -> gate.overtaken()
                 .map(work -> "The order was lost: " + name(work) + " failed, and a later message was committed.")
@@ -112,7 +112,7 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
         } else if (progress.state() == RecoveryState.REDOING) {
             progress = progress.become(
                     RecoveryState.REDOING,
-                    head.map(this::obstacle).or(() -> pause).orElseGet(this::missingConsumer));
+                    head.map(this::obstacle).or(() -> pause).orElseGet(this::obstacleOfAny));
         }
         return new RecoveryStatus(
                 recovery.id(),
@@ -136,14 +136,26 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
                         + endpoint.config().label() + ".");
     }
 
-    private String missingConsumer() {
-        return endpoints().stream()
-                .filter(endpoint -> endpoint.storedSummary().replayedMessages() > 0
-                        && endpoint.metrics().activeFlows() == 0)
-                .findFirst()
-                .map(endpoint ->
-                        "Waiting for a consumer of " + endpoint.config().label() + ".")
-                .orElse("");
+    /** A parallel recovery waits at no single message. */
+    private String obstacleOfAny() {
+        for (EndpointDispatch endpoint : endpoints()) {
+            String label = endpoint.config().label();
+            if (endpoint.storedSummary().replayedMessages() > 0
+                    && endpoint.metrics().activeFlows() == 0) {
+                return "Waiting for a consumer of " + label
+                        + (endpoint.config().settings().egressEnabled() ? "." : ", which has egressEnabled=false.");
+            }
+            Optional<Long> first = endpoint.redo().firstMsgId();
+            String cause = first.isPresent() && isSlow(endpoint) ? obstacle(endpoint, first.get()) : "";
+            if (!cause.isEmpty()) {
+                return "Waiting for message " + first.orElseThrow() + " of " + label + ": " + cause + ".";
+            }
+        }
+        return "";
+    }
+
+    private static boolean isSlow(EndpointDispatch endpoint) {
+        return endpoint.redo().measureWaitMillis() > SLOW_MILLIS;
     }
 
     private String obstacle(Consumption head) {
@@ -169,13 +181,23 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
         }
         return switch (endpoint.status(msgId).state()) {
             case IN_FLIGHT ->
-                trouble.longestIdle()
+                endpoint.redo()
+                        .firstOpen()
                         .filter(idle -> core.clock().millis() - idle.sinceMillis() > SLOW_MILLIS)
-                        .map(idle -> "consumer '" + idle.clientName() + "' has not acknowledged it")
+                        .map(idle -> "consumer '" + idle.clientName()
+                                + "' has not acknowledged it. If it is waiting for more messages, make it acknowledge or commit in smaller batches"
+                                + (endpoint.redo().isSerial() ? ", or restore again and recover in parallel" : ""))
                         .orElse("");
             case HELD -> "it is damaged";
             case IN_DOUBT -> endpoint.redo().hasConsumer(msgId) ? "" : "its transaction is in doubt";
-            default -> trouble.selectsNothing() ? "no consumer's selector matches it" : "";
+            default -> {
+                if (trouble.selectsNothing()) {
+                    yield "no consumer's selector matches it";
+                }
+                yield isSlow(endpoint)
+                        ? "no consumer asks for it. Check whether one is stopped, busy, or waiting on another endpoint"
+                        : "";
+            }
         };
     }
 

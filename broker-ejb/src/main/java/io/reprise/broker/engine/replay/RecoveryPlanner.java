@@ -1,11 +1,14 @@
 package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.CommitRange;
 import io.reprise.broker.engine.log.Redo;
+import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.replay.ConsumedPeriod;
@@ -94,6 +97,10 @@ final class RecoveryPlanner {
         return request;
     }
 
+    StoredPoint point() {
+        return point;
+    }
+
     List<Part> parts() {
         return parts;
     }
@@ -105,6 +112,31 @@ final class RecoveryPlanner {
     RecoveryPlanner requireNoGap() {
         parts.forEach(part -> part.consumed().requireNoGap(part.endpoint()));
         return this;
+    }
+
+    void requireNoOtherReplay() {
+        otherReplays().findFirst().ifPresent(refusal -> {
+            throw new BrokerException(ErrorCode.NOT_ALLOWED, refusal);
+        });
+    }
+
+    private Stream<String> otherReplays() {
+        return endpoints().stream()
+                .filter(this::hasOtherReplay)
+                .map(endpoint -> "A replay to " + endpoint.label()
+                        + " is running. Let it complete, or cancel it, before the recovery");
+    }
+
+    /** A replay from a restore point to a stopped endpoint is an interrupted recovery in single requests, and is replaced. */
+    private boolean hasOtherReplay(EndpointConfig endpoint) {
+        EndpointDispatch dispatch = core.dispatchOf(endpoint);
+        EndpointSummary summary = dispatch.storedSummary();
+        EndpointReplay replay = summary.replay();
+        boolean hasWork =
+                summary.replayedMessages() > 0 || (replay.state().holdsBack() && !ReplayJoin.isPending(replay));
+        boolean isRecovery = dispatch.redo().gate().isPresent()
+                || (replay.scope().rollForward() != null && !endpoint.settings().egressEnabled());
+        return hasWork && !isRecovery;
     }
 
     /** Returns the progress with which the redo begins. */
@@ -141,7 +173,9 @@ final class RecoveryPlanner {
     }
 
     private List<String> warnings() {
-        List<String> warnings = new ArrayList<>(omissions().toList());
+        List<String> warnings = new ArrayList<>();
+        otherReplays().forEach(refusal -> warnings.add(refusal + "."));
+        omissions().forEach(warnings::add);
         if (!point.endpoints().equals(EndpointNames.ALL)) {
             core.directory().all().stream()
                     .filter(point::isFor)

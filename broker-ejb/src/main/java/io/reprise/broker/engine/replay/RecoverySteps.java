@@ -11,7 +11,6 @@ import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.CommitRange;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.state.EndpointReplay;
-import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -61,7 +60,7 @@ final class RecoverySteps implements BackgroundTask {
 
     /** Returns the new recovery, and then those that it replaces, so that no endpoint is released in between. */
     private List<StoredRecovery> beginning(long id, RecoveryPlanner plan, long commitNo) {
-        plan.endpoints().forEach(this::requireNoOtherReplay);
+        plan.requireNoOtherReplay();
         StoredRecovery begun = new StoredRecovery(
                 id,
                 plan.request(),
@@ -71,7 +70,7 @@ final class RecoverySteps implements BackgroundTask {
                 StoredRecovery.Progress.STOPPED);
         List<StoredRecovery> changed = new ArrayList<>(List.of(begun));
         for (StoredRecovery other : catalog.unfinished()) {
-            if (plan.endpoints().stream().anyMatch(other::includes)) {
+            if (plan.endpoints().stream().anyMatch(other::names)) {
                 RecoveryCheck check = new RecoveryCheck(core, other);
                 if (!check.endpoints().stream().map(EndpointDispatch::config).allMatch(begun::includes)) {
                     throw new BrokerException(
@@ -84,23 +83,6 @@ final class RecoverySteps implements BackgroundTask {
             }
         }
         return changed;
-    }
-
-    /** A replay from a restore point to a stopped endpoint is an interrupted recovery in single requests, and is replaced. */
-    private void requireNoOtherReplay(EndpointConfig endpoint) {
-        EndpointDispatch dispatch = core.dispatchOf(endpoint);
-        EndpointSummary summary = dispatch.storedSummary();
-        EndpointReplay replay = summary.replay();
-        boolean hasWork =
-                summary.replayedMessages() > 0 || (replay.state().holdsBack() && !ReplayJoin.isPending(replay));
-        boolean isRecovery = dispatch.redo().gate().isPresent()
-                || (replay.scope().rollForward() != null && !endpoint.settings().egressEnabled());
-        if (hasWork && !isRecovery) {
-            throw new BrokerException(
-                    ErrorCode.NOT_ALLOWED,
-                    "A replay to " + endpoint.label()
-                            + " is running. Let it complete, or cancel it, before the recovery");
-        }
     }
 
     void redo(long id, RecoveryOptions options) {
@@ -117,8 +99,9 @@ final class RecoverySteps implements BackgroundTask {
                     .requireNoGap();
             cancelReplays(recovery);
             plan.parts()
-                    .forEach(part -> new EarlierAttempts(core, part.endpoint().id())
-                            .delete(part.consumed().logged()));
+                    .forEach(part -> new EarlierAttempts(
+                                    core, plan.point(), part.endpoint().id(), part.consumed())
+                            .delete());
             Map<Long, Integer> generations = new HashMap<>();
             for (RecoveryPlanner.Part part : plan.parts()) {
                 new ReplayDecider(core).start(part.replay());
@@ -158,6 +141,7 @@ final class RecoverySteps implements BackgroundTask {
         for (StoredRecovery seen : catalog.unfinished()) {
             RecoveryCheck check = new RecoveryCheck(core, seen);
             check.gate().ifPresent(RecoveryGate::wakeNext);
+            check.endpoints().forEach(endpoint -> endpoint.redo().measureWaitMillis());
             if (check.outcome().isPresent()) {
                 conclude(seen.id());
             }

@@ -57,7 +57,10 @@ final class ReplaySelection {
         this.consumed = consumed;
         ReplayRoutes routes = core.callOnCommitter(state -> new StartingRoutes(core).of(scope, endpoint, filters));
         addSelector(scope.selector());
-        addSelector(routes.selector());
+        // A recovery redoes what was consumed, whatever the endpoint would accept today.
+        if (!scope.isRecovery()) {
+            addSelector(routes.selector());
+        }
         this.diverts = new Diverts(routes);
         this.hasDatedDiverts = routes.diverts().stream().anyMatch(divert -> divert.sinceMillis() != 0);
         this.keepsBacklog = scope.keepsBacklog();

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.replay;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.CommitRange;
 import io.reprise.broker.engine.log.EntryCodec;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -52,6 +53,13 @@ record StoredRecovery(
 
     boolean includes(EndpointConfig endpoint) {
         return generations.containsKey(endpoint.id());
+    }
+
+    /** Also true for an endpoint that has taken the name of a deleted one. */
+    boolean names(EndpointConfig endpoint) {
+        EndpointNames names = request.endpoints();
+        return (endpoint.kind() == EndpointKind.QUEUE ? names.queues() : names.topicEndpoints())
+                .contains(endpoint.name());
     }
 
     /** @param commitNo the commit that stores the change */

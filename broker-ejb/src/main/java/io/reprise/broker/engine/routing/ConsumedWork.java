@@ -3,6 +3,7 @@ package io.reprise.broker.engine.routing;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.log.Alias;
 import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.log.Redo;
 import io.reprise.broker.engine.log.WorkOrder;
@@ -39,12 +40,20 @@ final class ConsumedWork {
                         delivery.ref().endpointId(),
                         delivery.slot().rootMsgId(),
                         order,
-                        delivery.replayScope().recoveryCommitNo(),
+                        recoveryCommitNo(delivery),
                         delivery.deadLetter().orElse(null)));
                 order = WorkOrder.following(order);
             }
         }
         return consumed;
+    }
+
+    /** A recovery's dead letter that is back on its source is still that recovery's work. */
+    private static long recoveryCommitNo(EngineDelivery delivery) {
+        Alias alias = delivery.slot().alias();
+        return alias != null && alias.recoveryCommitNo() != 0 && alias.deadLetter() == null
+                ? alias.recoveryCommitNo()
+                : delivery.replayScope().recoveryCommitNo();
     }
 
     private boolean isRecorded(EngineDelivery delivery) {

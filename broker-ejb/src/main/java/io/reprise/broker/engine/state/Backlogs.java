@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
@@ -239,10 +240,10 @@ final class Backlogs {
         return roots;
     }
 
-    Roaring64Bitmap aliasesOf(Roaring64Bitmap roots) {
+    Roaring64Bitmap aliases(BiPredicate<Long, Long> selected) {
         Roaring64Bitmap aliases = new Roaring64Bitmap();
         forEachRoot(published(), (msgId, root) -> {
-            if (roots.contains(root)) {
+            if (selected.test(msgId, root)) {
                 aliases.addLong(msgId);
             }
         });

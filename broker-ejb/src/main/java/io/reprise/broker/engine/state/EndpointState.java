@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -257,9 +258,9 @@ public final class EndpointState {
         return backlogs.firstMsgId(Role.SET_ASIDE);
     }
 
-    /** Returns the ids of the messages that were retried, moved or copied here from one of these originals. */
-    public Roaring64Bitmap aliasesOf(Roaring64Bitmap roots) {
-        return backlogs.aliasesOf(roots);
+    /** Returns the ids of the moved or copied messages that are selected by their id and their published id. */
+    public Roaring64Bitmap aliases(BiPredicate<Long, Long> selected) {
+        return backlogs.aliases(selected);
     }
 
     /** Returns the lowest postponed id, or 0 if there is none. */

@@ -79,6 +79,22 @@ class StoredMovesFormat1Test {
         assertThat(EntryCodec.decode(head).messages().get(0).alias()).isEqualTo(alias);
     }
 
+    @Test
+    void writesTheRecoveryBetweenTheDeadLetterEventAndTheException() {
+        Alias alias = new Alias(
+                7,
+                true,
+                2,
+                "q",
+                new DeadLetterEvent(DeathReason.REDELIVERY, "q", 1, 5, 300),
+                new DeliveryFailure("E", "m"));
+
+        byte[] head = EntryCodec.encode(new EntryHead(8, 1, 0, 0, List.of(moved(8, true, alias)), List.of()));
+
+        assertThat(HexFormat.of().formatHex(head)).contains("0713020171" + "0001710105" + "ac02" + "0145016d");
+        assertThat(EntryCodec.decode(head).messages().get(0).alias()).isEqualTo(alias);
+    }
+
     private static EntryHead head() {
         long time = 1_700_000_000_000L;
         MessageSlot deadLettered = moved(

@@ -11,6 +11,7 @@ import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
+import io.reprise.broker.model.replay.BackupPosition;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.Recoveries;
 import io.reprise.broker.model.replay.RecoveryOptions;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 abstract class RecoveryFixture extends RestorePointFixture {
 
     static final EndpointNames BOTH = EndpointNames.ofQueues("q", "r");
+    static final RecoveryOptions PARALLEL = new RecoveryOptions(false, true, false, 0);
 
     final List<Flow> flows = new ArrayList<>();
 
@@ -44,6 +46,13 @@ abstract class RecoveryFixture extends RestorePointFixture {
 
     static RecoveryRequest from(String point) {
         return new RecoveryRequest(point, BOTH, RecoveryOptions.DEFAULT);
+    }
+
+    /** Returns the position of a dump that begins now. */
+    BackupPosition snapshot() {
+        long commitNo = create("now").commitNo();
+        points().delete("now");
+        return new BackupPosition(broker.administration().vpn().origin(), commitNo, clock.millis(), List.of());
     }
 
     long stop(String point) {

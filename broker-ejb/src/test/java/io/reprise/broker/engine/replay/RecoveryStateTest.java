@@ -39,8 +39,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The states of a recovery, and what it refuses so that its result can be trusted. */
 class RecoveryStateTest extends RecoveryFixture {
 
-    private static final RecoveryOptions PARALLEL = new RecoveryOptions(false, true, false, 0);
-
     @Test
     void waitsForOpenTransactionsAndIncludesTheirWork() {
         publish("q", "open");
@@ -139,6 +137,7 @@ class RecoveryStateTest extends RecoveryFixture {
         replays().start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
 
         assertThatThrownBy(() -> stop("p")).hasMessageContaining("A replay to queue 'q' is running");
+        assertThat(recoveries().preview(from("p")).warnings().get(0)).contains("A replay to queue 'q' is running");
         assertThat(finish(1)).containsExactly("a");
         assertThat(recoveries().preview(from("p")).warnings().get(0)).contains("redone once");
     }
@@ -159,6 +158,7 @@ class RecoveryStateTest extends RecoveryFixture {
                         .messages(EndpointKind.QUEUE, source)
                         .deadLetter(""));
         consume(2);
+        assertThat(points().get("p").covered()).isFalse();
 
         long id = recover(RecoveryOptions.DEFAULT);
         redo(1);
