@@ -254,13 +254,13 @@ public final class SharedDataSource implements SlotWriter {
     @Override
     public void write(SlotLease lease) {
         try (Connection connection = connect()) {
-            if (!SlotStatements.write(connection, guard.guarded(lease.statement(), isXa()), lease)) {
+            if (!SlotStatements.write(connection, guard.nextCheck(isXa()), lease)) {
                 throw new BrokerException(
                         ErrorCode.NOT_STORED,
                         "Nothing was committed: the slot was withdrawn after a failover or a long pause");
             }
         } catch (SQLException | UnusableException e) {
-            if (e instanceof SQLException failure && TransactionGuard.reportsEndedTransaction(failure)) {
+            if (e instanceof SQLException failure && TransactionCheck.reportsEndedTransaction(failure)) {
                 throw endedEarly(failure);
             }
             if (!(e instanceof SQLException failure) || isRefusal(failure)) {

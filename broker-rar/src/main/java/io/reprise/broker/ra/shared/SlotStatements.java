@@ -104,7 +104,7 @@ final class SlotStatements {
             }
             reached = " (it reaches " + serverOf(connection) + ")";
             boolean xa = !EnlistedResources.isNonXa(manager.getTransaction(), names.get(0));
-            if (!call(connection, guard.guarded(lease.statement(), xa), lease)) {
+            if (!call(connection, guard.nextCheck(xa), lease)) {
                 throw new UnusableException(
                         "it does not find the broker's slot, so it uses another database server" + reached, null);
             }
@@ -132,20 +132,22 @@ final class SlotStatements {
     }
 
     /** Writes a slot in the connection's transaction. Returns false if the slot has been fenced. */
-    static boolean write(Connection connection, String statement, SlotLease lease) throws SQLException {
+    static boolean write(Connection connection, TransactionCheck check, SlotLease lease) throws SQLException {
         if (connection.getAutoCommit()) {
             throw new SQLException("The connection is not part of the transaction");
         }
-        return call(connection, statement, lease);
+        return call(connection, check, lease);
     }
 
-    private static boolean call(Connection connection, String statement, SlotLease lease) throws SQLException {
-        try (PreparedStatement call = connection.prepareStatement(statement)) {
+    private static boolean call(Connection connection, TransactionCheck check, SlotLease lease) throws SQLException {
+        try (PreparedStatement call = connection.prepareStatement(check.addTo(lease.statement()))) {
             int index = 1;
             for (Object argument : lease.arguments()) {
                 call.setObject(index++, argument);
             }
             return call.executeUpdate() > 0;
+        } catch (SQLException failure) {
+            throw check.explain(failure, connection);
         }
     }
 }

@@ -22,20 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransactionGuard implements ConnectionHook.Subscriber {
     private static final System.Logger LOG = SafeLogger.of(TransactionGuard.class);
-    private static final String SAVEPOINT = "SAVEPOINT reprise_start";
-
-    /** An SQL state of the class "transaction rollback" that MariaDB does not use. */
-    private static final String ENDED = "40R01";
-
-    private static final String SIGNAL_ENDED =
-            "SIGNAL SQLSTATE '" + ENDED + "' SET MESSAGE_TEXT = 'The transaction has ended';";
-
-    /** Error 1305 also stands for a missing procedure, so it is replaced. The inner block makes this valid with {@code sql_mode=ORACLE} too. */
-    private static final String REQUIRE_SAVEPOINT =
-            "BEGIN DECLARE EXIT HANDLER FOR 1305 " + SIGNAL_ENDED + " BEGIN RELEASE " + SAVEPOINT + "; END; END;";
-
-    /** Only a reconnect can end an XA transaction unnoticed, and the new connection has none. */
-    private static final String REQUIRE_TRANSACTION = "IF @@in_transaction = 0 THEN " + SIGNAL_ENDED + " END IF;";
 
     /** Kept with the JTA transaction under the datasource's hook, so that all guards of a datasource share one savepoint. */
     private enum Savepoint {
@@ -120,7 +106,7 @@ final class TransactionGuard implements ConnectionHook.Subscriber {
             // Recorded first: after a failure, a later savepoint would not cover the statements in between.
             registry().putResource(current, Savepoint.SET);
             try (Statement statement = connection.createStatement()) {
-                statement.execute(SAVEPOINT);
+                statement.execute(TransactionCheck.SET_SAVEPOINT);
             }
         }
     }
@@ -139,16 +125,15 @@ final class TransactionGuard implements ConnectionHook.Subscriber {
     }
 
     /**
-     * Returns a statement that runs the given one, in the same round trip, only if the calling thread's database transaction is intact.
+     * Returns the check for the calling thread's next write of a slot. Only the first write can release the savepoint.
      *
      * @throws UnusableException if the start of the transaction was not seen
      */
-    String guarded(String statement, boolean xa) throws UnusableException {
+    TransactionCheck nextCheck(boolean xa) throws UnusableException {
         // Agroal presents a non-XA connection as an XA resource, so the savepoint counts wherever there is one.
-        String check = (xa && !hasSavepoint()) || takeSavepoint() == Savepoint.RELEASED
-                ? REQUIRE_TRANSACTION
-                : REQUIRE_SAVEPOINT;
-        return "BEGIN NOT ATOMIC " + check + " " + statement + "; END";
+        return (xa && !hasSavepoint()) || takeSavepoint() == Savepoint.RELEASED
+                ? TransactionCheck.IN_TRANSACTION
+                : TransactionCheck.SAVEPOINT;
     }
 
     private boolean hasSavepoint() {
@@ -167,11 +152,6 @@ final class TransactionGuard implements ConnectionHook.Subscriber {
         }
         registry().putResource(current, Savepoint.RELEASED);
         return savepoint;
-    }
-
-    /** Whether a {@linkplain #guarded guarded} statement failed because its transaction had ended. */
-    static boolean reportsEndedTransaction(SQLException failure) {
-        return ENDED.equals(failure.getSQLState());
     }
 
     private TransactionSynchronizationRegistry registry() {

@@ -62,12 +62,12 @@ final class SlotDatabase {
         return 1;
     }
 
-    private interface Answer {
+    interface Answer {
         @Nullable
         Object to(String method, Object[] arguments) throws Exception;
     }
 
-    private static <T> T stub(Class<T> type, Answer answer) {
+    static <T> T stub(Class<T> type, Answer answer) {
         return type.cast(Proxy.newProxyInstance(
                 SlotDatabase.class.getClassLoader(),
                 new Class<?>[] {type},

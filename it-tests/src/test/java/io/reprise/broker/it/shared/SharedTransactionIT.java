@@ -331,6 +331,20 @@ class SharedTransactionIT {
         assertThat(rows()).containsExactlyInAnyOrder(Shop.RETRIES, Shop.SECOND_ROW);
     }
 
+    @Test
+    void anXaDatasourceWritesItsSlotWithoutACompoundStatement() {
+        execute("SET GLOBAL log_output = 'TABLE'", "SET GLOBAL general_log = ON");
+        try {
+            process("shop-xa", "plain");
+        } finally {
+            execute("SET GLOBAL general_log = OFF");
+        }
+
+        assertThat(column("SELECT LEFT(argument, 4) FROM mysql.general_log WHERE user_host LIKE 'shop%'"
+                        + " AND command_type = 'Execute' AND argument LIKE '%write_commit_slot%'"))
+                .containsOnly("CALL");
+    }
+
     @ParameterizedTest
     @CsvSource({"DEADLOCK,false", "DEADLOCK,true", "CHANGED_ROW,false"})
     void aSenderThatRepeatsAFailedStatementCommitsNothing(StatementFailure failure, boolean connectsEarly)
