@@ -2,16 +2,18 @@ package io.reprise.broker.it.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.reprise.broker.it.fixture.EmbeddedFixture;
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.spi.management.TrafficSample;
 import io.reprise.broker.model.testing.Seeds;
+import io.reprise.broker.model.vpn.Broker;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -22,6 +24,7 @@ import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Enumeration;
@@ -161,16 +164,38 @@ class DeliveryScalingTest extends EmbeddedFixture {
 
     @Test
     void aDeadLetterAmongManyConsumedMessagesCostsLessThan150Bytes() throws JMSException {
-        assumeTrue(neighbours == 0, "The traffic samples of many queues grow with the test's duration");
         int letters = Integer.getInteger("bench.deadLetters", 10_000);
         useQueue(settings -> settings);
         leaveDeadLetters(500);
-        long before = heapBytes();
+        long before = heapBytesWithoutNeighbours();
 
         leaveDeadLetters(letters);
 
-        assertThat(report("B per sparse dead letter, " + letters, (double) (heapBytes() - before) / letters))
+        assertThat(report(
+                        "B per sparse dead letter, " + letters,
+                        (double) (heapBytesWithoutNeighbours() - before) / letters))
                 .isLessThan(150);
+    }
+
+    /** The neighbours' traffic charts grow with the test's duration. The first sample after their deletion drops those. */
+    private long heapBytesWithoutNeighbours() {
+        for (int i = 0; i < neighbours; i++) {
+            broker.administration().deleteEndpoint(EndpointKind.QUEUE, "neighbour" + i, -1);
+        }
+        long deletedSecond = Instant.now().getEpochSecond();
+        await().atMost(Duration.ofMinutes(1)).until(() -> neighbours == 0 || hasTrafficSampleAfter(deletedSecond));
+        long bytes = heapBytes();
+        createNeighbours(neighbours);
+        return bytes;
+    }
+
+    /** A chart's last point is the current reading, not a sample. */
+    private static boolean hasTrafficSampleAfter(long second) {
+        List<TrafficSample> chart = ((BrokerAdapter) broker.broker())
+                .broker()
+                .administration(Broker.DEFAULT_VPN)
+                .recentTraffic();
+        return chart.size() > 1 && chart.get(chart.size() - 2).epochSecond() > second;
     }
 
     /** Dead-letters one of every 260 messages, and deletes the others. */
