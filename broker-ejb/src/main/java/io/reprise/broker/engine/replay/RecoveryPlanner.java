@@ -7,7 +7,6 @@ import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.CommitRange;
 import io.reprise.broker.engine.log.Redo;
 import io.reprise.broker.engine.state.EndpointReplay;
-import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -161,7 +160,8 @@ final class RecoveryPlanner {
     private RecoveryPreview.Part preview(Part part) {
         EndpointConfig endpoint = part.endpoint();
         long waiting = core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
-                .map(EndpointState::publishedMessages)
+                .map(found -> found.publishedMessages()
+                        + core.holdings(endpoint, state).incoming())
                 .orElse(0L));
         return new RecoveryPreview.Part(
                 endpoint.kind(),

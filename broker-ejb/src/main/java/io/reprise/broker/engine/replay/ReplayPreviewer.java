@@ -64,7 +64,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 Math.max(0, removed - logged),
                 topicFilterEnabled,
                 Math.max(0, removed - replayed),
-                backlog.messages() - removed);
+                backlog.messages() - removed + core.holdings(endpoint).incoming());
     }
 
     /** Returns the counts for a replay of consumed messages. It reads the log only for a selector. */
@@ -76,7 +76,8 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 .await()
                 .orThrow();
         long kept = core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
-                .map(found -> removeWaiting(found, wanted))
+                .map(found -> removeWaiting(found, wanted)
+                        + core.holdings(endpoint, state).incoming())
                 .orElse(0L));
         long matching = plan.scope().selector().isEmpty()
                 ? wanted.getLongCardinality()

@@ -32,7 +32,12 @@ public record Holdings(long live, long setAside, long postponed, long staged, lo
 
     /** Returns the messages that no listing shows, and that can join the backlog later. */
     public long outsideBacklog() {
-        return behindReplay() + staged + reserved;
+        return behindReplay() + incoming();
+    }
+
+    /** Returns the messages that have yet to reach the endpoint, and that a replay therefore leaves alone. */
+    public long incoming() {
+        return staged + reserved;
     }
 
     public long behindReplay() {

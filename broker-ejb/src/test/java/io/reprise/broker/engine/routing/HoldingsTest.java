@@ -23,8 +23,13 @@ import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.EndpointNames;
+import io.reprise.broker.model.replay.RecoveryOptions;
+import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.spi.transfer.EndpointBacklog;
 import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.model.spi.transfer.Transfers;
@@ -136,6 +141,36 @@ class HoldingsTest {
         assertThat(backlog(QUEUE).allMessages()).isEqualTo(7);
         broker.reopen("default");
         assertThat(statistics().totalMsgCount()).isEqualTo(7);
+    }
+
+    @Test
+    void thePlansOfReplaysAndRecoveriesCountStagedAndPreparedMessagesAsStaying() {
+        Caller caller = Caller.management("default");
+        ReplayLogs.enable(broker.administration());
+        broker.broker().replay().restorePoints(caller).create(RestorePointRequest.named("p"));
+        publish("t", 0);
+        stageThree(QUEUE, "t");
+        broker.vpn()
+                .prepare(BranchId.parse("1:01:01"), WorkUnit.publishing(TestVpn.message("t", "prepared")))
+                .orThrow();
+        RecoveryRequest recovery = new RecoveryRequest("p", EndpointNames.ofQueues("q"), RecoveryOptions.DEFAULT);
+
+        assertThat(broker.broker()
+                        .replay()
+                        .recoveries(caller)
+                        .preview(recovery)
+                        .endpoints()
+                        .get(0)
+                        .waitingMsgs())
+                .isEqualTo(5);
+        assertThat(preview(ReplayRequest.since("p")).keptMsgs()).isEqualTo(5);
+        assertThat(preview(ReplayRequest.from(new ReplayStart.Beginning())))
+                .returns(1L, ReplayPreview::removedMsgs)
+                .returns(4L, ReplayPreview::keptMsgs);
+    }
+
+    private ReplayPreview preview(ReplayRequest request) {
+        return broker.administration().replays().preview(QUEUE.kind(), "q", request);
     }
 
     private void stageThree(EndpointKey endpoint, String topic) {
