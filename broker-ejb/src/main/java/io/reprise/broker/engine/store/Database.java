@@ -46,7 +46,6 @@ public final class Database implements VpnCatalog {
     private final VpnRows rows;
     private final Optional<RestoreDetector> restores;
     private final String schema;
-    private final List<String> warnings;
     private final Supplier<PoolSize> poolSize;
     private final Runnable closePool;
 
@@ -56,12 +55,11 @@ public final class Database implements VpnCatalog {
         boolean galera;
         try (Connection connection = new ConfiguredDataSource(pool, new SessionSettings(options, false)).borrow()) {
             galera = ServerCheck.isGalera(connection);
-            warnings = ServerCheck.run(connection);
+            ServerCheck.run(connection).forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
             schema = connection.getCatalog();
         } catch (SQLException failure) {
             throw DatabaseFailures.toBrokerException(failure);
         }
-        warnings.forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
         dataSource = new ConfiguredDataSource(pool, new SessionSettings(options, galera));
         levels = new SqlLevelTable(dataSource, galera, options.upgrade());
         levels.migrateAtStart();
@@ -104,11 +102,6 @@ public final class Database implements VpnCatalog {
             pool.close();
             throw failure;
         }
-    }
-
-    /** Returns the warnings about MariaDB's settings that were logged at the start. */
-    public List<String> warnings() {
-        return warnings;
     }
 
     @Override

@@ -11,10 +11,13 @@ import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.store.ServerCheck;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.VpnName;
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -119,15 +122,15 @@ class SwitchoverTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"AFTER_COMMIT", "AFTER_SYNC"})
-    void aSendIsNotConfirmedWhileTheSemiSynchronousReplicaIsAway(String waitPoint) throws IOException {
+    void aSendIsNotConfirmedWhileTheSemiSynchronousReplicaIsAway(String waitPoint) throws IOException, SQLException {
         try (ReplicatedPair pair = new ReplicatedPair(
                         "--rpl-semi-sync-master-wait-point=" + waitPoint, "--rpl-semi-sync-master-timeout=3600000");
                 BrokerNode node = new BrokerNode(
                                 pair.url(), BrokerNode.OPTIONS.withAnswerTimeout(Duration.ofSeconds(1)))
                         .withQueue()) {
             pair.primary().execute("SET GLOBAL rpl_semi_sync_master_enabled = ON");
-            try (Database database = connect(pair)) {
-                assertThat(database.warnings())
+            try (Connection connection = pair.primary().connect("")) {
+                assertThat(ServerCheck.run(connection))
                         .filteredOn(warning -> warning.contains("Use AFTER_SYNC"))
                         .hasSize(waitPoint.equals("AFTER_SYNC") ? 0 : 1);
             }
