@@ -46,7 +46,7 @@ class ShopUpgradeIT {
             shop.start(previous);
             shop.broker().createReplayLog("all", Map.of("maxSpoolUsage", 100));
             order(shop);
-            backUp(shop);
+            shop.backUp("released", folder.resolve("mariadb-dump"), folder);
 
             onEachNode(shop, ClusterNode::redeploy);
             onEachNode(shop, node -> node.deployBroker(previous));
@@ -92,23 +92,13 @@ class ShopUpgradeIT {
                 .until(() -> !shop.ordersWhere("id > " + before).isEmpty());
     }
 
-    private void backUp(Shop shop) {
-        shop.command()
-                .run(
-                        "restore-point create released --queue " + String.join(" --queue ", Shop.QUEUES) + " --exec",
-                        inFolder("./mariadb-dump --single-transaction --databases shop > shop.sql"))
-                .ok();
-    }
-
     private void recover(Shop shop) {
         assertThat(shop.command()
-                        .run("recover released --drop-sends --yes --exec", inFolder("./mariadb < shop.sql"))
+                        .run(
+                                "recover released --drop-sends --yes --exec",
+                                "cd '" + folder + "' && ./mariadb < shop.sql")
                         .ok())
                 .contains("Recovered.");
-    }
-
-    private String inFolder(String command) {
-        return "cd '" + folder + "' && " + command;
     }
 
     private void assertEveryOrderIsComplete(Shop shop) throws SQLException {

@@ -119,23 +119,18 @@ final class ShopRounds implements AutoCloseable {
     }
 
     private void backUp(String point) throws IOException {
-        String named = point + " --queue " + String.join(" --queue ", Shop.QUEUES);
         Path output = Files.createDirectory(folder.resolve(point));
         Path dump = folder.resolve("mariadb-dump");
         if (transactions == Shop.Transactions.SHARED) {
             shop.command()
                     .run(
-                            "restore-point backup " + named + " --schema shop --broker-schema "
+                            "restore-point backup " + point + Shop.QUEUE_OPTIONS + " --schema shop --broker-schema "
                                     + EmbeddedMariaDb.DATABASE,
                             "--output=" + output,
                             "--dump-program=" + dump)
                     .ok();
         } else {
-            shop.command()
-                    .run(
-                            "restore-point create " + named + " --exec",
-                            "'%s' --single-transaction --databases shop > '%s/shop.sql'".formatted(dump, output))
-                    .ok();
+            shop.backUp(point, dump, output);
         }
     }
 

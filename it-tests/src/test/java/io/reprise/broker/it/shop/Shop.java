@@ -52,6 +52,7 @@ public final class Shop implements AutoCloseable {
     public static final Duration TIMEOUT = Duration.ofMinutes(4);
     public static final int MAX_ATTEMPTS = 5;
     public static final List<String> QUEUES = List.of(OrderBean.QUEUE, UpdateBean.QUEUE, MailBean.QUEUE);
+    public static final String QUEUE_OPTIONS = " --queue " + String.join(" --queue ", QUEUES);
 
     private static final String DATASOURCE = "java:jboss/datasources/Shop";
     private static final ApplicationUser OWNER =
@@ -163,6 +164,15 @@ public final class Shop implements AutoCloseable {
     /** Returns the {@code reprise} command, as the owner runs it. */
     public Cli command() {
         return Cli.at(server.httpUri(), OWNER.name(), OWNER.password());
+    }
+
+    /** Creates a restore point of the shop's queues, and dumps its tables into {@code shop.sql} in the output folder. */
+    public void backUp(String point, Path dumpProgram, Path output) {
+        command()
+                .run(
+                        "restore-point create " + point + QUEUE_OPTIONS + " --exec",
+                        "'%s' --single-transaction --databases shop > '%s/shop.sql'".formatted(dumpProgram, output))
+                .ok();
     }
 
     public void deploy(WebArchive another) {
