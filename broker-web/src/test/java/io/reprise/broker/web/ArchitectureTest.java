@@ -100,10 +100,13 @@ class ArchitectureTest {
             .resideInAnyPackage(
                     "jakarta.enterprise.inject..", "jakarta.enterprise.event..", "jakarta.enterprise.context..");
 
+    /** Java's LDAP types share JNDI's package. */
     @ArchTest
     static final ArchRule jndiAndEjbAreUsedOnlyInTheBrokerPackage = noClasses()
             .that()
             .resideOutsideOfPackage("io.reprise.broker.web.broker")
+            .and()
+            .haveNameNotMatching(".*\\.server\\.Ldap(Names|Filter)")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("javax.naming..", "jakarta.ejb..");

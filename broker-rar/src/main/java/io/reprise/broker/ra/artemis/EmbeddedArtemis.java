@@ -3,6 +3,7 @@ package io.reprise.broker.ra.artemis;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.artemis.ArtemisConfiguration;
+import io.reprise.broker.ra.server.ArtemisMembers;
 import io.reprise.broker.ra.server.ServerObject;
 import java.util.List;
 import java.util.Optional;
@@ -24,12 +25,13 @@ public final class EmbeddedArtemis {
         return RunningArtemis.find().map(EmbeddedArtemis::new);
     }
 
-    /** Reads what the broker reads of each active server, and throws if its classes are not as expected. Changes nothing. */
+    /** Reads what the broker reads of each active server, looks up the rest, and throws if its classes are not as expected. Changes nothing. */
     public static void probe() {
         find().ifPresent(artemis -> {
             artemis.running.messageCounts();
             artemis.running.pausedAddresses();
             artemis.servers().map(EmbeddedStore::new).forEach(ArtemisStore::queues);
+            artemis.servers().forEach(ArtemisMembers::probe);
         });
     }
 

@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.server;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +35,13 @@ public final class ConfiguredPools {
 
     private static Set<String> namesOf(Stream<ManagementResource> pools) {
         return pools.map(pool -> pool.text("jndi-name")).collect(Collectors.toSet());
+    }
+
+    /** Returns the enabled XA datasources of the datasources subsystem. */
+    static List<ServerPool> xaPools() {
+        return namesOf(ManagementResource.ROOT.find(XA)).stream()
+                .flatMap(name -> named(name).stream())
+                .toList();
     }
 
     public static boolean hasXaDataSource() {

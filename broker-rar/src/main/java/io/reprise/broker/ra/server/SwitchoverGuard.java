@@ -144,19 +144,11 @@ public final class SwitchoverGuard {
         }
     }
 
-    /** Bypasses the pool, all of whose connections may belong to waiting branches. The driver is not on this class path. */
+    /** Bypasses the pool, all of whose connections may belong to waiting branches. */
     private XAConnection connectAgain() throws SQLException {
         Connection former = connection.getConnection();
-        ClassLoader loader = former.getClass().getClassLoader();
         try {
-            Object context = former.getClass().getMethod("getContext").invoke(former);
-            Object settings = context.getClass().getMethod("getConf").invoke(context);
-            Object opened = loader.loadClass("org.mariadb.jdbc.Driver")
-                    .getMethod("connect", settings.getClass())
-                    .invoke(null, settings);
-            return (XAConnection) loader.loadClass("org.mariadb.jdbc.MariaDbPoolConnection")
-                    .getConstructor(opened.getClass())
-                    .newInstance(opened);
+            return new MariaDbDriver(former.getClass().getClassLoader()).connectLike(former);
         } catch (ReflectiveOperationException e) {
             throw new SQLException("Cannot connect to the new primary", e);
         }

@@ -24,7 +24,8 @@ public final class WebHooks implements ServletContextListener {
                 ServerHook.DEFAULT_FACTORY, DefaultFactoryBinding::keepReadable,
                 ServerHook.ARTEMIS_ACCEPTORS, ArtemisAcceptors::read,
                 ServerHook.HTTP_HOST, UndertowHost::probe,
-                ServerHook.HTTP2_CONNECTION, Http2Channels::field);
+                ServerHook.HTTP2_CONNECTION, Http2Channels::field,
+                ServerHook.LDAP_REALM, LdapNames::probe);
         Map<ServerHook, Optional<String>> failures = new EnumMap<>(ServerHook.class);
         probes.forEach((hook, probe) -> failures.put(hook, ServerHooks.failureOf(probe)));
         report(failures, WebThreads.of(event.getServletContext()).timer());

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HardenedServerIT {
     private static final Cli CLI = Cli.at(ShippedServer.HTTP_URI, Installation.USER, Installation.PASSWORD);
     private static final RepriseClient BROKER = Installation.client();
+    private static final String MODULES = "modules/system/layers/base/";
     private static final String FILE_HANDLER = "<handler name=\"FILE\"/>";
     private static final String CONSOLE_HANDLER = "<handler name=\"CONSOLE\"/>";
 
@@ -161,12 +162,14 @@ class HardenedServerIT {
     @Order(Integer.MAX_VALUE)
     void statusFollowsAServerWithOtherInternalsAndSettings() throws IOException {
         server.close();
-        renameField(
-                "org/jboss/jts",
-                "com/arjuna/ats/internal/jta/transaction/arjunacore",
-                "TransactionImple",
+        renameMember(
+                MODULES + "org/jboss/jts",
+                "com/arjuna/.*/jta/transaction/arjunacore/TransactionImple",
                 "_rollbackOnlyCallerStacktrace");
-        renameField("io/undertow/core", "io/undertow/server/protocol/http2", "Http2ServerConnection", "channel");
+        renameMember(MODULES + "io/undertow/core", ".*/Http2ServerConnection", "channel");
+        renameMember(MODULES + "org/apache/activemq/artemis/main", ".*/artemis/core/.*", "deleteFromCache");
+        renameMember(MODULES + "org/wildfly/security/elytron-base", ".*/LdapSecurityRealm", "filterName");
+        renameMember("standalone/data/content", ".*org/mariadb/.*", "getConf");
         ShippedServer.removeFromConfiguration(
                 "(?s)<subsystem xmlns=\"urn:jboss:domain:(jmx[^>]*>.*?</subsystem>|sar[^>]*>)");
 
@@ -182,7 +185,9 @@ class HardenedServerIT {
                 .contains("http2-connection", "destination-split", "bean-pool-too-small", "async-prepare")
                 .doesNotContain(
                         "slow-xa-recovery", "default-node-identifier", "no-outage-settings", "no-delivery-limit"));
-        assertThat(BROKER.alarms("server-hook-failed")).hasSize(2);
+        eventually(() -> assertThat(status())
+                .contains("deleteFromCache", "ldap-realm", "filterName", "mariadb-driver", "getConf"));
+        assertThat(BROKER.alarms("server-hook-failed")).hasSize(5);
 
         BROKER.sendToQueue("careless", CarelessBean.OUTAGE);
         eventually(() -> assertThat(status())
@@ -190,29 +195,33 @@ class HardenedServerIT {
                 .doesNotContain("\"detail\""));
     }
 
-    /** Renames a private field in this server's copy of a module, as a later version might. */
-    private static void renameField(String module, String folder, String className, String field) throws IOException {
-        String length = "\0" + (char) field.length();
-        for (Path jar :
-                list(ShippedServer.HOME.resolve("modules/system/layers/base/" + module + "/main"), ".*\\.jar")) {
-            // The jar is a hard link into the distribution.
+    /** Renames a field or method in this server's copy of some jars, as a later version might. */
+    private static void renameMember(String folder, String classRegex, String member) throws IOException {
+        String length = "\0" + (char) member.length();
+        for (Path jar : list(ShippedServer.HOME.resolve(folder), ".*(\\.jar|/content)")) {
+            // A module's jar is a hard link into the distribution.
             byte[] shipped = Files.readAllBytes(jar);
+            if (!new String(shipped, ISO_8859_1).startsWith("PK")) {
+                continue;
+            }
             Files.delete(jar);
             try (FileSystem zip = FileSystems.newFileSystem(Files.write(jar, shipped))) {
-                for (Path file : list(zip.getPath(folder), className + "(\\$.*)?\\.class")) {
-                    Files.writeString(
-                            file,
-                            Files.readString(file, ISO_8859_1)
-                                    .replace(length + field, length + field.toUpperCase(Locale.ROOT)),
-                            ISO_8859_1);
+                for (Path file : list(zip.getPath("/"), "/" + classRegex + "(\\$.*)?\\.class")) {
+                    String bytes = Files.readString(file, ISO_8859_1);
+                    if (bytes.contains(length + member)) {
+                        Files.writeString(
+                                file,
+                                bytes.replace(length + member, length + member.toUpperCase(Locale.ROOT)),
+                                ISO_8859_1);
+                    }
                 }
             }
         }
     }
 
     private static List<Path> list(Path folder, String regex) throws IOException {
-        try (Stream<Path> files = Files.exists(folder) ? Files.list(folder) : Stream.empty()) {
-            return files.filter(file -> file.getFileName().toString().matches(regex))
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(file -> file.toString().matches(regex) && Files.isRegularFile(file))
                     .toList();
         }
     }

@@ -17,12 +17,14 @@ public enum ServerHook {
     CONNECTION_LISTENER("shared transactions on a non-XA datasource"),
     XA_CONNECTION(
             "the recovery of an application's XA branch after a lost connection to MariaDB, and its safety in a switchover"),
+    MARIADB_DRIVER("completing an application's prepared XA branch right after a switchover, ahead of XA recovery"),
     AGROAL("shared transactions and outages on a datasource of the datasources-agroal subsystem"),
     ADAPTER_REGISTRY("beans that name Artemis's adapter, or that consume from a remote Artemis"),
     ARTEMIS(
             "the queues, settings and pauses that the messaging subsystem declares, and moving messages from and to Artemis"),
     ARTEMIS_ACCEPTORS("the list of Artemis's open acceptors in reprise status"),
     DEFAULT_FACTORY("the restart of applications when the broker is redeployed"),
+    LDAP_REALM("logins and aliases in an LDAP realm that does not supply reprise-username"),
     HTTP_HOST("/SEMP/v2 at the server's root, and the status 503 while the broker stops"),
     HTTP_UPGRADE("core clients on the HTTP ports"),
     HTTP2_CONNECTION("event streams and long polls over HTTP/2 that outlast the listener's read-timeout");
