@@ -18,6 +18,7 @@ import io.reprise.broker.model.topic.TopicName;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,12 +39,16 @@ record AccessRules(
     static final AccessRules UNRESTRICTED =
             new AccessRules(true, true, true, new TopicRule(true, List.of()), new TopicRule(true, List.of()));
 
-    /** An inexact name may or may not stand for a similar client username, so it gets only what both may do. */
+    /** An inexact name may or may not stand for a client username that is similar to it or to an alias, so it gets only what both may do. */
     static AccessRules of(ObjectDirectory objects, ClientIdentity client) {
         AccessRules rules = ofSpelling(objects, client);
         if (client.inexactName()
                 && objects.find(ObjectName.of(ObjectKind.CLIENT_USERNAME, client.username())) == null) {
-            for (String similar : objects.usernamesSimilarTo(client.username())) {
+            List<String> candidates = client.names().stream()
+                    .flatMap(name -> objects.usernamesSimilarTo(name).stream())
+                    .distinct()
+                    .toList();
+            for (String similar : candidates) {
                 rules = rules.and(ofSpelling(objects, new ClientIdentity(similar, client.address(), false)));
             }
         }
@@ -113,7 +118,9 @@ record AccessRules(
     private static TopicRule topicRule(DefaultAction action, Collection<ObjectView> exceptions, ClientIdentity client) {
         // Another spelling must not get around an exception that denies.
         List<String> spellings = client.inexactName() && action == DefaultAction.ALLOW
-                ? List.of(client.username(), SimilarNames.key(client.username()))
+                ? client.names().stream()
+                        .flatMap(name -> Stream.of(name, SimilarNames.key(name)))
+                        .toList()
                 : List.of(client.username());
         List<TopicFilter> filters = exceptions.stream()
                 .flatMap(exception -> spellings.stream()

@@ -43,6 +43,7 @@ public final class EndpointDirectory {
             new EnumMap<>(EndpointKind.class);
 
     private final Map<String, Integer> countByOwner = new ConcurrentHashMap<>();
+    private final Map<String, Integer> countByOwnerKey = new ConcurrentHashMap<>();
     private final ObjectDirectory objects = new ObjectDirectory();
     private final StagingQueues stagingQueues = new StagingQueues();
     private final Set<String> appliedRevisions = ConcurrentHashMap.newKeySet();
@@ -217,13 +218,23 @@ public final class EndpointDirectory {
         if (endpoint != null) {
             String owner = endpoint.settings().get(EndpointAttributes.OWNER);
             String key = SimilarNames.key(owner);
-            countByOwner.merge(key, change, Integer::sum);
-            countByOwner.remove(key, 0);
+            countByOwner.merge(owner, change, Integer::sum);
+            countByOwner.remove(owner, 0);
+            countByOwnerKey.merge(key, change, Integer::sum);
+            countByOwnerKey.remove(key, 0);
         }
     }
 
     public int countOwnedBy(String user) {
-        return countByOwner.getOrDefault(SimilarNames.key(user), 0);
+        return countByOwner.getOrDefault(user, 0);
+    }
+
+    public int countOwnedBySimilar(List<String> names) {
+        return names.stream()
+                .map(SimilarNames::key)
+                .distinct()
+                .mapToInt(key -> countByOwnerKey.getOrDefault(key, 0))
+                .sum();
     }
 
     public Collection<EndpointConfig> all() {

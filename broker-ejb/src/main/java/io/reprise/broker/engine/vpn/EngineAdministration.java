@@ -292,6 +292,11 @@ final class EngineAdministration implements AdministrationSpi {
     }
 
     @Override
+    public int endpointCountOfSimilarOwners(List<String> names) {
+        return core().directory().countOwnedBySimilar(names);
+    }
+
+    @Override
     public boolean isQueued(String queueName, long msgId, int replay) {
         VpnCore core = core();
         EndpointConfig queue = core.directory().byName(EndpointKind.QUEUE, queueName);

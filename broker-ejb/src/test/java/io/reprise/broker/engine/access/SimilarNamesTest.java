@@ -8,14 +8,25 @@ import io.reprise.broker.engine.fixture.Acl;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.spi.LockSpi;
+import io.reprise.broker.model.spi.QueueChange;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,7 +73,7 @@ class SimilarNamesTest {
         acl.createUser("rene", ALLOW, ALLOW);
         acl.change("default", DISALLOW, DISALLOW);
         broker.createQueue("own", Acl.queueOwnedBy("rene", Permission.NO_ACCESS));
-        MessageVpn other = broker.connect(inexact("rené"));
+        MessageVpn other = broker.connect(inexact("rené", "rene"));
 
         assertThat(mayPublish(other, "a")).isFalse();
         Acl.assertDenied(() -> Acl.bind(other, "own"));
@@ -83,18 +94,32 @@ class SimilarNamesTest {
 
         assertThat(mayPublish(broker.connect(inexact("Till")), "approve/till")).isFalse();
         assertThat(mayPublish(broker.connect(inexact("Till")), "approve/ann")).isTrue();
+        assertThat(mayPublish(broker.connect(inexact("checkout", "till")), "approve/till"))
+                .isFalse();
+    }
+
+    @Test
+    void rulesOfAnAliasApplyToOpenConnectionsOnEveryNode() {
+        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.THREE, 2)) {
+            List<MessageVpn> connections = Stream.of(0, 1)
+                    .map(node -> cluster.node(node).api().vpn(Broker.DEFAULT_VPN, inexact("checkout", "desk", "Till")))
+                    .toList();
+            assertThat(connections).allMatch(vpn -> mayPublish(vpn, "a"));
+
+            restrictTill(cluster);
+
+            assertThat(connections).noneMatch(vpn -> mayPublish(vpn, "a"));
+        }
     }
 
     @Test
     void rulesApplyOnEveryNodeBeforeTheUpgradeIsFinalized() {
         try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.TWO, 2)) {
-            var objects = cluster.node(0).administration().objects();
-            objects.create(ObjectName.of(ObjectKind.ACL_PROFILE, "tills"), Acl.rules(DISALLOW, ALLOW));
-            objects.create(ObjectName.of(ObjectKind.CLIENT_USERNAME, "till"), Acl.withProfile("tills"));
+            restrictTill(cluster);
 
             for (int node = 0; node < 2; node++) {
                 Broker api = cluster.node(node).api();
-                assertThat(mayPublish(api.vpn(Broker.DEFAULT_VPN, inexact("Till")), "a"))
+                assertThat(mayPublish(api.vpn(Broker.DEFAULT_VPN, inexact("Till", "checkout")), "a"))
                         .isFalse();
                 assertThat(mayPublish(api.vpn(Broker.DEFAULT_VPN, ClientIdentity.inServer("Till")), "a"))
                         .isTrue();
@@ -102,8 +127,50 @@ class SimilarNamesTest {
         }
     }
 
-    private static ClientIdentity inexact(String name) {
-        return new ClientIdentity(name, ClientIdentity.IN_SERVER, false, true);
+    @Test
+    void rulesApplyToDirectMessagesOnAnotherNode() {
+        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.THREE, 2)) {
+            restrictTill(cluster);
+            Message direct = Message.to(TopicName.of("a"))
+                    .deliveryMode(DeliveryMode.DIRECT)
+                    .text("x")
+                    .build();
+
+            Acl.assertDenied(() -> cluster.node(1)
+                    .api()
+                    .vpn(Broker.DEFAULT_VPN, inexact("Till"))
+                    .live()
+                    .publish(direct));
+        }
+    }
+
+    @Test
+    void rulesApplyToASessionsSubscriptionsOnAnotherNode() {
+        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.THREE, 2)) {
+            restrictTill(cluster);
+            LockSpi lock = cluster.node(1)
+                    .broker()
+                    .coordination()
+                    .orElseThrow()
+                    .tryLock(Broker.DEFAULT_VPN, "session", "", () -> {})
+                    .orElseThrow();
+
+            Acl.assertDenied(() -> lock.change(new QueueChange.Create(
+                    Caller.client(Broker.DEFAULT_VPN, inexact("Till")),
+                    "session",
+                    EndpointSettings.clientCreated(EndpointKind.QUEUE),
+                    List.of(TopicFilter.ofDirectSubscriber("a")))));
+        }
+    }
+
+    private static void restrictTill(InMemoryCluster cluster) {
+        var objects = cluster.node(0).administration().objects();
+        objects.create(ObjectName.of(ObjectKind.ACL_PROFILE, "tills"), Acl.rules(DISALLOW, DISALLOW));
+        objects.create(ObjectName.of(ObjectKind.CLIENT_USERNAME, "till"), Acl.withProfile("tills"));
+    }
+
+    private static ClientIdentity inexact(String name, String... aliases) {
+        return new ClientIdentity(name, ClientIdentity.IN_SERVER, false, true, List.of(aliases));
     }
 
     private static boolean mayPublish(MessageVpn vpn, String topic) {

@@ -4,11 +4,14 @@ import io.reprise.broker.engine.fixture.Acl;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.DefaultAction;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.vpn.Broker;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -42,15 +45,22 @@ final class AccessSteps {
             world.ledger.mayPublish = publish;
             world.ledger.maySubscribe = subscribe;
             if (!publish) {
-                ClientIdentity respelled =
-                        new ClientIdentity(World.USER.toUpperCase(Locale.ROOT), World.IDENTITY.address(), false, true);
-                CommitOutcome outcome =
-                        Acl.publish(world.deployment.broker(0).vpn(Broker.DEFAULT_VPN, respelled), "respelled");
+                Broker broker = world.deployment.broker(0);
+                String respelled = World.USER.toUpperCase(Locale.ROOT);
+                boolean byAlias = subscribe
+                        && UpgradeSpi.of(world.deployment.spi(0)).level().allows(FormatLevel.THREE);
+                ClientIdentity client = new ClientIdentity(
+                        byAlias ? "alias" : respelled,
+                        World.IDENTITY.address(),
+                        false,
+                        true,
+                        byAlias ? List.of(World.USER) : List.of());
+                CommitOutcome outcome = Acl.publish(broker.vpn(Broker.DEFAULT_VPN, client), "respelled");
                 Violation.check(
                         outcome instanceof CommitOutcome.Rejected rejected
                                 && rejected.code() == ErrorCode.ACCESS_DENIED,
                         "access",
-                        "another spelling of a denied user got %s",
+                        "another name of a denied user got %s",
                         outcome);
             }
         }

@@ -1,6 +1,8 @@
 package io.reprise.broker.model.access;
 
 import io.reprise.broker.model.forwarding.SinceLevel;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The identity of a VPN's client, used for access rules and endpoint ownership. The code that creates an identity must
@@ -10,12 +12,14 @@ import io.reprise.broker.model.forwarding.SinceLevel;
  * @param address the client's IP address, as text
  * @param administrator whether the client is exempt from all access rules
  * @param inexactName whether the user's realm also accepts other spellings of the name, as LDAP does
+ * @param aliases the other names that the realm accepts for an inexact name, such as an email address. They only restrict the client
  */
 public record ClientIdentity(
         String username,
         String address,
         boolean administrator,
-        @SinceLevel(value = 3, optional = true) boolean inexactName) {
+        @SinceLevel(value = 3, optional = true) boolean inexactName,
+        @SinceLevel(value = 3, optional = true) List<String> aliases) {
     /** The maximum length of a client username, in characters. */
     public static final int LONGEST_USERNAME = 189;
 
@@ -28,9 +32,18 @@ public record ClientIdentity(
     /** An application in this server without credentials. */
     public static final ClientIdentity DEFAULT = inServer(DEFAULT_USERNAME);
 
+    public ClientIdentity {
+        aliases = List.copyOf(aliases);
+    }
+
     /** An identity whose name has only one spelling. */
     public ClientIdentity(String username, String address, boolean administrator) {
-        this(username, address, administrator, false);
+        this(username, address, administrator, false, List.of());
+    }
+
+    /** Returns the username, followed by the aliases. */
+    public List<String> names() {
+        return Stream.concat(Stream.of(username), aliases.stream()).toList();
     }
 
     /** Returns the identity of an application in this server that gave credentials. */

@@ -117,9 +117,14 @@ public interface AdministrationSpi {
     @Forwarded(QUERY)
     boolean isQueued(String queueName, long msgId, int replay);
 
-    /** Returns the number of endpoints of both kinds that a user owns, also under similar names. */
+    /** Returns the number of endpoints of both kinds that a user owns. */
     @Forwarded(QUERY)
     int ownedEndpointCount(String user);
+
+    /** Returns the number of endpoints whose owner is similar to one of the names. */
+    @SinceLevel(3)
+    @Forwarded(QUERY)
+    int endpointCountOfSimilarOwners(List<String> names);
 
     @Forwarded(QUERY)
     List<SnapshotView> snapshots(String afterSubject, int limit);

@@ -178,8 +178,6 @@ final class ConnectedSession {
 
     private SessionChange header(long disconnectedMillis) {
         return store.set(
-                SessionStore.HEADER,
-                new SessionHeader(client.identity(), client.packets().version5(), expirySeconds, disconnectedMillis)
-                        .encode());
+                new SessionHeader(client.identity(), client.packets().version5(), expirySeconds, disconnectedMillis));
     }
 }

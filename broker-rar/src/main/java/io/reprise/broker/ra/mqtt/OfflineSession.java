@@ -25,7 +25,7 @@ record OfflineSession(SessionStore store, SessionQueues queues) {
         }
         if (header.isConnected()) {
             header = header.disconnectedAt(nowMillis);
-            store.commit(store.set(SessionStore.HEADER, header.encode()));
+            store.commit(store.set(header));
         }
         Will will = store.will().orElse(null);
         if (will != null) {

@@ -1,9 +1,13 @@
 package io.reprise.broker.ra.mqtt;
 
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.spi.access.IdentityKind;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The main record of a session.
@@ -25,23 +29,40 @@ record SessionHeader(ClientIdentity owner, boolean version5, long expirySeconds,
         return disconnectedMillis + expirySeconds * 1000;
     }
 
-    byte[] encode() {
-        return new WireWriter(64)
+    byte[] encode(FormatLevel level) {
+        WireWriter out = new WireWriter(64)
                 .writeString(owner.username())
                 .writeString(owner.address())
                 .writeByte(IdentityKind.of(owner))
                 .writeByte(version5 ? 5 : 4)
                 .writeVarLong(expirySeconds)
-                .writeVarLong(disconnectedMillis)
-                .toByteArray();
+                .writeVarLong(disconnectedMillis);
+        if (level.allows(FormatLevel.THREE)) {
+            addAliases(out);
+        }
+        return out.toByteArray();
+    }
+
+    @SinceLevel(3)
+    private void addAliases(WireWriter out) {
+        for (String alias : owner.aliases()) {
+            out.writeString(alias);
+        }
     }
 
     static SessionHeader decode(byte[] stored) {
         WireReader in = new WireReader(stored);
+        String username = in.readString();
+        String address = in.readString();
+        int kind = in.readByte();
+        boolean version5 = in.readByte() == 5;
+        long expirySeconds = in.readVarLong();
+        long disconnectedMillis = in.readVarLong();
+        List<String> aliases = new ArrayList<>();
+        while (in.hasMore()) {
+            aliases.add(in.readString());
+        }
         return new SessionHeader(
-                IdentityKind.identity(in.readString(), in.readString(), in.readByte()),
-                in.readByte() == 5,
-                in.readVarLong(),
-                in.readVarLong());
+                IdentityKind.identity(username, address, kind, aliases), version5, expirySeconds, disconnectedMillis);
     }
 }

@@ -4,6 +4,7 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.session.SessionChange;
 import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.mqtt.MessageRecords;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,6 +67,10 @@ record SessionStore(BrokerSpi broker, SessionId id, SessionLock lock) {
 
     SessionChange set(String key, byte[] value) {
         return new SessionChange(id.clientId(), key, value);
+    }
+
+    SessionChange set(SessionHeader header) {
+        return set(HEADER, header.encode(UpgradeSpi.of(broker()).level()));
     }
 
     SessionChange set(Subscription subscription) {

@@ -56,8 +56,8 @@ final class Logins {
                 roles -> !withVpn && otherRoles.test(roles),
                 address);
         ClientIdentity known = grant.identity();
-        ClientIdentity identity =
-                new ClientIdentity(known.username(), address, known.administrator(), known.inexactName());
+        ClientIdentity identity = new ClientIdentity(
+                known.username(), address, known.administrator(), known.inexactName(), known.aliases());
         String vpnName = withVpn ? parts.group(1) : Broker.DEFAULT_VPN;
         return new WireClient(vpnName, identity, admit(vpnName, identity), grant.expiry());
     }

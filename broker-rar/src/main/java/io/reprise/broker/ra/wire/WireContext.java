@@ -1,9 +1,13 @@
 package io.reprise.broker.ra.wire;
 
+import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ThreadFailures;
+import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.wire.WireRegistry;
 import java.time.InstantSource;
@@ -59,12 +63,18 @@ public final class WireContext {
     public void requireEndpointAllowance(WireClient client) {
         int limit = settings.maxEndpointsPerUser();
         String user = client.identity().username();
-        int owned = broker.administration(client.vpnName()).ownedEndpointCount(user);
+        int owned = ownedEndpoints(broker.administration(client.vpnName()), client.identity());
         if (owned >= limit) {
             throw new BrokerException(
                     ErrorCode.SUBSCRIPTION_LIMIT,
                     "User '" + user + "' owns " + owned + " endpoints; " + WireKeys.MAX_ENDPOINTS + " is " + limit);
         }
+    }
+
+    private int ownedEndpoints(AdministrationSpi vpn, ClientIdentity user) {
+        return user.inexactName() && UpgradeSpi.of(broker).level().allows(FormatLevel.THREE)
+                ? vpn.endpointCountOfSimilarOwners(user.names())
+                : user.names().stream().mapToInt(vpn::ownedEndpointCount).sum();
     }
 
     /** Whether the server was starting or suspended at the last check. Does not block. */

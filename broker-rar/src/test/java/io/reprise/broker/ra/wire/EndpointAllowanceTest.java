@@ -39,7 +39,7 @@ class EndpointAllowanceTest {
         changeOwner("a", "ann");
         context.requireEndpointAllowance(ann);
 
-        create(EndpointKind.TOPIC_ENDPOINT, "c", "Ann ");
+        create(EndpointKind.TOPIC_ENDPOINT, "c", "ann");
         assertRefused();
 
         changeOwner("a", "bob");
@@ -51,6 +51,19 @@ class EndpointAllowanceTest {
 
         engine.administration().deleteEndpoint(EndpointKind.QUEUE, "b", -1);
         context.requireEndpointAllowance(ann);
+    }
+
+    @Test
+    void otherNamesCountOnlyIfTheRealmAcceptsThem() {
+        create(EndpointKind.QUEUE, "a", "Ann ");
+        create(EndpointKind.QUEUE, "b", "ANN");
+        create(EndpointKind.QUEUE, "c", "Accounts");
+        ClientIdentity inexact =
+                new ClientIdentity("ann", ClientIdentity.IN_SERVER, false, true, List.of("Ann", "accounts"));
+
+        context.requireEndpointAllowance(ann);
+        assertThatThrownBy(() -> context.requireEndpointAllowance(new WireClient(ann.vpnName(), inexact, ann.vpn())))
+                .hasMessageContaining("owns 3 endpoints");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.receive;
 
+import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.spi.ClusterSpi;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.vpn.Caller;
@@ -48,9 +49,11 @@ public final class ConsumerResource extends EngineResource {
         ConsumerKey key = ConsumerIds.onLocalNode(
                 consumers.newKey(call.vpn(), call.kind(), call.endpoint(), call.user()), cluster);
         String client = key.user() + "@" + call.request().getRemoteAddr();
-        Caller caller = Caller.client(call.vpn(), Callers.of(call.request()));
+        ClientIdentity user = Callers.of(call.request());
+        Caller caller = Caller.client(call.vpn(), user);
         HttpConsumer consumer = consumers.open(
                 key,
+                user,
                 options,
                 routing.open(caller),
                 MemoryBudget.of(broker()),

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.receive;
 
+import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The registry of this server's HTTP consumers, which enforces the limits on their number. Thread-safe. */
@@ -60,16 +62,17 @@ final class HttpConsumers {
      */
     HttpConsumer open(
             ConsumerKey key,
+            ClientIdentity user,
             ConsumerOptions options,
             DeliverySettler vpn,
             MemoryBudget budget,
             Supplier<ConsumerFlow> bind) {
-        checkLimits(key);
+        checkLimits(key, user);
         ConsumerFlow flow = bind.get();
         try {
             HttpConsumer consumer = new HttpConsumer(
                     key, options, flow, vpn, new HttpConsumer.Services(limits, budget, executor, clock));
-            add(key, consumer);
+            add(key, user, consumer);
             return consumer;
         } catch (RuntimeException e) {
             flow.close();
@@ -77,9 +80,9 @@ final class HttpConsumers {
         }
     }
 
-    private synchronized void add(ConsumerKey key, HttpConsumer consumer) {
+    private synchronized void add(ConsumerKey key, ClientIdentity user, HttpConsumer consumer) {
         try {
-            checkLimits(key);
+            checkLimits(key, user);
         } catch (BrokerException full) {
             consumer.end(full);
             throw full;
@@ -87,16 +90,15 @@ final class HttpConsumers {
         consumersById.put(key.id(), consumer);
     }
 
-    private synchronized void checkLimits(ConsumerKey key) {
+    private synchronized void checkLimits(ConsumerKey key, ClientIdentity user) {
         if (stopped) {
             throw new BrokerException(ErrorCode.VPN_DOWN, "the broker is stopping");
         }
         checkLimit(consumersById.size(), limits.maxConsumers(), WebSettings.MAX_CONSUMERS, "consumers over HTTP");
-        String user = SimilarNames.key(key.user());
+        Predicate<String> sameUser = SimilarNames.of(user);
         long userCount = consumersById.values().stream()
                 .map(HttpConsumer::key)
-                .filter(other -> other.vpn().equals(key.vpn())
-                        && SimilarNames.key(other.user()).equals(user))
+                .filter(other -> other.vpn().equals(key.vpn()) && sameUser.test(other.user()))
                 .count();
         checkLimit(
                 userCount,

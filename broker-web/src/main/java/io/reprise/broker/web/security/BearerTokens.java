@@ -69,7 +69,7 @@ final class BearerTokens implements TokenCheck {
         Set<String> roles = token.values(settings.get(LoginSettings.ROLES_CLAIM)).stream()
                 .flatMap(role -> roleMapping.getOrDefault(role, Set.of()).stream())
                 .collect(Collectors.toSet());
-        return new User(names.get(0), roles, false);
+        return new User(names.get(0), roles, false, List.of());
     }
 
     private boolean isValid(String text, SigningKey key) {

@@ -4,6 +4,7 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.web.server.LdapNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -32,14 +33,15 @@ final class RealmUsers {
     private final Map<String, Probe> probes = Collections.synchronizedMap(new HashMap<>());
     private volatile boolean warned;
 
-    private record Probe(boolean inexact, Instant expiry) {}
+    /** @param entryNames the names of the user's LDAP entry; empty in another realm, or in one that supplies the name */
+    private record Probe(boolean inexact, List<String> entryNames, Instant expiry) {}
 
     RealmUsers(SecurityDomain domain, InstantSource clock) {
         this.domain = domain;
         this.clock = clock;
     }
 
-    /** @throws BrokerException {@code UNAUTHORIZED} if the realm supplies several names */
+    /** @throws BrokerException {@code UNAUTHORIZED} if the realm supplies several names; {@code VPN_STARTING} if a user's aliases cannot be read */
     User of(SecurityIdentity identity) {
         String typed = identity.getPrincipal().getName();
         List<String> names = identity.getAttributes().get(NAME_ATTRIBUTE).stream()
@@ -55,10 +57,14 @@ final class RealmUsers {
         }
         Set<String> roles = new HashSet<>();
         identity.getRoles().forEach(roles::add);
-        // A client username may be spelled differently even from the name that the realm supplies. Administrators have
-        // no rules.
-        boolean inexact = !roles.contains(Roles.ADMIN) && isInexact(typed);
-        if (inexact && names.isEmpty() && !warned) {
+        String name = names.isEmpty() ? typed : names.get(0);
+        if (roles.contains(Roles.ADMIN)) {
+            // Administrators have no rules.
+            return new User(name, roles, false, List.of());
+        }
+        // A client username may be spelled differently even from the name that the realm supplies.
+        Probe probe = cachedProbe(typed, names.isEmpty());
+        if (probe.inexact() && names.isEmpty() && probe.entryNames().isEmpty() && !warned) {
             warned = true;
             LOG.log(
                     System.Logger.Level.WARNING,
@@ -66,32 +72,73 @@ final class RealmUsers {
                             + "' may accept other spellings of a name. Let it supply the attribute " + NAME_ATTRIBUTE
                             + ", so that access rules also cover aliases; see docs/logins.md");
         }
-        return new User(names.isEmpty() ? typed : names.get(0), roles, inexact);
+        return new User(
+                name,
+                roles,
+                probe.inexact(),
+                probe.entryNames().stream().filter(other -> !other.equals(name)).toList());
     }
 
-    private boolean isInexact(String name) {
+    private Probe cachedProbe(String name, boolean needsAliases) {
         if (name.length() > ClientIdentity.LONGEST_USERNAME) {
-            return true;
+            return new Probe(true, List.of(), Instant.MAX);
         }
         Probe probe = probes.get(name);
         if (probe == null || clock.instant().isAfter(probe.expiry())) {
-            probe = probe(name, probe);
+            probe = probe(name, needsAliases, probe);
             if (probes.size() >= MAX_PROBES) {
                 probes.clear();
             }
             probes.put(name, probe);
         }
-        return probe.inexact();
+        return probe;
+    }
+
+    /** A session can outlast the directory or the entry, and then keeps its aliases. */
+    private Probe probe(String name, boolean needsAliases, @Nullable Probe previous) {
+        List<String> entryNames;
+        try {
+            entryNames = needsAliases ? entryNames(name) : List.of();
+        } catch (RealmUnavailableException | RuntimeException unknown) {
+            if (previous == null) {
+                throw new BrokerException(
+                        ErrorCode.VPN_STARTING,
+                        "The login service is unavailable: it supplies no " + NAME_ATTRIBUTE
+                                + ", and the aliases of user '" + name + "' cannot be read: " + unknown.getMessage(),
+                        unknown);
+            }
+            return new Probe(
+                    previous.inexact(), previous.entryNames(), clock.instant().plus(RETRY_DELAY));
+        }
+        if (entryNames.isEmpty() && previous != null) {
+            entryNames = previous.entryNames();
+        }
+        return entryNames.isEmpty()
+                ? probeSpellings(name, previous)
+                : new Probe(true, entryNames, clock.instant().plus(PROBE_LIFETIME));
+    }
+
+    private List<String> entryNames(String name) throws RealmUnavailableException {
+        RealmIdentity identity = find(name);
+        try {
+            // Makes a failover realm choose the directory that answers.
+            identity.exists();
+            return LdapNames.of(identity);
+        } finally {
+            identity.dispose();
+        }
     }
 
     /** Looks up spellings that nobody would choose for a second user. In doubt a name is inexact, which never adds a right. */
-    private Probe probe(String name, @Nullable Probe previous) {
+    private Probe probeSpellings(String name, @Nullable Probe previous) {
         try {
             boolean inexact = exists(name + " ") || (exists(alternateCase(name, 0)) && exists(alternateCase(name, 1)));
-            return new Probe(inexact, clock.instant().plus(PROBE_LIFETIME));
+            return new Probe(inexact, List.of(), clock.instant().plus(PROBE_LIFETIME));
         } catch (RealmUnavailableException | RuntimeException unknown) {
             return new Probe(
-                    previous == null || previous.inexact(), clock.instant().plus(RETRY_DELAY));
+                    previous == null || previous.inexact(),
+                    List.of(),
+                    clock.instant().plus(RETRY_DELAY));
         }
     }
 
@@ -107,14 +154,17 @@ final class RealmUsers {
         return new String(letters);
     }
 
+    private RealmIdentity find(String name) throws RealmUnavailableException {
+        try {
+            return domain.getIdentity(name);
+        } catch (IllegalArgumentException invalidName) {
+            return RealmIdentity.NON_EXISTENT;
+        }
+    }
+
     /** Checks no password, and so counts towards no lock-out. */
     boolean exists(String name) throws RealmUnavailableException {
-        RealmIdentity identity;
-        try {
-            identity = domain.getIdentity(name);
-        } catch (IllegalArgumentException invalidName) {
-            return false;
-        }
+        RealmIdentity identity = find(name);
         try {
             return identity.exists();
         } finally {

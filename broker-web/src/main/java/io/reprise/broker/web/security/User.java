@@ -4,14 +4,17 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.undertow.security.idm.Account;
 import io.undertow.servlet.handlers.ServletRequestContext;
 import java.security.Principal;
+import java.util.List;
 import java.util.Set;
 
 /**
  * An authenticated user, as the broker names it. It takes the place of the server's account in a request.
  *
  * @param inexactName see {@link ClientIdentity#inexactName}
+ * @param aliases see {@link ClientIdentity#aliases}
  */
-public record User(String name, Set<String> roles, boolean inexactName) implements Principal, Account {
+public record User(String name, Set<String> roles, boolean inexactName, List<String> aliases)
+        implements Principal, Account {
     /** The session attribute with the user of a single sign-on, whom the server's security domain does not know. */
     public static final String SESSION_ATTRIBUTE = User.class.getName();
 
@@ -28,7 +31,7 @@ public record User(String name, Set<String> roles, boolean inexactName) implemen
     }
 
     ClientIdentity identity(String address) {
-        return new ClientIdentity(name, address, roles.contains(Roles.ADMIN), inexactName);
+        return new ClientIdentity(name, address, roles.contains(Roles.ADMIN), inexactName, aliases);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
@@ -53,6 +54,7 @@ class HttpConsumersTest {
         ConsumerKey key = consumers.newKey("default", EndpointKind.QUEUE, "q", "client");
         return consumers.open(
                 key,
+                ClientIdentity.inServer(key.user()),
                 OPTIONS,
                 engine.observed().vpn("default"),
                 MemoryBudget.of(engine.broker()),
@@ -188,7 +190,12 @@ class HttpConsumersTest {
 
         assertThatExceptionOfType(BrokerException.class)
                 .isThrownBy(() -> consumers.open(
-                        key, OPTIONS, engine.observed().vpn("default"), MemoryBudget.of(engine.broker()), () -> {
+                        key,
+                        ClientIdentity.inServer(key.user()),
+                        OPTIONS,
+                        engine.observed().vpn("default"),
+                        MemoryBudget.of(engine.broker()),
+                        () -> {
                             ConsumerFlow bound = redelivery.bindFlow(
                                     Caller.management("default"), new BindRequest(EndpointKind.QUEUE, "q", "client"));
                             consumers.stop();

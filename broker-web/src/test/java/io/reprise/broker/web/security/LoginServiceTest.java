@@ -14,6 +14,7 @@ import java.security.Signature;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -57,7 +58,7 @@ class LoginServiceTest {
         String token = token(HEADER, CLAIMS);
         LoginService service = service(Map.of());
 
-        assertThat(service.userOf(token)).isEqualTo(new User("till", Set.of(Roles.CLIENT), false));
+        assertThat(service.userOf(token)).isEqualTo(new User("till", Set.of(Roles.CLIENT), false, List.of()));
         assertThatThrownBy(
                         () -> service.userOf(token.replace(encode(CLAIMS), encode(CLAIMS.replace("client", "admin")))))
                 .hasMessageContaining("signature");

@@ -54,7 +54,7 @@ class SecurityDomainCheckTest {
     @Test
     void clientOrAdminWithTheRightPasswordIsAccepted() {
         assertThat(client(check, "shopper", "secret"))
-                .contains(new ClientIdentity("shopper", ClientIdentity.IN_SERVER, false, true));
+                .contains(new ClientIdentity("shopper", ClientIdentity.IN_SERVER, false, true, List.of()));
         assertThat(client(check, "root", "secret"))
                 .contains(new ClientIdentity("root", ClientIdentity.IN_SERVER, true));
     }
@@ -62,7 +62,7 @@ class SecurityDomainCheckTest {
     @Test
     void identityUsesTheNameAsRewrittenByTheDomain() {
         assertThat(client(check, "SHOPPER", "secret"))
-                .contains(new ClientIdentity("shopper", ClientIdentity.IN_SERVER, false, true));
+                .contains(new ClientIdentity("shopper", ClientIdentity.IN_SERVER, false, true, List.of()));
     }
 
     @ParameterizedTest

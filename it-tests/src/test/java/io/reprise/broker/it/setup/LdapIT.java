@@ -57,6 +57,9 @@ class LdapIT {
                 .replaceFirst("(?s)/subsystem=elytron/security-domain.*", "")
                 .replaceFirst(".*reprise-username.*\n", "")
                 .replace("to=Roles", "to=groups")
+                .replace(
+                        "rdn-identifier=uid,",
+                        "rdn-identifier=uid, filter-name=\"(|(uid={0})(mail={0})(mail={0}@shop.example))\",")
                 .replace("reprise-ldap", "company");
         broker.start(realm + """
                 /subsystem=elytron/distributed-realm=all:add(realms=[ApplicationRealm, company])
@@ -77,6 +80,9 @@ class LdapIT {
             strings = {
                 "till",
                 "Till",
+                "checkout",
+                "Front@example.com",
+                "desk",
                 " till  ",
                 "ｔｉｌｌ",
                 "TİLL",
@@ -112,17 +118,35 @@ class LdapIT {
 
     @Test
     void consoleSessionDoesNotEscapeTheRules() {
-        assertThat(publish(signIn("{'username':'TILL','password':'secret'}"), "closed"))
+        assertThat(publish(signIn("{'username':'CHECKOUT','password':'secret'}"), "closed"))
                 .isEqualTo(403);
     }
 
     @Test
-    void spellingsShareTheLimitOfConsumers() {
+    void onlyTheNamesOfOneUserShareTheLimitOfConsumers() {
         Installation.client().createQueue("orders", Map.of("permission", "consume"));
         String consumers = "rest/v1/default/QUEUE/orders/consumers";
 
-        assertThat(as("till", PASSWORD).json("POST", consumers, "{}").status()).isEqualTo(201);
-        assertThat(as("Till", PASSWORD).json("POST", consumers, "{}").text()).contains("maxConsumersPerUser");
+        for (String name : List.of("desk", "ann", "bob", "Bob")) {
+            assertThat(as(name, PASSWORD).json("POST", consumers, "{}").status())
+                    .as(name)
+                    .isEqualTo(201);
+        }
+        for (String name : List.of("till", "Desk", "checkout")) {
+            assertThat(as(name, PASSWORD).json("POST", consumers, "{}").text())
+                    .as(name)
+                    .contains("maxConsumersPerUser");
+        }
+    }
+
+    @Test
+    void anotherUserIsFreeUntilOneOfHerNamesGetsRules() throws JMSException {
+        assertThat(publish("accounts", "closed")).isEqualTo(200);
+        assertThat(broker.listenersThatPublish("ann", PASSWORD, "closed")).hasSize(3);
+
+        LoginServer.create("clientUsernames", "{'clientUsername':'accounts','aclProfileName':'tills','enabled':true}");
+
+        assertThat(publish("ann", "closed")).isEqualTo(403);
     }
 
     @Test

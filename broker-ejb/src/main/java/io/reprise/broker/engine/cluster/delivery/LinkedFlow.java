@@ -40,7 +40,7 @@ final class LinkedFlow implements ConsumerFlow, ProbingFlow, LinkedOwner.Target 
 
     static ConsumerFlow bind(LinkedOwner owner, Caller caller, BindRequest request) {
         LinkedFlow flow = new LinkedFlow(owner, !request.selector().isBlank());
-        owner.open(Codecs.BIND.write(CallerCodec.write(Command.BIND.to(flow.id), caller), request));
+        owner.open(Codecs.BIND.write(CallerCodec.write(Command.BIND.to(flow.id), caller, owner.link()), request));
         owner.register(flow.id, flow);
         return flow;
     }

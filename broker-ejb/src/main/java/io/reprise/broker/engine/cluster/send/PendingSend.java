@@ -41,7 +41,7 @@ final class PendingSend implements PendingOutcomeSpi {
         try {
             if (target instanceof Target.Remote owner) {
                 var unused = owner.link()
-                        .request(ServiceId.SEND, request.encode(acknowledged))
+                        .request(ServiceId.SEND, request.encode(owner.link(), acknowledged))
                         .thenApply(request::readAnswer)
                         .whenComplete((answer, failure) ->
                                 listener.accept(failure == null ? answer : outcomeOf(failure.getCause())));

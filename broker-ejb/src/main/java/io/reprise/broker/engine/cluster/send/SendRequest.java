@@ -89,7 +89,7 @@ public record SendRequest(
     }
 
     /** @param acknowledged the work unit's deliveries, which must all belong to the link that carries the request */
-    byte[] encode(List<LinkedDelivery> acknowledged) {
+    byte[] encode(Link link, List<LinkedDelivery> acknowledged) {
         long size = sizeBytes();
         if (size > MAX_BYTES) {
             throw BrokerException.refused(
@@ -102,7 +102,7 @@ public record SendRequest(
         if (slot != null) {
             slot.write(out);
         }
-        CallerCodec.write(out, caller);
+        CallerCodec.write(out, caller, link);
         TEXT.writeNullable(out, clientName);
         BRANCH.writeNullable(out, branch);
         MESSAGES.write(out, unit.publishes()).writeByte(unit.isAnsweredAtAdmission() ? 1 : 0);

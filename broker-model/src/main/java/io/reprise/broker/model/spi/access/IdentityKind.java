@@ -1,6 +1,7 @@
 package io.reprise.broker.model.spi.access;
 
 import io.reprise.broker.model.access.ClientIdentity;
+import java.util.List;
 
 /**
  * The byte that follows an identity's name and address on a link and in a stored session. Every release reads a value other than 1 as an
@@ -20,7 +21,7 @@ public final class IdentityKind {
         return identity.inexactName() ? INEXACT_CLIENT : CLIENT;
     }
 
-    public static ClientIdentity identity(String username, String address, int kind) {
-        return new ClientIdentity(username, address, kind == ADMINISTRATOR, kind == INEXACT_CLIENT);
+    public static ClientIdentity identity(String username, String address, int kind, List<String> aliases) {
+        return new ClientIdentity(username, address, kind == ADMINISTRATOR, kind == INEXACT_CLIENT, aliases);
     }
 }

@@ -2,9 +2,12 @@ package io.reprise.broker.model.spi.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.reprise.broker.model.access.ClientIdentity;
 import java.text.Normalizer;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,6 +32,15 @@ public final class SimilarNames {
         String decomposed = Normalizer.normalize(withoutDn(username), Normalizer.Form.NFKD);
         String folded = decomposed.toLowerCase(Locale.ROOT).toUpperCase(Locale.ROOT);
         return IGNORED.matcher(folded).replaceAll("").toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns a test for the user names that may stand for a client, and therefore share its limits. */
+    public static Predicate<String> of(ClientIdentity client) {
+        if (!client.inexactName()) {
+            return client.username()::equals;
+        }
+        List<String> keys = client.names().stream().map(SimilarNames::key).toList();
+        return name -> keys.contains(key(name));
     }
 
     /** Elytron's LDAP realm also accepts the DN of a user's entry as the name. */

@@ -1,0 +1,23 @@
+package io.reprise.broker.ra.mqtt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.format.FormatLevel;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SessionHeaderTest {
+    @Test
+    void keepsTheAliasesThatRestrictAWillFromLevelThree() {
+        SessionHeader header = header("till", "desk");
+
+        assertThat(SessionHeader.decode(header.encode(FormatLevel.THREE))).isEqualTo(header);
+        assertThat(SessionHeader.decode(header.encode(FormatLevel.TWO))).isEqualTo(header());
+    }
+
+    private static SessionHeader header(String... aliases) {
+        return new SessionHeader(
+                new ClientIdentity("checkout", ClientIdentity.IN_SERVER, false, true, List.of(aliases)), true, 60, 7);
+    }
+}
