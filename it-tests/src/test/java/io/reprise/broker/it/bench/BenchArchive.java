@@ -82,12 +82,23 @@ final class BenchArchive {
                       <transaction-type>%s</transaction-type>
                       <activation-config>
                 %s      </activation-config>
-                    </message-driven>
+                %s    </message-driven>
                 """.formatted(
                         bean.queue(),
                         bean.type().getName(),
                         bean == BenchBean.DUPS_OK ? "Bean" : "Container",
-                        text(bean.activation(peer)));
+                        text(bean.activation(peer)),
+                        bean.type() == InsertingBean.class ? dataSourceReference() : "");
+    }
+
+    private String dataSourceReference() {
+        return """
+                      <resource-ref>
+                        <res-ref-name>%s</res-ref-name>
+                        <res-type>javax.sql.DataSource</res-type>
+                        <lookup-name>java:jboss/datasources/%s</lookup-name>
+                      </resource-ref>
+                """.formatted(InsertingBean.DATASOURCE_REFERENCE, peer.dataSource());
     }
 
     private static String text(Map<String, String> properties) {

@@ -50,7 +50,7 @@ enum BenchBean {
             properties.put("maxMessagesPerTransaction", String.valueOf(messagesPerTransaction));
         }
         if (this == SHARED && peer == Peer.REPRISE) {
-            properties.put("sharedDataSource", "java:jboss/datasources/" + InsertingBean.DATASOURCE);
+            properties.put("sharedDataSource", "java:jboss/datasources/" + peer.dataSource());
         }
         if (this == SHARED && peer == Peer.BROKERLESS) {
             properties.put("enlists", "false");

@@ -72,7 +72,8 @@ final class BenchServer implements AutoCloseable {
         WildFlyServer server = WildFlyServer.create(ServerSettings.in(folder.resolve("server"))
                 .withConfiguration(ServerConfiguration.reprise()
                         .withArtemis()
-                        .with(datasource(InsertingBean.DATASOURCE, ApplicationDatasource.Kind.XA, database))
+                        .with(datasource(Peer.REPRISE.dataSource(), ApplicationDatasource.Kind.XA, database))
+                        .with(datasource(Peer.ARTEMIS.dataSource(), ApplicationDatasource.Kind.XA, database))
                         .with(datasource(TableQueue.DATASOURCE, ApplicationDatasource.Kind.LAST_RESOURCE, database)))
                 .withDatabase(database)
                 .withJavaOptions(BenchOptions.serverJavaOptions())
@@ -136,14 +137,23 @@ final class BenchServer implements AutoCloseable {
     /** These settings apply to both brokers. */
     private void tuneTransactions() throws IOException {
         ModelNode transactions = Operations.createAddress("subsystem", "transactions");
-        ModelNode datasource =
-                Operations.createAddress("subsystem", "datasources", "xa-data-source", InsertingBean.DATASOURCE);
         Stream.of(
                         Operations.createWriteAttributeOperation(transactions, "use-journal-store", true),
                         Operations.createWriteAttributeOperation(
                                 transactions,
                                 "journal-store-enable-async-io",
-                                artemisJournal().equals("libaio")),
+                                artemisJournal().equals("libaio")))
+                .forEach(server.management()::call);
+        xaDataSources().forEach(this::tuneDataSource);
+    }
+
+    private static Stream<ModelNode> xaDataSources() {
+        return Stream.of(Peer.REPRISE, Peer.ARTEMIS)
+                .map(peer -> Operations.createAddress("subsystem", "datasources", "xa-data-source", peer.dataSource()));
+    }
+
+    private void tuneDataSource(ModelNode datasource) {
+        Stream.of(
                         Operations.createWriteAttributeOperation(datasource, "validate-on-match", false),
                         // Otherwise each checkout still pings the database.
                         Operations.createWriteAttributeOperation(
@@ -228,11 +238,9 @@ final class BenchServer implements AutoCloseable {
 
     private void restartDatabase(Environment next) {
         database.restartWith(settings -> next.database(settings.folder()));
-        server.management()
-                .call(Operations.createOperation(
-                        "flush-all-connection-in-pool",
-                        Operations.createAddress(
-                                "subsystem", "datasources", "xa-data-source", InsertingBean.DATASOURCE)));
+        xaDataSources()
+                .forEach(address ->
+                        server.management().call(Operations.createOperation("flush-all-connection-in-pool", address)));
         Awaitility.await("the broker to write again")
                 .atMost(READY_TIMEOUT)
                 .ignoreExceptions()

@@ -11,11 +11,11 @@ import javax.sql.DataSource;
 
 /** Inserts one row per message through an XA datasource, which makes each transaction a two-phase commit. */
 public class InsertingBean implements MessageListener {
-    static final String DATASOURCE = "Orders";
+    static final String DATASOURCE_REFERENCE = "jdbc/orders";
     static final String TABLE = "orders.received";
     static final String INSERT = "INSERT INTO " + TABLE + " (sent) VALUES (?)";
 
-    @Resource(lookup = "java:jboss/datasources/" + DATASOURCE)
+    @Resource(name = DATASOURCE_REFERENCE)
     private DataSource orders;
 
     @Override

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import javax.naming.InitialContext;
 import javax.sql.DataSource;
 
 /** Runs the server-side part of a {@link Workloads workload}, and responds with a {@link LoadResult#line}. */
@@ -26,9 +27,6 @@ public class MeasuringServlet extends HttpServlet {
 
     @Resource(name = "jms/factory")
     private transient ConnectionFactory factory;
-
-    @Resource(lookup = "java:jboss/datasources/" + TableQueue.DATASOURCE)
-    private transient DataSource jobs;
 
     @Resource
     private transient ManagedThreadFactory threads;
@@ -60,6 +58,9 @@ public class MeasuringServlet extends HttpServlet {
             case "context" -> load.run(threads, () -> contextPerSend(destination, bodyBytes));
             case "deliver" -> deliver(load, sender::call, intParameter(request, "ahead"));
             case "table" -> {
+                // Not injected, because the cluster's nodes have no such datasource.
+                @SuppressWarnings("BanJNDI") // The name is a constant.
+                DataSource jobs = InitialContext.doLookup("java:jboss/datasources/" + TableQueue.DATASOURCE);
                 TableQueue table = new TableQueue(jobs, bodyBytes);
                 yield table.withWorkers(
                         intParameter(request, "workers"),

@@ -33,6 +33,11 @@ enum Peer {
         return connectionFactory;
     }
 
+    /** Returns the name of the beans' XA datasource. Reprise adds queries to the connections that it has used, so the others have their own. */
+    String dataSource() {
+        return this == REPRISE ? "Orders" : "PeerOrders";
+    }
+
     /** Returns the name of the resource adapter. */
     String adapter() {
         return adapter;
