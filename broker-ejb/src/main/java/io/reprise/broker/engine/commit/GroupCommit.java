@@ -24,17 +24,11 @@ final class GroupCommit {
 
     private static final int MAX_BACKOFF_ENTRIES = 256;
 
-    /** With this many callers in an entry and behind it, some waits fail by chance, and a long back-off would keep them in two groups. */
-    private static final int BUSY_CALLERS = 12;
-
-    private static final int MAX_BUSY_BACKOFF_ENTRIES = 16;
-
     private final AtomicLong arrivals = new AtomicLong();
     private volatile long awaitedArrivals;
     private long averageWriteNanos;
     private int backoffEntries;
     private int entriesToSkip;
-    private boolean busy;
     private int awaitedCallers;
     private long arrivalsDuringWrite;
     private long seenArrivals;
@@ -47,11 +41,6 @@ final class GroupCommit {
     /** Records an entry that is on disk and whose callers have not been answered yet, and how many operations are queued behind it. */
     void written(int callers, int queued, int sizeBytes, long writeNanos) {
         averageWriteNanos += (Math.min(writeNanos, MAX_WAIT_NANOS) - averageWriteNanos) / 8;
-        busy = callers + queued >= BUSY_CALLERS;
-        if (busy) {
-            backoffEntries = Math.min(backoffEntries, MAX_BUSY_BACKOFF_ENTRIES);
-            entriesToSkip = Math.min(entriesToSkip, MAX_BUSY_BACKOFF_ENTRIES);
-        }
         if (entriesToSkip > 0) {
             entriesToSkip--;
         } else if (callers > 0
@@ -82,7 +71,7 @@ final class GroupCommit {
         }
         boolean timedOut = seenArrivals < awaitedArrivals && waitedNanos >= averageWriteNanos;
         if (!timedOut && mostHaveReturned() && arrivedInABurst(waitedNanos)) {
-            backoffEntries = busy ? backoffEntries / 4 : backoffEntries * 3 / 4;
+            backoffEntries = backoffEntries * 3 / 4;
         } else {
             entriesToSkip = backoffEntries;
             backoffEntries = Math.min(MAX_BACKOFF_ENTRIES, 2 * backoffEntries + 1);

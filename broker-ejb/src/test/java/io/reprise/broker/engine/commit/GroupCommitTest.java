@@ -71,24 +71,7 @@ class GroupCommitTest {
     @Test
     void keepsWaitingDespiteALateCallerUnlessTheWaitsTimeOut() {
         assertThat(waits(16, 1, 15, WRITE_NANOS / 2)).isEqualTo(ENTRIES);
-        assertThat(waits(16, 1, 15, WRITE_NANOS)).isLessThan(ENTRIES / 15);
-    }
-
-    @Test
-    void aLongBackoffEndsSoonWhenManyCallersArrive() {
-        waits(300, 1, 0, 0, WRITE_NANOS);
-
-        assertThat(waits(20, 8, 8, 8, WRITE_NANOS / 2)).isPositive();
-    }
-
-    @Test
-    void keepsWaitingForManyCallersWhenTwoOfThreeWaitsTimeOut() {
-        int waits = 0;
-        for (int i = 0; i < ENTRIES; i++) {
-            waits += waits(1, 16, 1, 15, waits % 3 < 2 ? WRITE_NANOS : WRITE_NANOS / 2);
-        }
-
-        assertThat(waits).isGreaterThan(ENTRIES * 2 / 3);
+        assertThat(waits(16, 1, 15, WRITE_NANOS)).isLessThan(100);
     }
 
     @Test
@@ -97,12 +80,8 @@ class GroupCommitTest {
     }
 
     private int waits(int callers, int arrivalsDuringWrite, int arrivalsDuringWait, long waitedNanos) {
-        return waits(ENTRIES, callers, arrivalsDuringWrite, arrivalsDuringWait, waitedNanos);
-    }
-
-    private int waits(int entries, int callers, int arrivalsDuringWrite, int arrivalsDuringWait, long waitedNanos) {
         int waits = 0;
-        for (int i = 0; i < entries; i++) {
+        for (int i = 0; i < ENTRIES; i++) {
             arrive(arrivalsDuringWrite);
             group.written(callers, arrivalsDuringWrite, 1024, WRITE_NANOS);
             waits += waitsAfter(0) ? 1 : 0;
