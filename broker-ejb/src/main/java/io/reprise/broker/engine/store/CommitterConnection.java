@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The dedicated connection and Hibernate session on which a VPN's commit thread inserts log entries (one row per
  * commit) [LOG.md L1]. Only that thread opens, uses and closes it, but any thread may abort it.
- *
- * <p>The session uses the driver's connection, because WildFly's wrapper tracks each statement, and locks and checks the connection for
- * each parameter. So do the session's transactions: the wrapper passes a change of autocommit on only with its own next statement.
  */
 final class CommitterConnection {
     /** A generous allowance for the parts of an insert other than the entry's metadata and body. */
@@ -51,8 +48,7 @@ final class CommitterConnection {
     StatelessSession open() throws SQLException {
         Connection opened = dataSource.getConnection();
         connection = opened;
-        Connection driver = Connections.physical(opened);
-        physical = driver;
+        physical = Connections.physical(opened);
         if (aborted) {
             discard();
             throw new SQLException("The connection was closed permanently", "08003");
@@ -66,7 +62,7 @@ final class CommitterConnection {
             throw failure;
         }
         try {
-            StatelessSession currentSession = factory.openStatelessSession(driver);
+            StatelessSession currentSession = factory.openStatelessSession(opened);
             session = currentSession;
             return currentSession;
         } catch (IllegalStateException factoryClosed) {
@@ -127,23 +123,10 @@ final class CommitterConnection {
         physical = null;
         if (open != null) {
             if (broken) {
-                reportIfLost(open);
                 Connections.abort(open);
             }
             closeQuietly(currentSession);
             Connections.closeQuietly(open);
-        }
-    }
-
-    /**
-     * The pool does not see the session's errors, but needs one to apply its {@code flush-strategy}. This call sends nothing, and fails if
-     * the driver has lost the connection.
-     */
-    private static void reportIfLost(Connection pooled) {
-        try {
-            pooled.prepareStatement("DO 0").close();
-        } catch (SQLException lost) {
-            SafeLogger.of(CommitterConnection.class).log(System.Logger.Level.DEBUG, "The connection was lost", lost);
         }
     }
 
