@@ -49,11 +49,6 @@ final class PrepareOperation extends Operation {
     }
 
     @Override
-    protected boolean hasWaitingCaller() {
-        return true;
-    }
-
-    @Override
     public int entryBytes() {
         return entryBytes;
     }

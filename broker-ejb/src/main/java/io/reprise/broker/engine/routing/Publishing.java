@@ -127,11 +127,6 @@ public final class Publishing {
             public int entryBytes() {
                 return completion.entryBytes();
             }
-
-            @Override
-            protected boolean hasWaitingCaller() {
-                return true;
-            }
         });
     }
 
