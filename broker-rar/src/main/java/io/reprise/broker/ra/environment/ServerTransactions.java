@@ -29,7 +29,7 @@ public record ServerTransactions(
     private static final String RECOVERY_JNDI_NAME = "java:/jms/RepriseConnectionFactory";
 
     /** The interface is an optional dependency. A server without it does not identify XA resources by name. */
-    private static final boolean SUPPORTS_RESOURCE_NAMES = ServerServices.provides("org.jboss.tm.XAResourceWrapper");
+    static final boolean SUPPORTS_RESOURCE_NAMES = ServerServices.provides("org.jboss.tm.XAResourceWrapper");
 
     /** Creates an instance with the transaction manager found in JNDI. */
     public static ServerTransactions of(@Nullable TransactionSynchronizationRegistry registry) {

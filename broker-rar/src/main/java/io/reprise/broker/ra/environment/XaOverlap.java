@@ -17,10 +17,12 @@ public record XaOverlap(ServerTransactions transactions, TransactionManager mana
 
     private static final System.Logger LOG = SafeLogger.of(XaOverlap.class);
 
-    /** Returns null if the setting is off, or the server does not reveal its transaction manager. */
+    /** Returns null if the setting is off, or the server has no known transaction manager or no names for its resources. */
     public static @Nullable XaOverlap ifEnabled(ServerTransactions transactions) {
         TransactionManager manager = transactions.manager();
-        return manager != null && ENABLED.read() ? new XaOverlap(transactions, manager) : null;
+        return manager != null && ServerTransactions.SUPPORTS_RESOURCE_NAMES && ENABLED.read()
+                ? new XaOverlap(transactions, manager)
+                : null;
     }
 
     @Override
