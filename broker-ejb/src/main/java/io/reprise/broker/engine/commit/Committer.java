@@ -121,8 +121,6 @@ final class Committer implements Runnable {
                 keepRunning = !intake.isDrained() && runTimedCycle();
             }
             wakeUps.release();
-        } catch (RuntimeException | Error fault) {
-            rebuildAfter(fault);
         } finally {
             rejectWaiting();
         }
@@ -250,16 +248,12 @@ final class Committer implements Runnable {
         draft.settleAll();
     }
 
-    private void rebuildAfter(Throwable fault) {
+    private void handleFatalError(Throwable fault) {
         LOG.log(
                 System.Logger.Level.ERROR,
                 "the committer of VPN '" + store.vpn() + "' failed; recovering from the log",
                 fault);
         stopReason = CommitterStopReason.REBUILD;
-    }
-
-    private void handleFatalError(Throwable fault) {
-        rebuildAfter(fault);
         currentDraft.fail(new Unknown("being stored when the committer failed: " + fault));
         settle(currentDraft);
     }
