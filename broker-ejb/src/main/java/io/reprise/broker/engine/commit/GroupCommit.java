@@ -64,19 +64,21 @@ final class GroupCommit {
                 : Math.min(PAUSE_NANOS, averageWriteNanos - waitedNanos);
     }
 
-    /** Ends a wait. After one that did not pay, the following entries do not wait. */
-    void waitEnded(long waitedNanos) {
+    /** Ends a wait, and returns whether most callers came back. After a wait that did not pay, the following entries do not wait. */
+    boolean waitEnded(long waitedNanos) {
         if (awaitedArrivals == 0) {
-            return;
+            return false;
         }
+        boolean returned = mostHaveReturned() && arrivedInABurst(waitedNanos);
         boolean timedOut = seenArrivals < awaitedArrivals && waitedNanos >= averageWriteNanos;
-        if (!timedOut && mostHaveReturned() && arrivedInABurst(waitedNanos)) {
+        if (!timedOut && returned) {
             backoffEntries = backoffEntries * 3 / 4;
         } else {
             entriesToSkip = backoffEntries;
             backoffEntries = Math.min(MAX_BACKOFF_ENTRIES, 2 * backoffEntries + 1);
         }
         awaitedArrivals = 0;
+        return returned;
     }
 
     /** Takes the place of a wait when no callers are expected. */
@@ -86,11 +88,6 @@ final class GroupCommit {
 
     boolean expectsCallers() {
         return awaitedArrivals != 0;
-    }
-
-    /** Returns whether most callers of the current wait have come back because they were answered. */
-    boolean callersReturned(long waitedNanos) {
-        return mostHaveReturned() && arrivedInABurst(waitedNanos);
     }
 
     private long arrivalsDuringWait() {

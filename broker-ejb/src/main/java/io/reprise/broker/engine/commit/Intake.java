@@ -105,9 +105,7 @@ public final class Intake {
             LockSupport.parkNanos(this, nanos);
             waitedNanos = System.nanoTime() - startNanos;
         }
-        boolean returned = groupCommit.callersReturned(waitedNanos);
-        groupCommit.waitEnded(waitedNanos);
-        return returned;
+        return groupCommit.waitEnded(waitedNanos);
     }
 
     /** Returns whether an operation is due, so that {@link #awaitWork} will not park. Called only by the committer. */

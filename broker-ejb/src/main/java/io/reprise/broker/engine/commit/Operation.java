@@ -56,7 +56,10 @@ public abstract class Operation implements PendingOutcomeSpi {
         return 0;
     }
 
-    /** Whether a client is likely to send its next operation as soon as this one is stored; see {@link GroupCommit}. An XA step's caller is not: it has other resources to call first. */
+    /**
+     * Whether a client is likely to send its next operation as soon as this one is stored; see {@link GroupCommit}. An XA step's caller is
+     * not: it has other resources to call first.
+     */
     protected boolean hasWaitingCaller() {
         return false;
     }
