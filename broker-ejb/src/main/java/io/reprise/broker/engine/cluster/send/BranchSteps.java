@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.cluster.send;
 
 import io.reprise.broker.engine.cluster.link.OwnerRoute;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
  * the branch in doubt until the transaction manager's next recovery scan. Thread-safe.
  */
 public final class BranchSteps {
+    private static final System.Logger LOG = SafeLogger.of(BranchSteps.class);
     private static final int MAX_ATTEMPTS = 3;
 
     private final OwnerRoute route;
@@ -56,7 +58,11 @@ public final class BranchSteps {
     private void settleOnWorker(PendingSend step, CommitOutcome fallback, Supplier<CommitOutcome> blocking) {
         try {
             var unused = CompletableFuture.supplyAsync(blocking, workers)
-                    .whenComplete((outcome, failure) -> step.settle(failure == null ? outcome : fallback));
+                    .exceptionally(failure -> {
+                        LOG.log(System.Logger.Level.WARNING, "An XA step failed, and its outcome is unknown", failure);
+                        return fallback;
+                    })
+                    .thenAccept(step::settle);
         } catch (RejectedExecutionException stopping) {
             step.settle(fallback);
         }
