@@ -142,7 +142,7 @@ public final class CopyOperation extends Operation {
                 : new Rejected(ErrorCode.NOT_FOUND, "message " + msgId + " is no longer on its endpoint");
     }
 
-    /** Returns a rejection if the sender has withdrawn the message, or if it would replace a newer value; otherwise null. */
+    /** Returns a rejection if the sender has withdrawn the message, or if an older value would replace a newer one; otherwise null. */
     private @Nullable Rejected checkSuperseded(EndpointConfig endpoint, Draft draft) {
         String refused = "message " + original.msgId() + " cannot be " + (movedFrom == null ? "copied: " : "moved: ");
         if (draft.keys().isWithdrawn(original)) {
@@ -150,6 +150,11 @@ public final class CopyOperation extends Operation {
                     ErrorCode.NOT_ALLOWED, refused + "its sender has cancelled or replaced it by its schedule key");
         }
         boolean isScheduled = original.deliveryTimeMillis() > draft.nowMillis();
+        boolean isValue = endpoint.settings().isLastValueQueue()
+                || (!isScheduled && keys.lastValues().containsKey(endpoint.id()));
+        if (isValue && LastValues.overtakesStaged(original.rootMsgId(), endpoint, core.directory(), draft.state())) {
+            return new Rejected(ErrorCode.NOT_ALLOWED, refused + LastValues.stagedRefusal(endpoint));
+        }
         long replaced = Math.max(
                 LastValues.ofQueue(endpoint, draft), isScheduled ? 0 : LastValues.withKey(endpoint, keys, draft));
         return replaced > original.rootMsgId()

@@ -1,11 +1,13 @@
 package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.Replaceable;
 import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.state.VpnState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -66,6 +68,21 @@ public final class LastValues {
                             values.add(new AckRef(state.id(), generation, msgId, (int) state.bytesOfRole(generation))));
         }
         return values;
+    }
+
+    /** Returns whether the endpoint's staging queue has an older message, which would follow this one when it is released. */
+    public static boolean overtakesStaged(
+            long rootMsgId, EndpointConfig endpoint, EndpointDirectory directory, VpnState state) {
+        EndpointConfig queue = directory.stagingQueues().of(endpoint);
+        EndpointState staging = queue == null ? null : state.endpoint(queue.id());
+        long oldest = staging == null ? 0 : staging.firstMsgId();
+        return oldest != 0 && oldest < rootMsgId;
+    }
+
+    /** Explains why a message that {@link #overtakesStaged} is refused. */
+    public static String stagedRefusal(EndpointConfig endpoint) {
+        return endpoint.label()
+                + " is a last-value queue with older messages under a migration hold, which would replace newer ones. Finish the drain first";
     }
 
     /** Explains why an older message is refused. */

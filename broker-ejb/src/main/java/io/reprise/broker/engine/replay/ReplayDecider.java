@@ -129,7 +129,19 @@ final class ReplayDecider {
                     "replay of " + endpoint.label() + ": message "
                             + plan.startMsgId().getAsLong() + " is no longer in the replay log");
         }
-        return new StartingRoutes(core).refusal(plan, endpoint).orElse(null);
+        return refusal(plan, endpoint, state).orElse(null);
+    }
+
+    /** Returns the refusals that a preview also reports. A redo overtakes nothing, because its messages have reached the endpoint before. */
+    Optional<Rejected> refusal(ReplayPlan plan, EndpointConfig endpoint, VpnState state) {
+        if (endpoint.settings().isLastValueQueue()
+                && plan.scope().redo() == null
+                && LastValues.overtakesStaged(
+                        Math.min(plan.throughMsgId(), state.lastMsgId()), endpoint, directory, state)) {
+            return Optional.of(
+                    new Rejected(ErrorCode.NOT_ALLOWED, "Cannot replay: " + LastValues.stagedRefusal(endpoint)));
+        }
+        return new StartingRoutes(core).refusal(plan, endpoint);
     }
 
     /** Submits the next batch of copies. The outcome has the number that were added or skipped as withdrawn or erased. */

@@ -26,9 +26,9 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
         long throughMsgId = Math.min(plan.throughMsgId(), lastMsgId);
         // Taken before the count, which would otherwise exceed the range if the log is trimmed meanwhile.
         ReplayRange range = locator.range(plan.fromMsgId(), throughMsgId);
-        StartingRoutes routes = new StartingRoutes(core);
-        core.callOnCommitter(state -> routes.refusal(plan, endpoint)).ifPresent(Rejected::orThrow);
-        ReplayScope scope = core.callOnCommitter(state -> routes.fix(plan, endpoint));
+        core.callOnCommitter(state -> new ReplayDecider(core).refusal(plan, endpoint, state))
+                .ifPresent(Rejected::orThrow);
+        ReplayScope scope = core.callOnCommitter(state -> new StartingRoutes(core).fix(plan, endpoint));
         ReplaySelection selection = new ReplaySelection(core, endpoint, endpoint.routingFilters(), scope, null);
         Backlog backlog = core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
                 .map((EndpointState found) -> new Backlog(found.publishedMessages(), found.aliasesByRoot()))

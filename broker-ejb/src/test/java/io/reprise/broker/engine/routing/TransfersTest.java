@@ -23,8 +23,10 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
@@ -32,6 +34,8 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.spi.transfer.EndpointBacklog;
 import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.model.spi.transfer.ImportedMessage;
@@ -144,6 +148,52 @@ class TransfersTest {
 
         transfers.release(ORDERS);
         assertThat(texts(ORDERS)).containsExactly("fourth");
+    }
+
+    @Test
+    void aReplayDoesNotOvertakeTheHeldValueThatWouldReplaceIt() {
+        broker.administration()
+                .createReplayLog(
+                        "all",
+                        ReplayLogSettings.DEFAULTS.with(
+                                Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 1)));
+        createOrders(Map.of("maxMsgSpoolUsage", 0));
+        transfers.hold(ORDERS);
+        publish(order("older"));
+        changeOrders(Map.of("maxMsgSpoolUsage", 0, "ingressEnabled", false));
+        publish(order("newer"));
+        var replays = broker.administration().replays();
+        ReplayRequest all = ReplayRequest.from(new ReplayStart.Beginning());
+
+        assertThatThrownBy(() -> replays.preview(ORDERS.kind(), "orders", all)).hasMessageContaining("migration hold");
+        assertThatThrownBy(() -> replays.start(ORDERS.kind(), "orders", all)).hasMessageContaining("migration hold");
+
+        transfers.release(ORDERS);
+        replays.start(ORDERS.kind(), "orders", all);
+        await().untilAsserted(() -> assertThat(texts(ORDERS)).containsExactly("newer"));
+    }
+
+    static Stream<Map<String, ?>> lastValueSettings() {
+        return Stream.of(Map.of("maxMsgSpoolUsage", 0), Map.of("lastValueKey", "key"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("lastValueSettings")
+    void aMovedMessageDoesNotOvertakeTheHeldValueThatWouldReplaceIt(Map<String, ?> settings) {
+        createOrders(settings);
+        transfers.adoptSubscription("audit", NEWS, "");
+        transfers.hold(ORDERS);
+        publish(order("older").property("key", "a"));
+        publish(Message.to(TopicName.of("news")).text("newer").property("key", "a"));
+        long msgId = messages(AUDIT).after(0, 1).get(0).msgId();
+        MessageAction move = new MessageAction.Move("orders");
+
+        assertThatThrownBy(() -> messages(AUDIT).act(msgId, move, Duration.ZERO))
+                .hasMessageContaining("migration hold");
+
+        transfers.release(ORDERS);
+        messages(AUDIT).act(msgId, move, Duration.ZERO);
+        assertThat(texts(ORDERS)).containsExactly("newer");
     }
 
     @Test

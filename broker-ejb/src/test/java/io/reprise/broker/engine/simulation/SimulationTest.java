@@ -102,6 +102,12 @@ class SimulationTest {
         search.assertClean();
     }
 
+    @Test
+    void heldValueDoesNotReplaceANewerReplayedOne() {
+        search.run(Trace.parse("audited-single:4803:4,10,17,19,21,35,38,64,70,71,81,84"));
+        search.assertClean();
+    }
+
     private static Step bindOverLink(int slot, String queue, int credit) {
         return new ConsumerSteps.Bind(slot, queue, Client.Kind.REMOTE, Selection.ALL, credit, 1, false);
     }
