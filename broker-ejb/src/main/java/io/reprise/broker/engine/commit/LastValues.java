@@ -6,6 +6,7 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.Replaceable;
 import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.MessageKeys;
+import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ public final class LastValues {
 
     /**
      * Returns the published id of the newest message of a queue that keeps only one, or 0 for an empty queue or another kind. It may be
-     * one that a replay has added, set aside or postponed. One that this draft adds counts as newer than all others.
+     * one that a replay has added, set aside or postponed, or has yet to add. One that this draft adds counts as newer than all others.
      */
     public static long ofQueue(EndpointConfig endpoint, Draft draft) {
         EndpointState state = draft.state().endpoint(endpoint.id());
@@ -42,7 +43,7 @@ public final class LastValues {
         List<AckRef> values = published(state);
         int copies = state.replay().generation();
         state.forEach(copies, (lane, msgId) -> values.add(new AckRef(state.id(), copies, msgId, 0)));
-        long newest = draft.added(endpoint.id()).lastValueMsgId;
+        long newest = Math.max(draft.added(endpoint.id()).lastValueMsgId, newestToCome(state.replay()));
         for (AckRef value : values) {
             if (!draft.isRemoved(value)) {
                 long root = state.rootOf(value.generation(), value.msgId());
@@ -50,6 +51,15 @@ public final class LastValues {
             }
         }
         return newest;
+    }
+
+    /** Returns the end of the range that a replay has not read yet, or 0. Nothing replaces the messages of a redo. */
+    private static long newestToCome(EndpointReplay replay) {
+        return replay.state().holdsBack()
+                        && replay.scope().redo() == null
+                        && replay.cursorMsgId() < replay.throughMsgId()
+                ? replay.throughMsgId()
+                : 0;
     }
 
     /** Returns the messages that a queue which keeps only one must drop when a failed replay restores its backlog. */
@@ -87,6 +97,6 @@ public final class LastValues {
 
     /** Explains why an older message is refused. */
     public static String refusal(EndpointConfig endpoint) {
-        return endpoint.label() + " is a last-value queue with a newer message";
+        return endpoint.label() + " is a last-value queue with a newer message, or with a replay that may add one";
     }
 }

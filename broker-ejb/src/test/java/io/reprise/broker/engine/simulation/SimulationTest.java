@@ -108,6 +108,12 @@ class SimulationTest {
         search.assertClean();
     }
 
+    @Test
+    void copyDoesNotReplaceANewerValueThatAReplayHasYetToAdd() {
+        search.run(Trace.parse("audited-single:91879:0,5,10,12,15,23,35,38,44,45,55"));
+        search.assertClean();
+    }
+
     private static Step bindOverLink(int slot, String queue, int credit) {
         return new ConsumerSteps.Bind(slot, queue, Client.Kind.REMOTE, Selection.ALL, credit, 1, false);
     }
