@@ -13,14 +13,13 @@ import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.spi.transfer.Transfers;
 
 /**
  * Durable subscriptions that were copied from Artemis, which records neither whether one is shared nor its selector as the client wrote it.
  * The first subscriber supplies both, and keeps the messages.
  */
 final class AdoptedSubscriptions {
-    private static final String NO_OWNER_YET = "#unclaimed";
-
     private AdoptedSubscriptions() {}
 
     /** As on Artemis, whoever may subscribe to the topic can use the subscription. */
@@ -28,12 +27,12 @@ final class AdoptedSubscriptions {
         return EndpointSettings.standard(EndpointKind.TOPIC_ENDPOINT)
                 .shared()
                 .with(EndpointAttributes.SELECTOR, selector)
-                .with(EndpointAttributes.OWNER, NO_OWNER_YET)
+                .with(EndpointAttributes.OWNER, Transfers.NO_OWNER_YET)
                 .with(EndpointAttributes.PERMISSION, Permission.DELETE);
     }
 
     static boolean isUnclaimed(EndpointView view) {
-        return view.settings().owner().equals(NO_OWNER_YET);
+        return view.settings().owner().equals(Transfers.NO_OWNER_YET);
     }
 
     /** Gives the subscription to the caller, unless another was first. A permission that an administrator has set stays. */

@@ -14,6 +14,9 @@ public interface Transfers {
     /** The most messages in one call. */
     int MAX_BATCH = 500;
 
+    /** The owner of an {@linkplain #adoptSubscription adopted} subscription until its first subscriber connects. */
+    String NO_OWNER_YET = "#unclaimed";
+
     /** Lists the durable endpoints, except for staging queues. */
     @SinceLevel(2)
     @Forwarded(QUERY)

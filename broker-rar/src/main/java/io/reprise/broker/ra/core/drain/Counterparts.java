@@ -1,6 +1,5 @@
 package io.reprise.broker.ra.core.drain;
 
-import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
@@ -10,13 +9,13 @@ import io.reprise.broker.model.spi.artemis.ConfigurationMapping;
 import io.reprise.broker.model.spi.transfer.EndpointBacklog;
 import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.model.spi.transfer.SubscriberText;
+import io.reprise.broker.model.spi.transfer.Transfers;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.ra.artemis.ArtemisNames;
 import io.reprise.broker.ra.artemis.ArtemisQueue;
 import io.reprise.broker.ra.core.message.CoreNames;
 import io.reprise.broker.ra.core.message.CoreSelectors;
 import io.reprise.broker.ra.jms.SubscriptionEndpoint;
-import io.reprise.broker.ra.wire.WireSettings;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -36,6 +35,8 @@ final class Counterparts {
             Pattern.DOTALL);
 
     private static final Pattern CLIENT_ID = Pattern.compile("((?:[^.\\\\]|\\\\.)+)\\.");
+
+    private static final String ENABLE_VPN = "If the VPN is disabled, run 'reprise migrate drain'. ";
 
     private Counterparts() {}
 
@@ -90,11 +91,9 @@ final class Counterparts {
             return queueName(endpoint);
         }
         SubscriberText text = backlog.subscriber();
-        String written = text == null ? "" : text.address();
-        if (present != null
-                && hasTopic(endpoint, present, names)
-                && (written.isEmpty() || written.equals(present.address()))) {
-            return present.address();
+        String earlier = present != null && hasTopic(endpoint, present, names) ? present.address() : null;
+        if (earlier != null && (text == null || text.address().equals(earlier))) {
+            return earlier;
         }
         String topic = endpoint.subscriptions().isEmpty()
                 ? ""
@@ -102,20 +101,30 @@ final class Counterparts {
         if (!topic.matches("[^*>]+(\\.\\*)?")) {
             throw new BrokerException(ErrorCode.NOT_SUPPORTED, "Artemis has no address for its topic '" + topic + "'");
         }
-        if (text == null && topic.endsWith("*")) {
-            throw unknown("wildcard");
+        if (text == null) {
+            throw unknownText();
         }
-        if (text == null && !topic.startsWith(CoreNames.TOPIC_PREFIX) && !wasCreatedInServer(endpoint)) {
-            throw unknown("address");
+        if (!text.address().isEmpty()) {
+            return text.address();
         }
-        return written.isEmpty() ? CoreNames.TOPIC_PREFIX + ArtemisNames.withoutPrefix(topic) : written;
+        String inServer = CoreNames.TOPIC_PREFIX + ArtemisNames.withoutPrefix(topic);
+        if (earlier != null && !earlier.equals(inServer)) {
+            throw new BrokerException(
+                    ErrorCode.NOT_SUPPORTED,
+                    "Its subscriber may use the address '" + earlier + "' or '" + inServer
+                            + "', and Artemis would delete the messages under the wrong one. " + ENABLE_VPN
+                            + "Let the subscriber consume the messages, delete the subscription, and repeat the move back");
+        }
+        return inServer;
     }
 
-    /** Only the server's own applications have the default username, unless the listeners give it to anonymous clients. */
-    private static boolean wasCreatedInServer(EndpointView subscription) {
-        String owner = subscription.settings().owner();
-        return owner.equals(ClientIdentity.DEFAULT_USERNAME)
-                && !owner.equals(WireSettings.read(System.getProperties()).anonymousUsername());
+    /** Artemis's copy shows the subscriber's text only until one connects to Reprise, which accepts other spellings of it too. */
+    static void requireKnownText(EndpointBacklog backlog) {
+        if (!backlog.key().isQueue()
+                && backlog.subscriber() == null
+                && !backlog.endpoint().settings().owner().equals(Transfers.NO_OWNER_YET)) {
+            throw unknownText();
+        }
     }
 
     /** Returns the filter for a new queue in Artemis. That of a subscription is the one that its subscriber will send. */
@@ -125,14 +134,13 @@ final class Counterparts {
         if (text != null) {
             return filter(text);
         }
-        if (endpoint.kind() == EndpointKind.QUEUE
-                || endpoint.settings().selector().isBlank()) {
+        if (endpoint.kind() == EndpointKind.QUEUE) {
             return equivalentFilter(endpoint).strip();
         }
         if (present != null && hasSelector(endpoint, present)) {
             return present.filter();
         }
-        throw unknown("selector");
+        throw unknownText();
     }
 
     private static String filter(SubscriberText text) {
@@ -144,13 +152,13 @@ final class Counterparts {
         return text.translated() ? SelectorTranslator.convertToActiveMQFilterString(text.selector()) : text.selector();
     }
 
-    private static BrokerException unknown(String part) {
+    private static BrokerException unknownText() {
         return new BrokerException(
                 ErrorCode.NOT_SUPPORTED,
-                "The exact text of its subscriber's " + part
-                        + " is not known, and Artemis would delete the messages if it differs. "
-                        + "Finalize any upgrade, and let the subscriber connect to Reprise once more. "
-                        + "If the VPN is disabled, run 'reprise migrate drain' first");
+                "The exact text of its subscriber's topic and selector is not known, and Artemis would delete the messages if it differs. "
+                        + ENABLE_VPN
+                        + "Finish any upgrade with 'reprise upgrade finalize', let the subscriber connect to Reprise once more, "
+                        + "and repeat the move back");
     }
 
     /** Whether the subscriber might find another topic or selector in Artemis than its own. It would then delete the messages. */

@@ -52,6 +52,7 @@ record ToArtemis(DefaultVpn vpn, Batches batches) implements Direction {
             Counterparts.address(backlog(pairing), queue, vpn.names());
             Counterparts.filter(backlog(pairing), queue);
         }
+        Counterparts.requireKnownText(backlog(pairing));
     }
 
     @Override

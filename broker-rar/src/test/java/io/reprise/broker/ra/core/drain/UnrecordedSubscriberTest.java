@@ -26,21 +26,26 @@ import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
 import io.reprise.broker.ra.inbound.InboundDelivery;
 import io.reprise.broker.ra.inbound.RepriseActivationSpec;
+import io.reprise.broker.ra.jms.ConnectionSettings;
+import io.reprise.broker.ra.jms.RepriseConnectionFactory;
+import jakarta.jms.JMSContext;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ForkJoinPool;
 import javax.naming.NameNotFoundException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A move back of subscriptions whose subscribers last connected before the upgrade was finalized. */
+/** A move back of subscriptions whose subscriber's text is not recorded, as before the upgrade is finalized. */
 @Tag("no-linked-rerun")
 class UnrecordedSubscriberTest {
     private static final String NAME = "shop.audit";
-    private static final String ANONYMOUS = "reprise.wire.anonymousUsername";
+    private static final String[] UNKNOWN = {"is not known", "connect to Reprise once more"};
 
     private final InMemoryBroker broker = InMemoryBroker.startAt(FormatLevel.TWO);
 
@@ -58,47 +63,59 @@ class UnrecordedSubscriberTest {
     private final Drain drain = new Drain(broker.broker(), () -> List.of(artemis), true, InstantSource.system());
 
     @ParameterizedTest
-    @ValueSource(strings = {"alice", ""})
-    void aSubscriptionOfAUserOrAnAdministratorStays(String owner) {
-        create(owner, "news");
+    @CsvSource({"alice, news", "'', news", "default, news", "alice, jms.topic.news"})
+    void aSubscriptionStaysWhateverItsOwnerAndTopic(String owner, String topic) {
+        create(owner, topic);
+        publish(topic);
 
-        assertStays();
+        assertStays(UNKNOWN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"news", "jms.topic.news"})
+    void aSubscriptionFromArtemisStaysOnceASubscriberHasUsedIt(String address) throws Exception {
+        adopt(address);
+        useAndUndeploy();
+        publish("news");
+
+        assertStays(UNKNOWN);
     }
 
     @Test
-    void aSubscriptionThatAnAnonymousClientMayOwnStays() {
-        create("default", "news");
+    void anEmptySubscriptionThatArtemisHasNeedsNoMove() throws Exception {
+        adopt("news");
+        useAndUndeploy();
 
-        System.setProperty(ANONYMOUS, "default");
-        try {
-            assertStays();
-        } finally {
-            System.clearProperty(ANONYMOUS);
-        }
+        assertMovesBack("news", "", 0);
     }
 
     @Test
-    void aTopicThatKeptItsPrefixIsTheAddress() {
-        create("alice", "jms.topic.news");
-        publish("jms.topic.news");
+    void aSubscriptionInTheServerStaysIfArtemisSpellsItsAddressDifferently() throws Exception {
+        broker.finalizeUpgrade();
+        adopt("news");
+        useAndUndeploy();
+        publish("news");
 
-        assertMovesBack("jms.topic.news", "", 1);
+        assertStays("'news'", "'jms.topic.news'", "consume the messages");
     }
 
     @Test
-    void aSubscriptionFromArtemisReturnsToItsAddress() {
-        artemis.create(NAME, "news", "");
-        run(Mode.FORWARD, false);
+    void anUnusedSubscriptionFromArtemisReturnsToItsAddress() {
+        adopt("news");
         publish("news");
 
         assertMovesBack("news", "", 1);
     }
 
     @Test
-    void theSubscriptionOfAnUndeployedBeanMoves() throws Exception {
-        deploy();
-        inbound.stopAll();
+    void aSubscriptionThatStayedMovesAfterTheAdvisedSteps() {
+        subscribe();
         publish("news");
+        assertStays(UNKNOWN);
+
+        drain.step(new ArtemisDrain.Request(Mode.FORWARD, Set.of(), false));
+        broker.finalizeUpgrade();
+        subscribe();
 
         assertMovesBack("jms.topic.news", "", 1);
     }
@@ -131,12 +148,12 @@ class UnrecordedSubscriberTest {
         assertThat(run(Mode.BACK, false).reason()).contains("blank selector");
     }
 
-    private void assertStays() {
-        publish("news");
+    private void assertStays(String... reason) {
+        List<ArtemisQueue> before = artemis.queues();
 
-        assertThat(run(Mode.BACK, true).reason()).contains("address is not known", "connect to Reprise once more");
+        assertThat(run(Mode.BACK, true).reason()).contains(reason);
         assertThat(run(Mode.BACK, false)).returns(State.LEFT, Progress::state).returns(1L, Progress::repriseMsgs);
-        assertThat(artemis.queues()).isEmpty();
+        assertThat(artemis.queues()).isEqualTo(before);
     }
 
     private void assertMovesBack(String address, String filter, long messages) {
@@ -151,6 +168,26 @@ class UnrecordedSubscriberTest {
                 .with(EndpointAttributes.OWNER, owner)
                 .with(EndpointAttributes.PERMISSION, Permission.CONSUME);
         broker.administration().createEndpoint(settings.kind(), NAME, settings, List.of(TopicFilter.of(topic)));
+    }
+
+    private void adopt(String address) {
+        artemis.create(NAME, address, "");
+        run(Mode.FORWARD, false);
+    }
+
+    private void subscribe() {
+        try (JMSContext context = new RepriseConnectionFactory(
+                        broker::broker, "default", ConnectionSettings.DEFAULTS, ForkJoinPool.commonPool())
+                .createContext()) {
+            context.setClientID("shop");
+            context.setAutoStart(false);
+            context.createDurableConsumer(context.createTopic("news"), "audit");
+        }
+    }
+
+    private void useAndUndeploy() throws Exception {
+        deploy();
+        inbound.stopAll();
     }
 
     private void deploy() throws Exception {
