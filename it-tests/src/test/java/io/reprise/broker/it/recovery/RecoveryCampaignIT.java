@@ -22,7 +22,7 @@ class RecoveryCampaignIT {
 
     private final TestSchema schema = TestSchema.create();
     private final WildFlyCluster cluster = WildFlyCluster.create(
-            SuiteServer.settings(Path.of("target", "it", "recovery").toAbsolutePath(), schema), 2);
+            SuiteServer.settings(Path.of("target", "it", "recovery-campaign").toAbsolutePath(), schema), 2);
 
     @Test
     void everyBackupRollsForwardToTheTableThatWasNeverRestored(@TempDir Path folder) throws Exception {
