@@ -27,7 +27,7 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
  * @param all the published ids, also of those that it lacks
  * @param unrecordedBeforeMillis the start of the record if the period begins before it; otherwise 0
  * @param rollForward null unless the period begins at a restore point
- * @param recreated whether an earlier endpoint of this name consumed some of them
+ * @param pointGaps why the point lacks work that the record does not show for this endpoint
  */
 record ConsumedMessages(
         ConsumedPeriod period,
@@ -36,7 +36,7 @@ record ConsumedMessages(
         Roaring64Bitmap all,
         long unrecordedBeforeMillis,
         @Nullable RollForward rollForward,
-        boolean recreated) {
+        List<String> pointGaps) {
 
     /** Reads the record. Blocks on the database. */
     static ConsumedMessages find(
@@ -67,7 +67,7 @@ record ConsumedMessages(
                 .between(endpoint.id(), Math.max(logCreatedMillis, afterMillis - marginMillis), throughMillis);
         long beginMillis = Math.max(logCreatedMillis, found.completeFromMillis());
         boolean isTooEarly = (period.after().isPresent() ? afterMillis : throughMillis) < beginMillis;
-        return of(core, period, found, isTooEarly ? beginMillis : 0, null, false);
+        return of(core, period, found, isTooEarly ? beginMillis : 0, null, List.of());
     }
 
     private static ConsumedMessages sincePoint(
@@ -93,13 +93,18 @@ record ConsumedMessages(
         long beginMillis = Math.max(
                 found.completeFromMillis(), point.belongsTo(core.directory().replayLog()) ? 0 : logCreatedMillis(core));
         boolean recreated = points.coverage().wasRecreated(point, endpoint);
+        List<String> pointGaps = new ArrayList<>();
+        if (recreated) {
+            pointGaps.add("it was deleted and created again after the point, so its earlier work cannot be redone");
+        }
+        points.recoveries().uncovering(point, endpoint).map(LostWork::gap).ifPresent(pointGaps::add);
         return of(
                 core,
                 period,
                 found,
                 recreated ? Math.max(beginMillis, endpoint.createdMillis()) : beginMillis,
                 rollForward,
-                recreated);
+                pointGaps);
     }
 
     /** A replay that takes over the work of an unfinished one continues its recovery. A point in between then misses nothing. */
@@ -120,10 +125,10 @@ record ConsumedMessages(
             AckReader.Found found,
             long unrecordedBeforeMillis,
             @Nullable RollForward rollForward,
-            boolean recreated) {
+            List<String> pointGaps) {
         Roaring64Bitmap logged = new LogReader(core.store(), core.entries()).loggedAmong(found.msgIds());
         return new ConsumedMessages(
-                period, found.commits(), logged, found.msgIds(), unrecordedBeforeMillis, rollForward, recreated);
+                period, found.commits(), logged, found.msgIds(), unrecordedBeforeMillis, rollForward, pointGaps);
     }
 
     /** Returns the ids of the erased messages in the replay log. */
@@ -147,10 +152,7 @@ record ConsumedMessages(
 
     /** Says what a replay would lack; empty if nothing. */
     String gap() {
-        List<String> gaps = new ArrayList<>();
-        if (recreated) {
-            gaps.add("it was deleted and created again after the point, so its earlier work cannot be redone");
-        }
+        List<String> gaps = new ArrayList<>(pointGaps);
         if (unrecordedBeforeMillis != 0) {
             gaps.add("acknowledgements are recorded only from " + Instant.ofEpochMilli(unrecordedBeforeMillis));
         }

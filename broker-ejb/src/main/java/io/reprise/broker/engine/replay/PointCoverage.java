@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,6 +33,7 @@ final class PointCoverage implements BackgroundTask {
     private final Map<StoredPoint, Needs> needs = new ConcurrentHashMap<>();
     private final PointEndpoints endpoints;
     private final RepeatedAcks repeats;
+    private final RecoveryCatalog recoveries;
     private volatile String risk = "";
     private Roaring64Bitmap erased = new Roaring64Bitmap();
 
@@ -54,11 +56,12 @@ final class PointCoverage implements BackgroundTask {
     }
 
     /** @param points supplies them oldest first */
-    PointCoverage(VpnCore core, Supplier<List<StoredPoint>> points) {
+    PointCoverage(VpnCore core, Supplier<List<StoredPoint>> points, RecoveryCatalog recoveries) {
         this.core = core;
         this.endpoints = new PointEndpoints(core);
         this.repeats = new RepeatedAcks(core);
         this.points = points;
+        this.recoveries = recoveries;
     }
 
     String risk() {
@@ -131,7 +134,9 @@ final class PointCoverage implements BackgroundTask {
     }
 
     private boolean isCovered(StoredPoint point) {
-        return canRedoAll(point) && !endpoints.lacksAny(point);
+        return canRedoAll(point)
+                && !endpoints.lacksAny(point)
+                && recoveries.uncovering(point).isEmpty();
     }
 
     private boolean canRedoAll(StoredPoint point) {
@@ -209,6 +214,10 @@ final class PointCoverage implements BackgroundTask {
         if (isLogged(newest) && needsOf(newest).hasRepeats) {
             return "an endpoint has consumed a message twice since " + newest.label()
                     + ", and a recovery would redo it once";
+        }
+        Optional<LostWork> lost = recoveries.uncovering(newest);
+        if (lost.isPresent()) {
+            return newest.label() + " is not covered: " + lost.get().gap();
         }
         if (log == null || !isCovered(newest)) {
             return "the replay log no longer covers " + newest.label();

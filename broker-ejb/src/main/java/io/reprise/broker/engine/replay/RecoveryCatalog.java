@@ -12,12 +12,15 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.store.RecoveryRow;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A VPN's recoveries during one ownership epoch. The committer changes them as configuration, and each unfinished one holds its endpoints
@@ -30,11 +33,13 @@ final class RecoveryCatalog {
     private static final System.Logger LOG = SafeLogger.of(RecoveryCatalog.class);
 
     private final VpnCore core;
+    private final Supplier<List<StoredPoint>> points;
     private final NavigableMap<Long, StoredRecovery> recoveries = new ConcurrentSkipListMap<>();
 
     /** Reads the recoveries from the database, before any consumer is bound. */
-    RecoveryCatalog(VpnCore core) {
+    RecoveryCatalog(VpnCore core, Supplier<List<StoredPoint>> points) {
         this.core = core;
+        this.points = points;
         if (core.formatLevel().allows(FormatLevel.THREE)) {
             core.store().acks().recoveries().forEach(row -> recoveries.put(row.recoveryId(), StoredRecovery.of(row)));
             unfinished().forEach(this::setGates);
@@ -101,6 +106,48 @@ final class RecoveryCatalog {
         }
     }
 
+    /** Returns work that the point's backup lacks, and that the endpoint's tables have got back since. */
+    Optional<LostWork> uncovering(StoredPoint point, EndpointConfig endpoint) {
+        return losses().filter(lost -> lost.uncovers(point, endpoint.id())).findFirst();
+    }
+
+    /** The same for any endpoint of the point. */
+    Optional<LostWork> uncovering(StoredPoint point) {
+        return losses().filter(lost -> lost.recovery().supersededCommitNos().keySet().stream()
+                        .filter(endpointId -> lost.uncovers(point, endpointId))
+                        .flatMap(
+                                endpointId -> Stream.ofNullable(core.directory().byId(endpointId)))
+                        .anyMatch(point::isFor))
+                .findFirst();
+    }
+
+    /** Returns work that both the point's backup and the tables lack, while an older point could bring it back. */
+    Optional<LostWork> standingBefore(StoredPoint point, List<EndpointConfig> endpoints) {
+        return losses().filter(lost -> !lost.isAfter(point.commitNo())
+                        && endpoints.stream().anyMatch(lost::standsOn)
+                        && lost.isAfterAny(points.get()))
+                .findFirst();
+    }
+
+    /** Stores that the endpoint redoes its work from this position, if a recovery has lost some since. Blocks on the database. */
+    void supersede(long pointCommitNo, EndpointConfig endpoint) {
+        if (standingAfter(pointCommitNo, endpoint).findAny().isPresent()) {
+            core.configure(state -> planStoring(standingAfter(pointCommitNo, endpoint)
+                            .map(lost -> lost.recovery().supersededOn(endpoint, state.lastCommitNo() + 1))
+                            .toList()))
+                    .await()
+                    .orThrow();
+        }
+    }
+
+    private Stream<LostWork> standingAfter(long pointCommitNo, EndpointConfig endpoint) {
+        return losses().filter(lost -> lost.standsOn(endpoint) && lost.isAfter(pointCommitNo));
+    }
+
+    private Stream<LostWork> losses() {
+        return recoveries.values().stream().map(LostWork::new);
+    }
+
     /** Plans to store these recoveries together. Runs on the committer thread. */
     ConfigurationPlan planStoring(List<StoredRecovery> changed) {
         List<ConfigurationPlan> parts = new ArrayList<>();
@@ -118,10 +165,13 @@ final class RecoveryCatalog {
         return ConfigurationPlan.all(parts);
     }
 
+    /** Those that the coverage of a point depends on go last. */
     private ConfigurationPlan planDeletingOldest() {
+        List<StoredPoint> all = points.get();
         StoredRecovery oldest = recoveries.values().stream()
                 .filter(recovery -> recovery.state().hasEnded())
-                .findFirst()
+                .min(Comparator.comparing((StoredRecovery recovery) -> new LostWork(recovery).relevanceTo(all))
+                        .thenComparingLong(StoredRecovery::id))
                 .orElseThrow(() -> BrokerException.refused(
                         ErrorCode.NOT_ALLOWED,
                         "recovery",
@@ -135,7 +185,10 @@ final class RecoveryCatalog {
 
     private void stored(StoredRecovery recovery) {
         setGates(recovery);
-        recoveries.put(recovery.id(), recovery);
+        StoredRecovery before = recoveries.put(recovery.id(), recovery);
+        if (before != null && before.state() == recovery.state()) {
+            return;
+        }
         LOG.log(
                 recovery.state() == RecoveryState.FAILED ? System.Logger.Level.WARNING : System.Logger.Level.INFO,
                 ("VPN '" + core.store().vpn() + "': " + recovery.label() + " is now "

@@ -36,6 +36,7 @@ final class RecoveryPlanner {
     private final VpnCore core;
     private final RecoveryRequest request;
     private final StoredPoint point;
+    private final RecoveryCatalog recoveries;
     private final List<Part> parts = new ArrayList<>();
 
     /** @param erased how many of the consumed messages in the log are erased */
@@ -53,6 +54,7 @@ final class RecoveryPlanner {
     RecoveryPlanner(VpnEpoch epoch, RecoveryRequest given) {
         core = epoch.core();
         RestorePointCatalog points = epoch.state(RestorePointCatalog.class);
+        recoveries = points.recoveries();
         point = points.require(given.restorePoint());
         RecoveryOptions options = given.options();
         request = new RecoveryRequest(point.name(), ChosenEndpoints.canonical(core, namesIn(given, point)), options);
@@ -176,6 +178,7 @@ final class RecoveryPlanner {
         List<String> warnings = new ArrayList<>();
         otherReplays().forEach(refusal -> warnings.add(refusal + "."));
         omissions().forEach(warnings::add);
+        recoveries.standingBefore(point, endpoints()).map(LostWork::warning).ifPresent(warnings::add);
         if (!point.endpoints().equals(EndpointNames.ALL)) {
             core.directory().all().stream()
                     .filter(point::isFor)

@@ -67,7 +67,8 @@ final class RecoverySteps implements BackgroundTask {
                 core.clock().millis(),
                 new CommitRange(commitNo, Long.MAX_VALUE),
                 plan.endpoints().stream().collect(Collectors.toMap(EndpointConfig::id, endpoint -> 0)),
-                StoredRecovery.Progress.STOPPED);
+                StoredRecovery.Progress.STOPPED,
+                Map.of());
         List<StoredRecovery> changed = new ArrayList<>(List.of(begun));
         for (StoredRecovery other : catalog.unfinished()) {
             if (plan.endpoints().stream().anyMatch(other::names)) {
@@ -98,6 +99,7 @@ final class RecoverySteps implements BackgroundTask {
                                     options))
                     .requireNoGap();
             cancelReplays(recovery);
+            plan.endpoints().forEach(endpoint -> catalog.supersede(plan.point().commitNo(), endpoint));
             plan.parts()
                     .forEach(part -> new EarlierAttempts(
                                     core, plan.point(), part.endpoint().id(), part.consumed())
@@ -120,7 +122,8 @@ final class RecoverySteps implements BackgroundTask {
                             recovery.timeMillis(),
                             recovery.commits(),
                             generations,
-                            recovery.progress()),
+                            recovery.progress(),
+                            Map.of()),
                     plan.start());
         }
     }

@@ -17,8 +17,8 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
  * Finds the restore points since which an endpoint has acknowledged one message twice. A redo delivers it only once [LOG.md L45]. Each
- * acknowledged id is kept in a compressed bitmap while a covered point needs it, so the replay log bounds their number. Blocks on the
- * database. Not thread-safe.
+ * acknowledged id is kept in a compressed bitmap while a covered point needs it, so the replay log bounds their number. A redo adds
+ * none, because no point needs its acknowledgements. Blocks on the database. Not thread-safe.
  */
 final class RepeatedAcks {
 
@@ -56,6 +56,14 @@ final class RepeatedAcks {
             readCommitNo = lastCommitNo;
         }
         return found;
+    }
+
+    /** Returns how many ids it keeps. */
+    long size() {
+        return spans.values().stream()
+                .flatMap(ofEndpoint -> ofEndpoint.values().stream())
+                .mapToLong(Roaring64Bitmap::getLongCardinality)
+                .sum();
     }
 
     /** @param repeating receives the spans that have an id twice */

@@ -35,8 +35,8 @@ public final class RestorePointCatalog {
         if (core.formatLevel().allows(FormatLevel.TWO)) {
             core.store().acks().restorePoints().forEach(row -> points.put(row.name(), StoredPoint.of(row)));
         }
-        this.coverage = new PointCoverage(core, this::all);
-        this.recoveries = new RecoveryCatalog(core);
+        this.recoveries = new RecoveryCatalog(core, this::all);
+        this.coverage = new PointCoverage(core, this::all, recoveries);
     }
 
     RecoveryCatalog recoveries() {

@@ -12,6 +12,7 @@ import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryRequest;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.store.RecoveryRow;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
  *
  * @param commits from its first to its last commit, which is {@link Long#MAX_VALUE} until it ends
  * @param generations by endpoint id, the generation of its replay; 0 before the redo
+ * @param supersededCommitNos by endpoint id, the commit at which a redo from an older point took up its {@link LostWork}
  */
 @SinceLevel(3)
 record StoredRecovery(
@@ -28,7 +30,8 @@ record StoredRecovery(
         long timeMillis,
         CommitRange commits,
         Map<Long, Integer> generations,
-        Progress progress) {
+        Progress progress,
+        Map<Long, Long> supersededCommitNos) {
 
     private static final int FORMAT = 1;
 
@@ -70,7 +73,14 @@ record StoredRecovery(
                 timeMillis,
                 next.state().hasEnded() ? new CommitRange(commits.first(), commitNo) : commits,
                 generations,
-                next);
+                next,
+                supersededCommitNos);
+    }
+
+    StoredRecovery supersededOn(EndpointConfig endpoint, long commitNo) {
+        Map<Long, Long> superseded = new HashMap<>(supersededCommitNos);
+        superseded.put(endpoint.id(), commitNo);
+        return new StoredRecovery(id, request, timeMillis, commits, generations, progress, superseded);
     }
 
     RecoveryRow toRow(String vpn) {
@@ -89,6 +99,10 @@ record StoredRecovery(
                 each -> out.writeVarLong(each.getKey()).writeVarInt(each.getValue()));
         out.writeByte(state().ordinal()).writeVarLong(progress.total()).writeVarLong(progress.redone());
         out.writeVarLong(progress.skipped()).writeVarLong(progress.missing()).writeString(progress.reason());
+        StoredPoint.writeAll(
+                out,
+                supersededCommitNos.entrySet(),
+                each -> out.writeVarLong(each.getKey()).writeVarLong(each.getValue()));
         out.writeInt(EntryCodec.crc32c(out.toByteArray(), 0, out.size()));
         return new RecoveryRow(vpn, id, out.toByteArray());
     }
@@ -102,7 +116,8 @@ record StoredRecovery(
                     0,
                     new CommitRange(0, Long.MAX_VALUE),
                     Map.of(),
-                    Progress.STOPPED.become(RecoveryState.FAILED, "Its row in the table 'recovery' is damaged."));
+                    Progress.STOPPED.become(RecoveryState.FAILED, "Its row in the table 'recovery' is damaged."),
+                    Map.of());
         }
         WireReader in = new WireReader(row.content(), 1, row.content().length - 1);
         return new StoredRecovery(
@@ -123,6 +138,8 @@ record StoredRecovery(
                         in.readVarLong(),
                         in.readVarLong(),
                         in.readVarLong(),
-                        in.readString()));
+                        in.readString()),
+                StoredPoint.readAll(in, () -> Map.entry(in.readVarLong(), in.readVarLong())).stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
 }

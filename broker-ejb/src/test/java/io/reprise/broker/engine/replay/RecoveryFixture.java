@@ -18,6 +18,7 @@ import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryRequest;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
+import io.reprise.broker.model.replay.RestorePoint;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.vpn.Caller;
 import java.time.Duration;
@@ -68,6 +69,19 @@ abstract class RecoveryFixture extends RestorePointFixture {
 
     RecoveryStatus await(long id, RecoveryState state) {
         return soon().until(() -> recoveries().get(id), status -> status.state() == state);
+    }
+
+    void deadLetterInAnAttempt() {
+        long id = recover(PARALLEL);
+        broker.broker().vpn(VPN).reject(take("q", 1).get(0)).await();
+        await(id, RecoveryState.INCOMPLETE);
+    }
+
+    List<String> covered() {
+        return points().list().stream()
+                .filter(RestorePoint::covered)
+                .map(RestorePoint::name)
+                .toList();
     }
 
     DeliverySession session(String queue) {

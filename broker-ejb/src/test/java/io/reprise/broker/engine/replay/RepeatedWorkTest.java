@@ -3,6 +3,9 @@ package io.reprise.broker.engine.replay;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.vpn.EngineBroker;
+import io.reprise.broker.engine.vpn.EngineInternals;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmCode;
@@ -16,9 +19,9 @@ import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
-import io.reprise.broker.model.replay.RestorePoint;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +47,24 @@ class RepeatedWorkTest extends RecoveryFixture {
         soon().until(() -> broker.ownerAlarms().isActive(AlarmCode.RESTORE_POINT_AT_RISK, VPN, ""));
         create("after");
         soon().until(() -> !broker.ownerAlarms().isActive(AlarmCode.RESTORE_POINT_AT_RISK, VPN, ""));
+    }
+
+    @Test
+    void theCheckForRepeatsKeepsNoIdsOfARedoAndNoneWithoutAPoint() {
+        VpnCore core = Objects.requireNonNull(EngineInternals.core((EngineBroker) broker.broker(), VPN));
+        List<StoredPoint> stored = core.store().acks().restorePoints().stream()
+                .map(StoredPoint::of)
+                .toList();
+        RepeatedAcks repeats = new RepeatedAcks(core);
+        process("a", "b", "c");
+        long id = recover(RecoveryOptions.DEFAULT);
+        redo(3);
+        await(id, RecoveryState.COMPLETE);
+
+        assertThat(repeats.follow(stored, core.summary().lastCommitNo())).isEmpty();
+        assertThat(repeats.size()).isEqualTo(3);
+        repeats.follow(List.of(), core.summary().lastCommitNo());
+        assertThat(repeats.size()).isZero();
     }
 
     @Test
@@ -125,24 +146,11 @@ class RepeatedWorkTest extends RecoveryFixture {
         assertThat(backlog("dead")).hasSize(2);
     }
 
-    private void deadLetterInAnAttempt() {
-        long id = recover(PARALLEL);
-        broker.broker().vpn(VPN).reject(take("q", 1).get(0)).await();
-        await(id, RecoveryState.INCOMPLETE);
-    }
-
     private void retry() {
         broker.administration().messages(EndpointKind.QUEUE, "dead").retry("");
     }
 
     private void replayTheLog() {
         replay(ReplayRequest.from(new ReplayStart.Beginning()));
-    }
-
-    private List<String> covered() {
-        return points().list().stream()
-                .filter(RestorePoint::covered)
-                .map(RestorePoint::name)
-                .toList();
     }
 }

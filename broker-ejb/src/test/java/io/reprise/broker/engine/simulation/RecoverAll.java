@@ -11,6 +11,7 @@ import io.reprise.broker.model.replay.Recoveries;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryRequest;
 import io.reprise.broker.model.replay.RecoveryStatus;
+import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
@@ -32,6 +33,9 @@ record RecoverAll(long seed) implements Step {
 
     static final String POINT = "start";
 
+    /** Taken after a cancelled attempt, so the recovery must uncover it. */
+    private static final String LACKING = "lacking";
+
     private record Work(EndpointLedger endpoint, ConfirmedMessage sent) {}
 
     @Override
@@ -50,17 +54,24 @@ record RecoverAll(long seed) implements Step {
         world.awaitEngine();
         Recoveries recoveries = world.deployment.spi(1).replay().recoveries(Caller.management(Broker.DEFAULT_VPN));
         RecoveryOptions options = new RecoveryOptions(false, false, true, 0);
-        long id = recoveries
-                .begin(new RecoveryRequest(
-                        POINT,
-                        new EndpointNames(names(world, EndpointKind.QUEUE), names(world, EndpointKind.TOPIC_ENDPOINT)),
-                        options))
-                .id();
+        RecoveryRequest request = new RecoveryRequest(
+                POINT,
+                new EndpointNames(names(world, EndpointKind.QUEUE), names(world, EndpointKind.TOPIC_ENDPOINT)),
+                options);
+        recoveries.cancel(recoveries.begin(request).id());
+        ConsumedSteps.points(world).create(RestorePointRequest.named(LACKING));
+        long id = recoveries.begin(request).id();
         recoveries.redo(id, options);
         redo(world, expected(world, pointTick));
         world.awaitEngine();
         RecoveryStatus status = recoveries.get(id);
         Violation.check(status.state().hasEnded() && status.skippedMsgs() == 0, "recovery not ended", "%s", status);
+        Violation.check(
+                !ConsumedSteps.points(world).get(LACKING).covered(),
+                "restore point",
+                "%s is listed as covered",
+                LACKING);
+        ConsumedSteps.points(world).delete(LACKING);
     }
 
     private static List<String> names(World world, EndpointKind kind) {

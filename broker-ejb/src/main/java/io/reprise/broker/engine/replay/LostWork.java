@@ -1,0 +1,70 @@
+package io.reprise.broker.engine.replay;
+
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.model.replay.RecoveryState;
+import java.util.List;
+
+/**
+ * The work that a cancelled or incomplete recovery has left undone. Later backups lack it as the tables do, and so stay exact until a redo
+ * from an older point <em>supersedes</em> that recovery [LOG.md L48].
+ */
+record LostWork(StoredRecovery recovery) {
+
+    /** How much the restore points depend on a recovery's row, in rising order. */
+    enum Relevance {
+        NONE,
+        CAN_BE_SUPERSEDED,
+        UNCOVERS_A_POINT
+    }
+
+    /** Whether the endpoint's tables still lack the work. */
+    boolean standsOn(EndpointConfig endpoint) {
+        return exists()
+                && (recovery.includes(endpoint) || recovery.names(endpoint))
+                && !recovery.supersededCommitNos().containsKey(endpoint.id());
+    }
+
+    /** Whether a redo from this position can bring the work back. */
+    boolean isAfter(long pointCommitNo) {
+        return pointCommitNo < recovery.commits().last();
+    }
+
+    /** Whether the point's backup lacks the work, and the endpoint's tables have got it back since. */
+    boolean uncovers(StoredPoint point, long endpointId) {
+        return !isAfter(point.commitNo())
+                && point.commitNo() < recovery.supersededCommitNos().getOrDefault(endpointId, 0L);
+    }
+
+    Relevance relevanceTo(List<StoredPoint> points) {
+        if (recovery.supersededCommitNos().keySet().stream()
+                .anyMatch(endpointId -> points.stream().anyMatch(point -> uncovers(point, endpointId)))) {
+            return Relevance.UNCOVERS_A_POINT;
+        }
+        boolean stands = exists()
+                && !recovery.supersededCommitNos()
+                        .keySet()
+                        .containsAll(recovery.generations().keySet());
+        return stands && isAfterAny(points) ? Relevance.CAN_BE_SUPERSEDED : Relevance.NONE;
+    }
+
+    boolean isAfterAny(List<StoredPoint> points) {
+        return points.stream().anyMatch(point -> isAfter(point.commitNo()));
+    }
+
+    String gap() {
+        return "the backup " + description() + ", and that was recovered afterwards";
+    }
+
+    String warning() {
+        return "The backup " + description() + ". Only a point from before that recovery can bring it back.";
+    }
+
+    private String description() {
+        return "may lack work that " + recovery.label() + " left undone";
+    }
+
+    /** The broker cannot know whether the tables were restored before a cancellation. */
+    private boolean exists() {
+        return recovery.state() == RecoveryState.CANCELLED || recovery.state() == RecoveryState.INCOMPLETE;
+    }
+}
