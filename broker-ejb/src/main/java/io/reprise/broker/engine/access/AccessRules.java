@@ -39,13 +39,14 @@ record AccessRules(
     static final AccessRules UNRESTRICTED =
             new AccessRules(true, true, true, new TopicRule(true, List.of()), new TopicRule(true, List.of()));
 
-    /** An inexact name may or may not stand for a client username that is similar to it or to an alias, so it gets only what both may do. */
+    /** A client without a client username of its own gets only what the profile {@code default} and all that may stand for it allow. */
     static AccessRules of(ObjectDirectory objects, ClientIdentity client) {
         AccessRules rules = ofSpelling(objects, client);
-        if (client.inexactName()
+        if ((client.inexactName() || !client.aliases().isEmpty())
                 && objects.find(ObjectName.of(ObjectKind.CLIENT_USERNAME, client.username())) == null) {
             List<String> candidates = client.names().stream()
                     .flatMap(name -> objects.usernamesSimilarTo(name).stream())
+                    .filter(SimilarNames.of(client))
                     .distinct()
                     .toList();
             for (String similar : candidates) {
@@ -117,9 +118,10 @@ record AccessRules(
 
     private static TopicRule topicRule(DefaultAction action, Collection<ObjectView> exceptions, ClientIdentity client) {
         // Another spelling must not get around an exception that denies.
-        List<String> spellings = client.inexactName() && action == DefaultAction.ALLOW
+        List<String> spellings = action == DefaultAction.ALLOW
                 ? client.names().stream()
-                        .flatMap(name -> Stream.of(name, SimilarNames.key(name)))
+                        .flatMap(name ->
+                                client.inexactName() ? Stream.of(name, SimilarNames.key(name)) : Stream.of(name))
                         .toList()
                 : List.of(client.username());
         List<TopicFilter> filters = exceptions.stream()

@@ -25,7 +25,7 @@ public final class CallerCodec {
         if (client == null) {
             return out.writeByte(0);
         }
-        if (!client.aliases().isEmpty() && link.formatLevel().allows(FormatLevel.THREE)) {
+        if (!client.aliases().isEmpty() && link.negotiatedLevel().allows(FormatLevel.THREE)) {
             addAliases(out, client);
         }
         return out.writeByte(1)

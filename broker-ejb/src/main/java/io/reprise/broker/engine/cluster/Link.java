@@ -23,6 +23,12 @@ public interface Link {
     /** Returns the level whose frames and values may be sent. It can rise at any time. */
     FormatLevel formatLevel();
 
+    /**
+     * Returns the highest level that both ends can read, also before an upgrade is finalized. A caller's identity is sent at this level,
+     * because all of it is needed to check access. The owner still decides by {@link #formatLevel} what it stores.
+     */
+    FormatLevel negotiatedLevel();
+
     /** Queues a one-way frame. It is dropped if the link has ended. */
     void send(ServiceId service, byte[] frame);
 

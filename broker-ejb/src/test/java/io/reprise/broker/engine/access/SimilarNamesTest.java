@@ -3,11 +3,13 @@ package io.reprise.broker.engine.access;
 import static io.reprise.broker.model.access.DefaultAction.ALLOW;
 import static io.reprise.broker.model.access.DefaultAction.DISALLOW;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.Acl;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
@@ -20,6 +22,7 @@ import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.spi.LockSpi;
 import io.reprise.broker.model.spi.QueueChange;
+import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
@@ -31,6 +34,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the rights of a user whose name is similar to a client username. */
 class SimilarNamesTest {
@@ -98,9 +102,10 @@ class SimilarNamesTest {
                 .isFalse();
     }
 
-    @Test
-    void rulesOfAnAliasApplyToOpenConnectionsOnEveryNode() {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.THREE, 2)) {
+    @ParameterizedTest
+    @EnumSource
+    void rulesOfAnAliasApplyToOpenConnectionsOnEveryNode(FormatLevel level) {
+        try (InMemoryCluster cluster = InMemoryCluster.startAt(level, 2)) {
             List<MessageVpn> connections = Stream.of(0, 1)
                     .map(node -> cluster.node(node).api().vpn(Broker.DEFAULT_VPN, inexact("checkout", "desk", "Till")))
                     .toList();
@@ -127,9 +132,10 @@ class SimilarNamesTest {
         }
     }
 
-    @Test
-    void rulesApplyToDirectMessagesOnAnotherNode() {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.THREE, 2)) {
+    @ParameterizedTest
+    @EnumSource
+    void rulesApplyToDirectMessagesOnAnotherNode(FormatLevel level) {
+        try (InMemoryCluster cluster = InMemoryCluster.startAt(level, 2)) {
             restrictTill(cluster);
             Message direct = Message.to(TopicName.of("a"))
                     .deliveryMode(DeliveryMode.DIRECT)
@@ -144,9 +150,10 @@ class SimilarNamesTest {
         }
     }
 
-    @Test
-    void rulesApplyToASessionsSubscriptionsOnAnotherNode() {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.THREE, 2)) {
+    @ParameterizedTest
+    @EnumSource
+    void rulesApplyToASessionsSubscriptionsOnAnotherNode(FormatLevel level) {
+        try (InMemoryCluster cluster = InMemoryCluster.startAt(level, 2)) {
             restrictTill(cluster);
             LockSpi lock = cluster.node(1)
                     .broker()
@@ -161,6 +168,58 @@ class SimilarNamesTest {
                     EndpointSettings.clientCreated(EndpointKind.QUEUE),
                     List.of(TopicFilter.ofDirectSubscriber("a")))));
         }
+    }
+
+    @Test
+    void rulesAndLimitsApplyToEndpointsOnAnotherNodeBeforeTheUpgradeIsFinalized() {
+        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.TWO, 2)) {
+            restrictTill(cluster);
+            cluster.node(0)
+                    .administration()
+                    .createEndpoint(
+                            EndpointKind.QUEUE, "own", Acl.queueOwnedBy("Till", Permission.NO_ACCESS), List.of());
+            var other = cluster.node(1).broker();
+
+            Acl.assertDenied(() -> other.routing()
+                    .endpoints(Caller.client(Broker.DEFAULT_VPN, inexact("Till")))
+                    .addSubscription(EndpointKind.QUEUE, "own", TopicFilter.of("a")));
+            assertThat(other.administration(Broker.DEFAULT_VPN).endpointCountOfSimilarOwners(List.of("TILL")))
+                    .isOne();
+        }
+    }
+
+    @Test
+    void aliasInACaseSensitiveRealmCountsOnlyInItsOwnSpelling() {
+        acl.createUser("bob", DISALLOW, ALLOW);
+        acl.addException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "default", "approve/$client-username");
+
+        assertThat(mayPublish(broker.connect(exact("store", "bob")), "a")).isFalse();
+        assertThat(mayPublish(broker.connect(exact("yard", "Bob")), "approve/bob"))
+                .isTrue();
+        assertThat(mayPublish(broker.connect(exact("yard", "Bob")), "approve/Bob"))
+                .isFalse();
+    }
+
+    @Test
+    void ownerOfThePreviousReleaseIsSentNothingThatItCannotRead() {
+        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.TWO, 1)) {
+            restrictTill(cluster);
+            var old = cluster.add("old", "old", new UpgradeSpi.Release(new BuildInfo("1.0.0", "unknown"), 2));
+            cluster.awaitReady();
+            cluster.handOver(Broker.DEFAULT_VPN, old);
+
+            assertThat(mayPublish(cluster.node(0).api().vpn(Broker.DEFAULT_VPN, exact("desk", "till")), "a"))
+                    .isTrue();
+            assertThatThrownBy(() -> cluster.node(0)
+                            .broker()
+                            .administration(Broker.DEFAULT_VPN)
+                            .endpointCountOfSimilarOwners(List.of("till")))
+                    .hasMessageContaining("needs format level 3");
+        }
+    }
+
+    private static ClientIdentity exact(String name, String alias) {
+        return new ClientIdentity(name, ClientIdentity.IN_SERVER, false, false, List.of(alias));
     }
 
     private static void restrictTill(InMemoryCluster cluster) {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param address the client's IP address, as text
  * @param administrator whether the client is exempt from all access rules
  * @param inexactName whether the user's realm also accepts other spellings of the name, as LDAP does
- * @param aliases the other names that the realm accepts for an inexact name, such as an email address. They only restrict the client
+ * @param aliases the other names that the realm accepts for the user, such as an email address. They only restrict the client
  */
 public record ClientIdentity(
         String username,

@@ -21,4 +21,7 @@ public @interface SinceLevel {
 
     /** For a record component, whether a link drops its value below that level. Otherwise only an empty value can be sent. */
     boolean optional() default false;
+
+    /** For a forwarded query, whether a link also sends it below that level, provided that the owner's release knows it. */
+    boolean negotiated() default false;
 }

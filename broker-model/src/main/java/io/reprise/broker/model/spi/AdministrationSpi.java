@@ -122,7 +122,7 @@ public interface AdministrationSpi {
     int ownedEndpointCount(String user);
 
     /** Returns the number of endpoints whose owner is similar to one of the names. */
-    @SinceLevel(3)
+    @SinceLevel(value = 3, negotiated = true)
     @Forwarded(QUERY)
     int endpointCountOfSimilarOwners(List<String> names);
 

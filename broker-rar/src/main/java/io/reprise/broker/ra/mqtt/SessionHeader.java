@@ -1,7 +1,6 @@
 package io.reprise.broker.ra.mqtt;
 
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -29,7 +28,7 @@ record SessionHeader(ClientIdentity owner, boolean version5, long expirySeconds,
         return disconnectedMillis + expirySeconds * 1000;
     }
 
-    byte[] encode(FormatLevel level) {
+    byte[] encode() {
         WireWriter out = new WireWriter(64)
                 .writeString(owner.username())
                 .writeString(owner.address())
@@ -37,12 +36,11 @@ record SessionHeader(ClientIdentity owner, boolean version5, long expirySeconds,
                 .writeByte(version5 ? 5 : 4)
                 .writeVarLong(expirySeconds)
                 .writeVarLong(disconnectedMillis);
-        if (level.allows(FormatLevel.THREE)) {
-            addAliases(out);
-        }
+        addAliases(out);
         return out.toByteArray();
     }
 
+    /** Written at every level, because earlier releases do not read this far. */
     @SinceLevel(3)
     private void addAliases(WireWriter out) {
         for (String alias : owner.aliases()) {

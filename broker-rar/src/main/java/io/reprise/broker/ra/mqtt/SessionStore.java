@@ -4,7 +4,6 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.session.SessionChange;
 import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.BrokerSpi;
-import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.mqtt.MessageRecords;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,7 +69,7 @@ record SessionStore(BrokerSpi broker, SessionId id, SessionLock lock) {
     }
 
     SessionChange set(SessionHeader header) {
-        return set(HEADER, header.encode(UpgradeSpi.of(broker()).level()));
+        return set(HEADER, header.encode());
     }
 
     SessionChange set(Subscription subscription) {

@@ -3,11 +3,9 @@ package io.reprise.broker.ra.wire;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ThreadFailures;
-import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.wire.WireRegistry;
 import java.time.InstantSource;
@@ -71,10 +69,18 @@ public final class WireContext {
         }
     }
 
-    private int ownedEndpoints(AdministrationSpi vpn, ClientIdentity user) {
-        return user.inexactName() && UpgradeSpi.of(broker).level().allows(FormatLevel.THREE)
-                ? vpn.endpointCountOfSimilarOwners(user.names())
-                : user.names().stream().mapToInt(vpn::ownedEndpointCount).sum();
+    private static int ownedEndpoints(AdministrationSpi vpn, ClientIdentity user) {
+        if (user.inexactName()) {
+            try {
+                return vpn.endpointCountOfSimilarOwners(user.names());
+            } catch (BrokerException e) {
+                // An owner of release 1.0 can count only exact names.
+                if (e.code() != ErrorCode.NOT_ALLOWED) {
+                    throw e;
+                }
+            }
+        }
+        return user.names().stream().mapToInt(vpn::ownedEndpointCount).sum();
     }
 
     /** Whether the server was starting or suspended at the last check. Does not block. */

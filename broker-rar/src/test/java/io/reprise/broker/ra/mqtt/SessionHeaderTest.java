@@ -3,17 +3,16 @@ package io.reprise.broker.ra.mqtt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.format.FormatLevel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SessionHeaderTest {
     @Test
-    void keepsTheAliasesThatRestrictAWillFromLevelThree() {
+    void keepsTheAliasesThatRestrictAWill() {
         SessionHeader header = header("till", "desk");
 
-        assertThat(SessionHeader.decode(header.encode(FormatLevel.THREE))).isEqualTo(header);
-        assertThat(SessionHeader.decode(header.encode(FormatLevel.TWO))).isEqualTo(header());
+        assertThat(SessionHeader.decode(header.encode())).isEqualTo(header);
+        assertThat(header.encode()).startsWith(header().encode());
     }
 
     private static SessionHeader header(String... aliases) {

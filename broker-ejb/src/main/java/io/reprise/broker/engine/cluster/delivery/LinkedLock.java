@@ -35,7 +35,7 @@ record LinkedLock(LinkedOwner owner, long id, ClusterLock.Holder holder) impleme
     @Override
     public void change(QueueChange change) {
         var unused = owner.call(
-                Codecs.QUEUE_CHANGE.at(owner.link().formatLevel()).write(Command.CHANGE_QUEUE.to(id), change));
+                Codecs.QUEUE_CHANGE.at(owner.link().negotiatedLevel()).write(Command.CHANGE_QUEUE.to(id), change));
     }
 
     @Override

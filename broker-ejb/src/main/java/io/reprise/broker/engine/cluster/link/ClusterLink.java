@@ -109,6 +109,11 @@ public final class ClusterLink implements Link {
     }
 
     @Override
+    public FormatLevel negotiatedLevel() {
+        return FormatLevel.numbered(Math.min(terms.peerRelease().maxLevel(), FormatLevel.LATEST.number()));
+    }
+
+    @Override
     public MemoryBudget memory() {
         return links.memory();
     }

@@ -57,7 +57,7 @@ sealed interface LiveCall {
     record CursorState(long throughMsgId, @Nullable LiveMessage snapshot, boolean finished) {}
 
     default WireReader send(Link link) {
-        return link.call(ServiceId.LIVE, CODEC.at(link.formatLevel()).encode(this));
+        return link.call(ServiceId.LIVE, CODEC.at(link.negotiatedLevel()).encode(this));
     }
 
     default <T> T send(Link link, Class<T> answer) {

@@ -1,9 +1,12 @@
 package io.reprise.broker.engine.cluster.management;
 
+import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.codec.ValueCodec;
 import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.vpn.Caller;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
@@ -48,9 +51,11 @@ record CallChain(List<Step> steps) {
         return result;
     }
 
-    byte[] encode(FormatLevel level) {
+    byte[] encode(Link link) {
         WireWriter out = new WireWriter(256);
         for (Step step : steps) {
+            SinceLevel since = step.method().getAnnotation(SinceLevel.class);
+            FormatLevel level = since != null && since.negotiated() ? link.negotiatedLevel() : link.formatLevel();
             level.require(
                     FormatLevel.of(step.method()),
                     "The operation " + step.method().getName());
@@ -58,7 +63,7 @@ record CallChain(List<Step> steps) {
             Type[] types = step.method().getGenericParameterTypes();
             for (int i = 0; i < types.length; i++) {
                 ValueCodec.ofType(types[i])
-                        .at(level)
+                        .at(types[i].equals(Caller.class) ? link.negotiatedLevel() : level)
                         .writeNullable(out, step.arguments().get(i));
             }
         }

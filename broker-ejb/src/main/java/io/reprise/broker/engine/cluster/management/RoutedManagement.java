@@ -46,8 +46,8 @@ public final class RoutedManagement {
 
     private @Nullable Object call(Method method, CallChain chain) {
         Supplier<@Nullable Object> local = () -> chain.run(new LocalManagement(routes.local(), vpnName));
-        Function<Link, @Nullable Object> remote = link -> withReadableBody(
-                chain.readResult(link.call(ServiceId.MANAGEMENT, chain.encode(link.formatLevel()))), link);
+        Function<Link, @Nullable Object> remote =
+                link -> withReadableBody(chain.readResult(link.call(ServiceId.MANAGEMENT, chain.encode(link))), link);
         return switch (method.getAnnotation(Forwarded.class).value()) {
             case HANDLE -> handle(method.getReturnType(), chain);
             case STATUS -> Queries.withoutWaiting(routes, vpnName, local, remote);

@@ -37,7 +37,7 @@ public final class SimilarNames {
     /** Returns a test for the user names that may stand for a client, and therefore share its limits. */
     public static Predicate<String> of(ClientIdentity client) {
         if (!client.inexactName()) {
-            return client.username()::equals;
+            return client.names()::contains;
         }
         List<String> keys = client.names().stream().map(SimilarNames::key).toList();
         return name -> keys.contains(key(name));
