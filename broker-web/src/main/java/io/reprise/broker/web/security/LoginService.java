@@ -123,8 +123,8 @@ public final class LoginService {
         SecurityDomainCheck check = passwords;
         Principal principal = request.getUserPrincipal();
         if (check != null && principal != null && !(principal instanceof User)) {
-            User user = check.users().of(check.domain().getCurrentSecurityIdentity());
-            if (user.inexactName() || !user.name().equals(principal.getName())) {
+            User user = check.users().of(check.domain().getCurrentSecurityIdentity(), Callers.isClient(request));
+            if (user.inexactName() || !user.aliases().isEmpty() || !user.name().equals(principal.getName())) {
                 user.attachToRequest(request.getAuthType());
             }
         }

@@ -7,6 +7,8 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.access.AccountCheck;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.wildfly.security.auth.server.RealmUnavailableException;
 import org.wildfly.security.auth.server.SecurityDomain;
 import org.wildfly.security.evidence.PasswordGuessEvidence;
@@ -15,15 +17,15 @@ import org.wildfly.security.evidence.PasswordGuessEvidence;
 record SecurityDomainCheck(SecurityDomain domain, RealmUsers users) implements AccountCheck {
     private static final System.Logger LOG = SafeLogger.of(SecurityDomainCheck.class);
 
-    SecurityDomainCheck(SecurityDomain domain) {
-        this(domain, new RealmUsers(domain, InstantSource.system()));
+    SecurityDomainCheck(SecurityDomain domain, Supplier<Set<String>> clientUsernames) {
+        this(domain, new RealmUsers(domain, clientUsernames, InstantSource.system()));
     }
 
     @Override
     public Optional<Account> find(String username, String password) {
         PasswordGuessEvidence evidence = new PasswordGuessEvidence(password.toCharArray());
         try {
-            User user = users.of(domain.authenticate(username, evidence));
+            User user = users.of(domain.authenticate(username, evidence), true);
             return Optional.of(new Account(user.identity(ClientIdentity.IN_SERVER), user.roles(), user.isClient()));
         } catch (BrokerException refusal) {
             throw refusal;

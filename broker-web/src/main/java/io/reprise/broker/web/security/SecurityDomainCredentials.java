@@ -2,12 +2,14 @@ package io.reprise.broker.web.security;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.spi.access.AccountCheck;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.access.Credentials;
+import io.reprise.broker.model.spi.management.Checklist;
 import io.reprise.broker.web.broker.JndiBrokerSource;
 import io.reprise.broker.web.broker.WebThreads;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
+import java.time.InstantSource;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.wildfly.security.auth.server.SecurityDomain;
@@ -20,6 +22,7 @@ public final class SecurityDomainCredentials implements ServletContextListener {
     private static final System.Logger LOG = SafeLogger.of(SecurityDomainCredentials.class);
     private static final long RETRY_MILLIS = 200;
 
+    private final ClientUsernames clientUsernames = new ClientUsernames(InstantSource.system());
     private volatile boolean stopped;
 
     @Override
@@ -31,7 +34,7 @@ public final class SecurityDomainCredentials implements ServletContextListener {
                     "the application has no Elytron security domain: users of beans and applications can't be checked");
             return;
         }
-        SecurityDomainCheck check = new SecurityDomainCheck(domain);
+        SecurityDomainCheck check = new SecurityDomainCheck(domain, clientUsernames);
         LoginService logins = LoginService.of(event.getServletContext());
         logins.useDomain(check);
         new UserNameFilter(logins).register(event.getServletContext());
@@ -39,9 +42,13 @@ public final class SecurityDomainCredentials implements ServletContextListener {
     }
 
     /** Retries until the engine is available, because it may start after the web module. */
-    private void register(AccountCheck check, LoginService logins, ScheduledExecutorService timer) {
+    private void register(SecurityDomainCheck check, LoginService logins, ScheduledExecutorService timer) {
         try {
-            Credentials credentials = new JndiBrokerSource().broker().shared(Credentials.class, Credentials::new);
+            BrokerSpi broker = new JndiBrokerSource().broker();
+            clientUsernames.readFrom(broker);
+            Checklist.of(broker)
+                    .register("realm", (vpn, report) -> check.users().advise(report));
+            Credentials credentials = broker.shared(Credentials.class, Credentials::new);
             logins.tokens().ifPresent(credentials::setTokenCheck);
             credentials.setAccountCheck(check);
         } catch (BrokerException notStarted) {

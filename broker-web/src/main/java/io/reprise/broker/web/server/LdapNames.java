@@ -3,21 +3,17 @@ package io.reprise.broker.web.server;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import javax.naming.NamingException;
 import javax.naming.directory.DirContext;
 import javax.naming.directory.SearchResult;
-import org.jspecify.annotations.Nullable;
 
 /** Reads all names of a user through Elytron's LDAP realm, whose API reveals neither the entry nor the filter. Thread-safe. */
 public final class LdapNames {
     private static final String REALM = "org.wildfly.security.auth.realm.ldap.LdapSecurityRealm";
     private static final String IDENTITY = REALM + "$LdapRealmIdentity";
-    private static final String LOCKED_OUT = "org.wildfly.security.auth.realm.BruteForceRealmWrapper$Disabled";
-    private static final int MAX_WRAPPERS = 8;
 
     private final Field realmOfIdentity;
     private final Field mappingOfRealm;
@@ -48,40 +44,16 @@ public final class LdapNames {
      * @throws IllegalStateException if they cannot be read
      */
     public static List<String> of(Object realmIdentity) {
+        if (RealmIdentities.isLockedOut(realmIdentity)) {
+            throw new IllegalStateException("The user is locked out");
+        }
+        Object identity = RealmIdentities.unwrap(realmIdentity, IDENTITY);
         try {
-            return unwrapAndRead(realmIdentity);
+            return identity == null ? List.of() : new LdapNames(identity.getClass()).read(identity);
         } catch (ReflectiveOperationException | NamingException e) {
             throw new IllegalStateException(
                     Objects.requireNonNullElse(e.getCause(), e).toString(), e);
         }
-    }
-
-    private static List<String> unwrapAndRead(Object realmIdentity)
-            throws ReflectiveOperationException, NamingException {
-        Object identity = realmIdentity;
-        for (int depth = 0; identity != null && depth <= MAX_WRAPPERS; depth++) {
-            if (identity.getClass().getName().equals(IDENTITY)) {
-                return new LdapNames(identity.getClass()).read(identity);
-            }
-            if (identity.getClass().getName().startsWith(LOCKED_OUT)) {
-                throw new IllegalStateException("The user is locked out");
-            }
-            identity = wrappedBy(identity);
-        }
-        return List.of();
-    }
-
-    /** The caching, distributed, failover and aggregate realms each wrap the identity that checks the password. */
-    private static @Nullable Object wrappedBy(Object identity) throws IllegalAccessException {
-        for (Class<?> type = identity.getClass(); type != null; type = type.getSuperclass()) {
-            for (Field field : type.getDeclaredFields()) {
-                if (!Modifier.isStatic(field.getModifiers())
-                        && field.getType().getName().endsWith("RealmIdentity")) {
-                    return open(field).get(identity);
-                }
-            }
-        }
-        return null;
     }
 
     private List<String> read(Object identity) throws ReflectiveOperationException, NamingException {

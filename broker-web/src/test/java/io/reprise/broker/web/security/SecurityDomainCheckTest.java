@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,7 +36,7 @@ class SecurityDomainCheckTest {
             "guest", new FakeRealm.User("secret", "guests"),
             "nobody", new FakeRealm.User("secret")));
     private final SecurityDomain domain = domain(new LoginPermission());
-    private final SecurityDomainCheck check = new SecurityDomainCheck(domain);
+    private final SecurityDomainCheck check = new SecurityDomainCheck(domain, Set::of);
 
     /**
      * Builds a domain with a name rewriter, as an administrator might configure it. Names that start with a digit are
@@ -86,7 +87,7 @@ class SecurityDomainCheckTest {
 
     @Test
     void userWithoutLoginPermissionIsRejected() {
-        assertThat(client(new SecurityDomainCheck(domain()), "shopper", "secret"))
+        assertThat(client(new SecurityDomainCheck(domain(), Set::of), "shopper", "secret"))
                 .isEmpty();
     }
 

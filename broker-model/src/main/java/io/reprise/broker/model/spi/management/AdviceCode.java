@@ -28,6 +28,7 @@ public enum AdviceCode {
     NO_OUTAGE_SETTINGS(
             "Set outageExceptions, maxSequentialDeliveryFailures and failurePauseInterval.",
             "redelivery.md#the-same-settings-for-all-beans"),
+    REALM_WITHOUT_USERNAME("Let the realm supply the attribute reprise-username.", "logins.md#aliases"),
     OPEN_ACL_PROFILE("Restrict the ACL profile default.", "security.md#client-usernames"),
     LISTENER_WITHOUT_TLS("Use TLS on each listener that other hosts reach.", "listeners.md#tls-and-other-hosts"),
     NO_REPLAY_LOG("Create a replay log, and keep it enabled.", "replay.md#create-a-replay-log"),
