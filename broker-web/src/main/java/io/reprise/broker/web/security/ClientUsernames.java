@@ -24,6 +24,7 @@ final class ClientUsernames implements Supplier<Set<String>> {
     private final InstantSource clock;
     private final Map<String, Listing> byVpn = Collections.synchronizedMap(new HashMap<>());
     private volatile @Nullable BrokerSpi broker;
+    private volatile @Nullable Set<String> all;
 
     private record Listing(List<String> names, Instant expiry) {}
 
@@ -41,14 +42,21 @@ final class ClientUsernames implements Supplier<Set<String>> {
         BrokerSpi current = broker;
         if (current != null) {
             List<String> vpns = current.vpnNames();
-            byVpn.keySet().retainAll(vpns);
+            if (byVpn.keySet().retainAll(vpns)) {
+                merge();
+            }
             vpns.forEach(vpn -> refresh(current, vpn));
         }
-        if (byVpn.isEmpty()) {
+        Set<String> known = all;
+        if (known == null) {
             throw new BrokerException(ErrorCode.VPN_STARTING, "No VPN has started yet");
         }
+        return known;
+    }
+
+    private void merge() {
         synchronized (byVpn) {
-            return byVpn.values().stream()
+            all = byVpn.values().stream()
                     .flatMap(listing -> listing.names().stream())
                     .collect(Collectors.toSet());
         }
@@ -69,7 +77,10 @@ final class ClientUsernames implements Supplier<Set<String>> {
                     current.administration(vpn).objects().page(ObjectKind.CLIENT_USERNAME, "", "", MAX_PER_VPN).stream()
                             .map(user -> user.name().name())
                             .toList();
-            byVpn.put(vpn, new Listing(names, now.plus(LIFETIME)));
+            synchronized (byVpn) {
+                byVpn.put(vpn, new Listing(names, now.plus(LIFETIME)));
+                merge();
+            }
         } catch (BrokerException down) {
             // It admits no clients now, and must not keep those of other VPNs out.
         }

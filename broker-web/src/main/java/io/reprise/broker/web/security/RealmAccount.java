@@ -14,27 +14,40 @@ import org.wildfly.security.password.interfaces.SimpleDigestPassword;
 /**
  * What a realm reveals about a name. Reading it checks no password, and so counts towards no lock-out.
  *
- * @param saltedHash the stored password, unless it is hidden or would be equal for two users who chose the same one
+ * @param fingerprint equal for equal stored passwords; null if the realm shows none
+ * @param salted whether it differs for two users who chose the same password
  */
-record RealmAccount(@Nullable Password saltedHash, boolean lockedOut) {
+record RealmAccount(@Nullable Object fingerprint, boolean salted, boolean lockedOut) {
+    static final RealmAccount UNKNOWN = new RealmAccount(null, false, false);
+    static final RealmAccount LOCKED_OUT = new RealmAccount(null, false, true);
+
     static RealmAccount read(SecurityDomain domain, String name) throws RealmUnavailableException {
         RealmIdentity identity = find(domain, name);
         try {
-            boolean exists = identity.exists();
-            if (RealmIdentities.isLockedOut(identity)) {
-                return new RealmAccount(null, true);
-            }
-            PasswordCredential stored = exists ? identity.getCredential(PasswordCredential.class) : null;
-            return new RealmAccount(
-                    stored != null && isSalted(stored.getPassword()) ? stored.getPassword() : null, false);
+            return read(identity);
         } finally {
             identity.dispose();
         }
     }
 
-    static boolean isSalted(Password password) {
-        return password instanceof OneWayPassword
+    static RealmAccount read(RealmIdentity identity) throws RealmUnavailableException {
+        boolean exists = identity.exists();
+        if (RealmIdentities.isLockedOut(identity)) {
+            return LOCKED_OUT;
+        }
+        PasswordCredential stored = exists ? identity.getCredential(PasswordCredential.class) : null;
+        return stored == null ? UNKNOWN : of(stored.getPassword());
+    }
+
+    /** Keeps only the hash code of a clear or unsalted password. */
+    static RealmAccount of(Password password) {
+        boolean salted = password instanceof OneWayPassword
                 && !(password instanceof SimpleDigestPassword || password instanceof DigestPassword);
+        return new RealmAccount(salted ? password : password.hashCode(), salted, false);
+    }
+
+    boolean hasPasswordOf(RealmAccount other) {
+        return fingerprint != null && fingerprint.equals(other.fingerprint);
     }
 
     /** The caller disposes of the result. */

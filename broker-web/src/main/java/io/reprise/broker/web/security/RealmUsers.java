@@ -35,7 +35,7 @@ final class RealmUsers {
     private final SecurityDomain domain;
     private final InstantSource clock;
     private final Map<String, Probe> probes = Collections.synchronizedMap(new HashMap<>());
-    private final HashAliases hashAliases;
+    private final PasswordAliases passwordAliases;
 
     /** A user whose realm supplies no name, and may accept aliases. */
     private volatile @Nullable String unnamedUser;
@@ -48,16 +48,16 @@ final class RealmUsers {
     /**
      * @param names the names of the user's LDAP entry; empty in another realm
      * @param external whether the realm may accept aliases
-     * @param salted whether {@link HashAliases} can find them
+     * @param showsPassword whether {@link PasswordAliases} can find them
      */
-    private record RealmEntry(List<String> names, boolean external, boolean salted) {
+    private record RealmEntry(List<String> names, boolean external, boolean showsPassword) {
         static final RealmEntry NONE = new RealmEntry(List.of(), false, false);
     }
 
     RealmUsers(SecurityDomain domain, Supplier<Set<String>> clientUsernames, InstantSource clock) {
         this.domain = domain;
         this.clock = clock;
-        hashAliases = new HashAliases(name -> RealmAccount.read(domain, name), clientUsernames, clock);
+        passwordAliases = new PasswordAliases(name -> RealmAccount.read(domain, name), clientUsernames, clock);
     }
 
     /**
@@ -101,8 +101,8 @@ final class RealmUsers {
                 name,
                 roles,
                 probe.inexact(),
-                asClient && probe.entry().salted()
-                        ? aliasesByHash(name)
+                asClient && probe.entry().showsPassword()
+                        ? aliasesByPassword(name, probe.inexact())
                         : probe.entry().names().stream()
                                 .filter(other -> !other.equals(name))
                                 .toList());
@@ -123,9 +123,9 @@ final class RealmUsers {
         }
     }
 
-    private List<String> aliasesByHash(String name) {
+    private List<String> aliasesByPassword(String name, boolean inexact) {
         try {
-            return hashAliases.of(name);
+            return passwordAliases.of(name, inexact);
         } catch (RealmUnavailableException | RuntimeException unknown) {
             throw unavailable(name, unknown);
         }
@@ -166,7 +166,7 @@ final class RealmUsers {
             return new Probe(
                     previous.inexact(), previous.entry(), clock.instant().plus(RETRY_DELAY));
         }
-        if (entry.names().isEmpty() && !entry.salted() && previous != null) {
+        if (entry.names().isEmpty() && !entry.showsPassword() && previous != null) {
             entry = previous.entry();
         }
         return entry.names().isEmpty()
@@ -187,9 +187,7 @@ final class RealmUsers {
             return new RealmEntry(
                     names,
                     external,
-                    external
-                            && names.isEmpty()
-                            && RealmAccount.read(domain, name).saltedHash() != null);
+                    external && names.isEmpty() && RealmAccount.read(identity).fingerprint() != null);
         } finally {
             identity.dispose();
         }

@@ -21,11 +21,18 @@ public final class WebHooks implements ServletContextListener {
     @Override
     public void contextInitialized(ServletContextEvent event) {
         Map<ServerHook, Probe> probes = Map.of(
-                ServerHook.DEFAULT_FACTORY, DefaultFactoryBinding::keepReadable,
-                ServerHook.ARTEMIS_ACCEPTORS, ArtemisAcceptors::read,
-                ServerHook.HTTP_HOST, UndertowHost::probe,
-                ServerHook.HTTP2_CONNECTION, Http2Channels::field,
-                ServerHook.LDAP_REALM, LdapNames::probe);
+                ServerHook.DEFAULT_FACTORY,
+                DefaultFactoryBinding::keepReadable,
+                ServerHook.ARTEMIS_ACCEPTORS,
+                ArtemisAcceptors::read,
+                ServerHook.HTTP_HOST,
+                UndertowHost::probe,
+                ServerHook.HTTP2_CONNECTION,
+                Http2Channels::field,
+                ServerHook.LDAP_REALM,
+                LdapNames::probe,
+                ServerHook.REALM_IDENTITY,
+                RealmIdentities::probe);
         Map<ServerHook, Optional<String>> failures = new EnumMap<>(ServerHook.class);
         probes.forEach((hook, probe) -> failures.put(hook, ServerHooks.failureOf(probe)));
         report(failures, WebThreads.of(event.getServletContext()).timer());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests a JDBC realm that accepts a name or an email address, and supplies no {@code reprise-username}. All users have the same password. */
+/** Tests JDBC realms that accept a name or an email address. Only {@code partners} supplies {@code reprise-username}. All users have the same password. */
 @Tag("system")
 class JdbcRealmIT {
     private static final String PASSWORD = "secret";
@@ -38,7 +38,13 @@ class JdbcRealmIT {
                 sql="SELECT TO_BASE64(UNHEX(SHA2(CONCAT('secret', salt), 256))), TO_BASE64(salt), 'reprise-client' FROM staff WHERE ? IN (name, email)", \
                 salted-simple-digest-mapper={algorithm=password-salt-digest-sha-256, password-index=1, salt-index=2}, \
                 attribute-mapping=[{index=3, to=groups}]}])
-                /subsystem=elytron/distributed-realm=all:add(realms=[ApplicationRealm, staff])
+                /subsystem=elytron/jdbc-realm=guests:add(principal-query=[{data-source=RepriseDS, \
+                sql="SELECT 'secret', 'reprise-client' FROM guests WHERE name = ?", \
+                clear-password-mapper={password-index=1}, attribute-mapping=[{index=2, to=groups}]}])
+                /subsystem=elytron/jdbc-realm=partners:add(principal-query=[{data-source=RepriseDS, \
+                sql="SELECT 'secret', 'reprise-client', name FROM partners WHERE ? IN (name, email)", \
+                clear-password-mapper={password-index=1}, attribute-mapping=[{index=2, to=groups}, {index=3, to=reprise-username}]}])
+                /subsystem=elytron/distributed-realm=all:add(realms=[ApplicationRealm, staff, guests, partners])
                 /subsystem=elytron/security-domain=reprise:add(default-realm=all, realms=[{realm=all, role-decoder=groups-to-roles}], \
                 permission-mapper=default-permission-mapper)
                 /subsystem=undertow/application-security-domain=reprise:add(security-domain=reprise)
@@ -50,18 +56,29 @@ class JdbcRealmIT {
                 "CREATE TABLE staff (name VARCHAR(50) PRIMARY KEY, email TEXT, salt TEXT) COLLATE utf8mb4_unicode_520_ci");
         execute("""
                 INSERT INTO staff VALUES ('till', 'front@example.com', 'a'), ('ann', 'accounts@example.com', 'b'),
-                ('bob', 'store@example.com', 'c'), ('eve', 'yard@example.com', 'd'), ('joe', 'gate@example.com', 'e')""");
-        LoginServer.restrict("till", "bob", "eve");
+                ('bob', 'store@example.com', 'c'), ('eve', 'yard@example.com', 'd'), ('joe', 'gate@example.com', 'e'),
+                ('device1', NULL, 'f'), ('device2', NULL, 'f')""");
+        execute("CREATE TABLE guests LIKE staff");
+        execute("INSERT INTO guests (name) VALUES ('olga'), ('søren'), ('max')");
+        execute("CREATE TABLE partners LIKE staff");
+        execute("INSERT INTO partners (name, email) VALUES ('acme', 'sales@example.com')");
+        LoginServer.restrict("till", "bob", "eve", "device1", "olga", "søren", "acme");
         adviceForLocalUsers = advice();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"till", "Front@example.com", "tiłł"})
+    @ValueSource(strings = {"till", "Front@example.com", "tiłł", "Øłga", "soren", "sales@example.com"})
     void noNameEscapesTheRules(String name) throws JMSException {
         assertThat(publish(name, "closed")).isEqualTo(403);
         assertThat(publish(name, "open")).isEqualTo(200);
         assertThat(broker.listenersThatPublish(name, PASSWORD, "closed")).isEmpty();
         assertThat(broker.listenersThatPublish(name, PASSWORD, "open")).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"device2", "max"})
+    void usersWithTheSameStoredPasswordStayApart(String name) {
+        assertThat(publish(name, "closed")).isEqualTo(200);
     }
 
     @Test
@@ -79,6 +96,7 @@ class JdbcRealmIT {
 
         execute("UPDATE staff SET salt = 'new' WHERE name = 'bob'");
 
+        assertThat(publish("Store@example.com", "closed")).isEqualTo(403);
         assertThat(publish("store@example.com", "closed")).isEqualTo(403);
     }
 
@@ -91,7 +109,7 @@ class JdbcRealmIT {
         }
 
         assertThat(publish("yard@example.com", "closed")).isEqualTo(403);
-        assertThat(publish("ANN", "closed")).isEqualTo(200);
+        assertThat(publish("Accounts@example.com", "closed")).isEqualTo(200);
     }
 
     @Test

@@ -1,0 +1,171 @@
+package io.reprise.broker.web.security;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.wildfly.security.auth.server.RealmUnavailableException;
+import org.wildfly.security.password.interfaces.BCryptPassword;
+import org.wildfly.security.password.interfaces.ClearPassword;
+import org.wildfly.security.password.interfaces.SimpleDigestPassword;
+
+class PasswordAliasesTest {
+    private static final String ADDRESS = "desk@example.com";
+
+    private final Map<String, RealmAccount> accounts = new HashMap<>(
+            Map.of("till", salted(1), ADDRESS, salted(1), "ann", salted(2), "ann@example.com", salted(2)));
+    private Set<String> configured = Set.of("till");
+    private Instant now = Instant.EPOCH;
+    private int lookups;
+    private final PasswordAliases aliases = new PasswordAliases(this::read, () -> configured, () -> now);
+
+    @ParameterizedTest
+    @CsvSource({
+        "till, tiłł, true", "till, Ŧi ll, true", "straße, strasse, true", "müller, myller, true", "till, tillـ, true",
+        "till, till2, false", "dev1, dev2, false", "касса1, касса11, false", "søren, max, false", "øa, ob, false"
+    })
+    void anEqualPasswordJoinsOnlyNamesThatACollationMayEquate(String username, String login, boolean joined)
+            throws Exception {
+        configured = Set.of(username);
+        accounts.putAll(Map.of(username, clear(), login, clear()));
+
+        assertThat(of(login)).hasSize(joined ? 1 : 0);
+    }
+
+    @Test
+    void anUnsaltedPasswordJoinsNoAddressAndNothingInAnExactRealm() throws Exception {
+        RealmAccount digest = RealmAccount.of(SimpleDigestPassword.createRaw("simple-digest-md5", new byte[16]));
+        accounts.putAll(Map.of("till", digest, ADDRESS, digest, "tiłł", digest));
+
+        assertThat(of(ADDRESS)).isEmpty();
+        assertThat(aliases.of("tiłł", false)).isEmpty();
+    }
+
+    @Test
+    void aFleetWithOneHashStaysApartAndCostsOneLookupForEachDevice() throws Exception {
+        configured = add(1_000, n -> "device" + n, n -> salted(7));
+
+        for (String device : configured) {
+            assertThat(of(device)).isEmpty();
+            assertThat(of(device)).isEmpty();
+        }
+
+        assertThat(lookups).isEqualTo(1_000);
+    }
+
+    @Test
+    void loginsByAddressShareTheirLookupsOfClientUsernames() throws Exception {
+        configured = add(1_000, n -> "user" + n, PasswordAliasesTest::salted);
+
+        for (String address : add(1_000, n -> n + "@example.com", PasswordAliasesTest::salted)) {
+            assertThat(of(address)).hasSize(1);
+        }
+
+        assertThat(lookups).isEqualTo(2_000);
+    }
+
+    @Test
+    void aNewPasswordFreesNoKnownAliasAlthoughLookupsAreShared() throws Exception {
+        configured = add(20, n -> "user" + n, PasswordAliasesTest::salted);
+        of(ADDRESS);
+        now = now.plus(PasswordAliases.LIFETIME);
+        of("ann@example.com");
+
+        accounts.putAll(Map.of("user1", salted(99), ADDRESS, salted(99)));
+
+        assertThat(of(ADDRESS)).containsExactly("user1");
+    }
+
+    @Test
+    void aNewLoginOrClientUsernameCountsAtOnce() throws Exception {
+        configured = Set.of();
+        assertThat(of("ann")).isEmpty();
+        assertThat(of("ann@example.com")).containsExactly("ann");
+        assertThat(of("ann")).containsExactly("ann@example.com");
+        assertThat(of(ADDRESS)).isEmpty();
+
+        configured = Set.of("till");
+
+        assertThat(of(ADDRESS)).containsExactly("till");
+    }
+
+    @Test
+    void manySpellingsDoNotDisplaceTheClientUsername() throws Exception {
+        for (String spelling :
+                add(2 * PasswordAliases.MAX_ALIASES, n -> "till" + (char) (0x4e00 + n), n -> salted(1))) {
+            of(spelling);
+        }
+
+        assertThat(of(ADDRESS)).hasSize(PasswordAliases.MAX_ALIASES).startsWith("till");
+    }
+
+    @Test
+    void theLimitOfLoginsForgetsThemButNoClientUsername() throws Exception {
+        of("ann");
+        for (String login : add(PasswordAliases.MAX_LOGINS, n -> "user" + n, n -> RealmAccount.UNKNOWN)) {
+            of(login);
+        }
+
+        assertThat(of("ann@example.com")).isEmpty();
+        assertThat(of(ADDRESS)).containsExactly("till");
+    }
+
+    @Test
+    void nameThatWasNeverSeenUnlockedRestrictsItsCandidatesUntilItIs() throws Exception {
+        accounts.putAll(Map.of("till", RealmAccount.LOCKED_OUT, "bob", salted(3)));
+        assertThat(of("ann@example.com")).containsExactly("till");
+        assertThat(of("bob")).isEmpty();
+
+        accounts.put("till", salted(1));
+        now = now.plus(PasswordAliases.SHORT_LIFETIME);
+        assertThat(of("ann@example.com")).isEmpty();
+    }
+
+    @Test
+    void outageKeepsKnownAliasesAndRefusesANewName() throws Exception {
+        of(ADDRESS);
+
+        accounts.clear();
+        now = now.plus(PasswordAliases.LIFETIME);
+
+        assertThat(of(ADDRESS)).containsExactly("till");
+        assertThatThrownBy(() -> of("ann")).isInstanceOf(RealmUnavailableException.class);
+    }
+
+    private List<String> of(String name) throws RealmUnavailableException {
+        return aliases.of(name, true);
+    }
+
+    private Set<String> add(int count, IntFunction<String> name, IntFunction<RealmAccount> account) {
+        IntStream.range(0, count).forEach(n -> accounts.put(name.apply(n), account.apply(n)));
+        return IntStream.range(0, count).mapToObj(name).collect(Collectors.toSet());
+    }
+
+    private RealmAccount read(String name) throws RealmUnavailableException {
+        lookups++;
+        if (accounts.isEmpty()) {
+            throw new RealmUnavailableException();
+        }
+        return requireNonNull(accounts.get(name));
+    }
+
+    private static RealmAccount clear() {
+        return RealmAccount.of(ClearPassword.createRaw("clear", "secret".toCharArray()));
+    }
+
+    private static RealmAccount salted(int salt) {
+        return RealmAccount.of(
+                BCryptPassword.createRaw("bcrypt", new byte[23], new byte[] {(byte) salt, (byte) (salt >> 8)}, 10));
+    }
+}
