@@ -270,6 +270,26 @@ class LastValueKeyTest extends KeyFixture {
     }
 
     @Test
+    void aDeadLetterDoesNotReplaceTheValueThatAReplayHasYetToAdd() {
+        keepOnlyOneMessage();
+        // At one message a second, the replay does not reach the dead letter's value within the test's time limit.
+        for (int n = 0; n < 600; n++) {
+            send(value("a" + n));
+        }
+        messages("q").deadLetter("");
+        send(value("a-newest"));
+        broker.acknowledge(next(broker.consume("q")));
+        broker.administration
+                .replays()
+                .start(
+                        EndpointKind.QUEUE,
+                        "q",
+                        new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 1));
+
+        assertThat(messages(DEAD).retry("").stayed()).containsOnlyKeys(RetryObstacle.REPLACED);
+    }
+
+    @Test
     void deletingTheLogDuringAReplayLeavesOnlyTheNewestValue() {
         keepOnlyOneMessage();
         send(value("a0"), value("a1"));
