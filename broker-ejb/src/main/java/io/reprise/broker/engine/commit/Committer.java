@@ -335,10 +335,14 @@ final class Committer implements Runnable {
         LogEntry entry = entry(head, draft.body());
         wakeUps.release(); // The consumers of the previous entry work during this write.
         long startNanos = System.nanoTime();
-        AppendResult result = store.append(entry);
+        ConfigurationPlan plan = draft.configuration();
+        AppendResult result = plan == null ? store.append(entry) : store.appendWithConfiguration(entry, plan.write());
         long nanos = System.nanoTime() - startNanos;
         intake.groupCommit().written(draft.waitingCallers(), intake.size(), entry.bodyBytes(), nanos);
         return handleAppendResult(result, entry, head, draft, () -> {
+            if (plan != null) {
+                plan.apply().run();
+            }
             counters.committed(head, draft.duplicates().size());
             listener.applied(head, dispatch::label);
             listener.committed(

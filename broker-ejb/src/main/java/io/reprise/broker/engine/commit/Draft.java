@@ -82,6 +82,7 @@ public final class Draft {
     private int promotedBytes;
     private int waitingCallers;
     private boolean sealed;
+    private @Nullable ConfigurationPlan configuration;
     private long addedBytes;
     private long loggedCount;
     private long loggedBytes;
@@ -485,6 +486,19 @@ public final class Draft {
     /** Prevents further operations from being added. */
     public void seal() {
         sealed = true;
+    }
+
+    /** Stores the plan in this entry's transaction, and seals the draft [LOG.md L6]. */
+    public void sealWith(ConfigurationPlan plan) {
+        new LevelGuard(formatLevel()).checkPlan(plan);
+        plan.effects().forEach(this::addEffect);
+        configuration = plan;
+        seal();
+    }
+
+    @Nullable
+    ConfigurationPlan configuration() {
+        return configuration;
     }
 
     /** Returns whether this draft already contains a decision on the endpoint's replay. */

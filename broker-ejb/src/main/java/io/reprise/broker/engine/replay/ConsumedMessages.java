@@ -97,7 +97,7 @@ record ConsumedMessages(
         if (recreated) {
             pointGaps.add("it was deleted and created again after the point, so its earlier work cannot be redone");
         }
-        points.recoveries().uncovering(point, endpoint).map(LostWork::gap).ifPresent(pointGaps::add);
+        points.recoveries().breaking(point, endpoint).map(LostWork::gap).ifPresent(pointGaps::add);
         return of(
                 core,
                 period,

@@ -5,7 +5,7 @@ import io.reprise.broker.model.replay.RecoveryState;
 import java.util.List;
 
 /**
- * The work that a cancelled or incomplete recovery has left undone. Later backups lack it as the tables do, and so stay exact until a redo
+ * The work that a cancelled or incomplete recovery or single replay has left undone. Later backups lack it as the tables do, and so stay exact until a redo
  * from an older point <em>supersedes</em> that recovery [LOG.md L48].
  */
 record LostWork(StoredRecovery recovery) {
@@ -14,7 +14,7 @@ record LostWork(StoredRecovery recovery) {
     enum Relevance {
         NONE,
         CAN_BE_SUPERSEDED,
-        UNCOVERS_A_POINT
+        BREAKS_A_POINT
     }
 
     /** Whether the endpoint's tables still lack the work. */
@@ -30,15 +30,15 @@ record LostWork(StoredRecovery recovery) {
     }
 
     /** Whether the point's backup lacks the work, and the endpoint's tables have got it back since. */
-    boolean uncovers(StoredPoint point, long endpointId) {
+    boolean breaks(StoredPoint point, long endpointId) {
         return !isAfter(point.commitNo())
                 && point.commitNo() < recovery.supersededCommitNos().getOrDefault(endpointId, 0L);
     }
 
     Relevance relevanceTo(List<StoredPoint> points) {
         if (recovery.supersededCommitNos().keySet().stream()
-                .anyMatch(endpointId -> points.stream().anyMatch(point -> uncovers(point, endpointId)))) {
-            return Relevance.UNCOVERS_A_POINT;
+                .anyMatch(endpointId -> points.stream().anyMatch(point -> breaks(point, endpointId)))) {
+            return Relevance.BREAKS_A_POINT;
         }
         boolean stands = exists()
                 && !recovery.supersededCommitNos()
@@ -56,7 +56,7 @@ record LostWork(StoredRecovery recovery) {
     }
 
     String warning() {
-        return "The backup " + description() + ". Only a point from before that recovery can bring it back.";
+        return "The backup " + description() + ". Only a point from before that loss can bring it back.";
     }
 
     private String description() {

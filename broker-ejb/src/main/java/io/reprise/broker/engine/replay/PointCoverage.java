@@ -136,7 +136,7 @@ final class PointCoverage implements BackgroundTask {
     private boolean isCovered(StoredPoint point) {
         return canRedoAll(point)
                 && !endpoints.lacksAny(point)
-                && recoveries.uncovering(point).isEmpty();
+                && recoveries.breaking(point).isEmpty();
     }
 
     private boolean canRedoAll(StoredPoint point) {
@@ -215,7 +215,7 @@ final class PointCoverage implements BackgroundTask {
             return "an endpoint has consumed a message twice since " + newest.label()
                     + ", and a recovery would redo it once";
         }
-        Optional<LostWork> lost = recoveries.uncovering(newest);
+        Optional<LostWork> lost = recoveries.breaking(newest);
         if (lost.isPresent()) {
             return newest.label() + " is not covered: " + lost.get().gap();
         }

@@ -14,10 +14,12 @@ import io.reprise.broker.model.store.RecoveryRow;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -28,20 +30,23 @@ import java.util.stream.Stream;
  */
 final class RecoveryCatalog {
 
+    /** As many single replays are stored besides. */
     static final int MAX_RECOVERIES = 64;
 
     private static final System.Logger LOG = SafeLogger.of(RecoveryCatalog.class);
 
     private final VpnCore core;
     private final Supplier<List<StoredPoint>> points;
-    private final NavigableMap<Long, StoredRecovery> recoveries = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Long, StoredRecovery> rows = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Long, StoredRecovery> recoveries = rows.tailMap(0L, true);
+    private final NavigableMap<Long, StoredRecovery> singleReplays = rows.headMap(0L, false);
 
     /** Reads the recoveries from the database, before any consumer is bound. */
     RecoveryCatalog(VpnCore core, Supplier<List<StoredPoint>> points) {
         this.core = core;
         this.points = points;
         if (core.formatLevel().allows(FormatLevel.THREE)) {
-            core.store().acks().recoveries().forEach(row -> recoveries.put(row.recoveryId(), StoredRecovery.of(row)));
+            core.store().acks().recoveries().forEach(row -> rows.put(row.recoveryId(), StoredRecovery.of(row)));
             unfinished().forEach(this::setGates);
         }
     }
@@ -66,6 +71,10 @@ final class RecoveryCatalog {
 
     long nextId() {
         return recoveries.isEmpty() ? 1 : recoveries.lastKey() + 1;
+    }
+
+    long nextSingleReplayId() {
+        return singleReplays.isEmpty() ? -1 : singleReplays.firstKey() - 1;
     }
 
     /** Refuses a backup of these endpoints at a commit, if their database may have been restored and not yet recovered. */
@@ -107,14 +116,14 @@ final class RecoveryCatalog {
     }
 
     /** Returns work that the point's backup lacks, and that the endpoint's tables have got back since. */
-    Optional<LostWork> uncovering(StoredPoint point, EndpointConfig endpoint) {
-        return losses().filter(lost -> lost.uncovers(point, endpoint.id())).findFirst();
+    Optional<LostWork> breaking(StoredPoint point, EndpointConfig endpoint) {
+        return losses().filter(lost -> lost.breaks(point, endpoint.id())).findFirst();
     }
 
     /** The same for any endpoint of the point. */
-    Optional<LostWork> uncovering(StoredPoint point) {
+    Optional<LostWork> breaking(StoredPoint point) {
         return losses().filter(lost -> lost.recovery().supersededCommitNos().keySet().stream()
-                        .filter(endpointId -> lost.uncovers(point, endpointId))
+                        .filter(endpointId -> lost.breaks(point, endpointId))
                         .flatMap(
                                 endpointId -> Stream.ofNullable(core.directory().byId(endpointId)))
                         .anyMatch(point::isFor))
@@ -129,64 +138,62 @@ final class RecoveryCatalog {
                 .findFirst();
     }
 
-    /** Stores that the endpoint redoes its work from this position, if a recovery has lost some since. Blocks on the database. */
-    void supersede(long pointCommitNo, EndpointConfig endpoint) {
-        if (standingAfter(pointCommitNo, endpoint).findAny().isPresent()) {
-            core.configure(state -> planStoring(standingAfter(pointCommitNo, endpoint)
-                            .map(lost -> lost.recovery().supersededOn(endpoint, state.lastCommitNo() + 1))
-                            .toList()))
-                    .await()
-                    .orThrow();
-        }
-    }
-
-    private Stream<LostWork> standingAfter(long pointCommitNo, EndpointConfig endpoint) {
-        return losses().filter(lost -> lost.standsOn(endpoint) && lost.isAfter(pointCommitNo));
-    }
-
-    private Stream<LostWork> losses() {
-        return recoveries.values().stream().map(LostWork::new);
+    Stream<LostWork> losses() {
+        return rows.values().stream().map(LostWork::new);
     }
 
     /** Plans to store these recoveries together. Runs on the committer thread. */
     ConfigurationPlan planStoring(List<StoredRecovery> changed) {
         List<ConfigurationPlan> parts = new ArrayList<>();
-        for (StoredRecovery recovery : changed) {
-            RecoveryRow row = recovery.toRow(core.store().vpn());
-            boolean exists = recoveries.containsKey(recovery.id());
-            if (!exists && recoveries.size() >= MAX_RECOVERIES) {
-                parts.add(planDeletingOldest());
-            }
+        Set<Long> deletedIds = new HashSet<>();
+        for (StoredRecovery old : Stream.of(true, false)
+                .flatMap(single -> surplus(single, changed))
+                .toList()) {
+            deletedIds.add(old.id());
             parts.add(new ConfigurationPlan(
-                    List.of(),
-                    exists ? writes -> writes.update(row) : writes -> writes.insert(row),
-                    () -> stored(recovery)));
+                    List.of(), writes -> writes.delete(old.toRow(core.store().vpn())), () -> rows.remove(old.id())));
+        }
+        for (StoredRecovery recovery : changed) {
+            if (!deletedIds.contains(recovery.id())) {
+                RecoveryRow row = recovery.toRow(core.store().vpn());
+                parts.add(new ConfigurationPlan(
+                        List.of(),
+                        rows.containsKey(recovery.id()) ? writes -> writes.update(row) : writes -> writes.insert(row),
+                        () -> stored(recovery)));
+            }
         }
         return ConfigurationPlan.all(parts);
     }
 
-    /** Those that the coverage of a point depends on go last. */
-    private ConfigurationPlan planDeletingOldest() {
+    /** Returns the oldest rows of one kind that must make room. Those that the coverage of a point depends on go last. */
+    private Stream<StoredRecovery> surplus(boolean single, List<StoredRecovery> changed) {
+        Map<Long, StoredRecovery> kept = single ? singleReplays : recoveries;
+        long added = changed.stream()
+                .filter(recovery -> recovery.isSingleReplay() == single && !rows.containsKey(recovery.id()))
+                .count();
+        long count = kept.size() + added - MAX_RECOVERIES;
+        if (count <= 0) {
+            return Stream.empty();
+        }
+        if (!single && unfinished().size() >= MAX_RECOVERIES) {
+            throw BrokerException.refused(
+                    ErrorCode.NOT_ALLOWED,
+                    "recovery",
+                    "the VPN has " + MAX_RECOVERIES + " unfinished ones",
+                    "a new one after another has ended");
+        }
         List<StoredPoint> all = points.get();
-        StoredRecovery oldest = recoveries.values().stream()
-                .filter(recovery -> recovery.state().hasEnded())
-                .min(Comparator.comparing((StoredRecovery recovery) -> new LostWork(recovery).relevanceTo(all))
-                        .thenComparingLong(StoredRecovery::id))
-                .orElseThrow(() -> BrokerException.refused(
-                        ErrorCode.NOT_ALLOWED,
-                        "recovery",
-                        "the VPN has " + MAX_RECOVERIES + " unfinished ones",
-                        "a new one after another has ended"));
-        return new ConfigurationPlan(
-                List.of(),
-                writes -> writes.delete(oldest.toRow(core.store().vpn())),
-                () -> recoveries.remove(oldest.id()));
+        return kept.values().stream()
+                .filter(recovery -> single || recovery.state().hasEnded())
+                .sorted(Comparator.comparing((StoredRecovery recovery) -> new LostWork(recovery).relevanceTo(all))
+                        .thenComparingLong(recovery -> Math.abs(recovery.id())))
+                .limit(count);
     }
 
     private void stored(StoredRecovery recovery) {
         setGates(recovery);
-        StoredRecovery before = recoveries.put(recovery.id(), recovery);
-        if (before != null && before.state() == recovery.state()) {
+        StoredRecovery before = rows.put(recovery.id(), recovery);
+        if (recovery.isSingleReplay() || (before != null && before.state() == recovery.state())) {
             return;
         }
         LOG.log(

@@ -99,14 +99,14 @@ final class RecoverySteps implements BackgroundTask {
                                     options))
                     .requireNoGap();
             cancelReplays(recovery);
-            plan.endpoints().forEach(endpoint -> catalog.supersede(plan.point().commitNo(), endpoint));
             plan.parts()
                     .forEach(part -> new EarlierAttempts(
                                     core, plan.point(), part.endpoint().id(), part.consumed())
                             .delete());
             Map<Long, Integer> generations = new HashMap<>();
             for (RecoveryPlanner.Part part : plan.parts()) {
-                new ReplayDecider(core).start(part.replay());
+                new ReplayDecider(core)
+                        .start(part.replay(), new LossRecorder(core, catalog, part.endpoint(), part.replay(), false));
                 generations.put(
                         part.endpoint().id(),
                         core.dispatchOf(part.endpoint())

@@ -55,15 +55,15 @@ final class ReplayDecider {
     }
 
     /** Starts a replay and waits for its entry. Returns false if its replay id was accepted before. */
-    boolean start(ReplayPlan plan) {
-        return core.decide(0, (operation, draft) -> start(plan, operation, draft))
+    boolean start(ReplayPlan plan, LossRecorder losses) {
+        return core.decide(0, (operation, draft) -> start(plan, losses, operation, draft))
                         .await()
                         .orThrow()
                         .messages()
                 > 0;
     }
 
-    private boolean start(ReplayPlan plan, Operation start, Draft draft) {
+    private boolean start(ReplayPlan plan, LossRecorder losses, Operation start, Draft draft) {
         if (!draft.isBlank()) {
             return false;
         }
@@ -104,7 +104,7 @@ final class ReplayDecider {
                 draft.timeMillis(),
                 new StartingRoutes(core).fix(plan, endpoint)));
         draft.include(start, new Stored(0, 1));
-        draft.seal();
+        losses.plan(endpointState, state.lastCommitNo() + 1).ifPresentOrElse(draft::sealWith, draft::seal);
         return true;
     }
 

@@ -12,7 +12,6 @@ import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.Feature;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.Redo;
-import io.reprise.broker.engine.log.RollForward;
 import io.reprise.broker.engine.maintenance.AgeScrubber;
 import io.reprise.broker.engine.maintenance.FaultTolerantTask;
 import io.reprise.broker.engine.maintenance.Scrubber;
@@ -120,27 +119,27 @@ public class ReplayService extends Feature<Replay> implements Replay {
     private Optional<ReplayRange> start(
             ReplayAccess replayAccess, EndpointConfig endpoint, String replayId, ReplayRequest request) {
         VpnCore core = replayAccess.core();
-        RollForward rollForward;
         try {
             ReplayPlan plan = EngineReplayLog.translatingReadFailures(() -> replayAccess
                     .locator()
                     .locate(core.directory().replayLog(), endpoint, replayId, request, replayAccess.byClient()));
+            boolean hasGap = false;
             if (request.consumed().isPresent()) {
-                plan = ConsumedMessages.find(
+                ConsumedMessages consumed = ConsumedMessages.find(
                                 core,
                                 replayAccess.points(),
                                 endpoint,
                                 request.consumed().get())
-                        .requireNoGap(endpoint)
-                        .narrow(
-                                plan,
-                                core.formatLevel().allows(FormatLevel.THREE)
-                                        ? Redo.ofSingleReplay(
-                                                request.consumed().get().parallel())
-                                        : null);
+                        .requireNoGap(endpoint);
+                hasGap = !consumed.gap().isEmpty();
+                plan = consumed.narrow(
+                        plan,
+                        core.formatLevel().allows(FormatLevel.THREE)
+                                ? Redo.ofSingleReplay(request.consumed().get().parallel())
+                                : null);
             }
-            rollForward = plan.scope().rollForward();
-            if (!new ReplayDecider(core).start(plan)) {
+            LossRecorder losses = new LossRecorder(core, replayAccess.points().recoveries(), endpoint, plan, hasGap);
+            if (!new ReplayDecider(core).start(plan, losses)) {
                 return Optional.empty();
             }
         } catch (BrokerException e) {
@@ -149,29 +148,12 @@ public class ReplayService extends Feature<Replay> implements Replay {
         }
 
         EndpointReplay started = committedState(core, endpoint).replay();
-        if (rollForward != null) {
-            supersedeLosses(replayAccess, endpoint, rollForward);
-        }
         try {
             return Optional.of(replayAccess.locator().range(started.fromMsgId(), started.throughMsgId()));
         } catch (StoreUnavailableException e) {
             throw new BrokerException(
                     ErrorCode.OUTCOME_UNKNOWN,
                     "The replay of " + endpoint.label() + " has started, but its range could not be read: "
-                            + e.getMessage(),
-                    e);
-        }
-    }
-
-    /** Follows the start, because a refused replay brings no work back [LOG.md L48]. */
-    private static void supersedeLosses(ReplayAccess replayAccess, EndpointConfig endpoint, RollForward rollForward) {
-        try {
-            replayAccess.points().recoveries().supersede(rollForward.pointCommitNo(), endpoint);
-        } catch (BrokerException e) {
-            throw new BrokerException(
-                    ErrorCode.OUTCOME_UNKNOWN,
-                    "The replay of " + endpoint.label()
-                            + " has started, but the coverage of later restore points could not be updated: "
                             + e.getMessage(),
                     e);
         }

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 /**
  * A recovery, and the encoding of its row [LOG.md L46]. {@code STOPPING} is stored as {@code STOPPED}.
  *
+ * @param id negative for a single replay from a point, which is stored only for its {@link LostWork} and is never listed
  * @param commits from its first to its last commit, which is {@link Long#MAX_VALUE} until it ends
  * @param generations by endpoint id, the generation of its replay; 0 before the redo
  * @param supersededCommitNos by endpoint id, the commit at which a redo from an older point took up its {@link LostWork}
@@ -46,12 +47,29 @@ record StoredRecovery(
         }
     }
 
+    static StoredRecovery ofSingleReplay(long id, EndpointConfig endpoint, long beganCommitNo) {
+        return new StoredRecovery(
+                id,
+                new RecoveryRequest("", EndpointNames.ALL, RecoveryOptions.DEFAULT),
+                0,
+                new CommitRange(beganCommitNo, beganCommitNo),
+                Map.of(endpoint.id(), 0),
+                Progress.STOPPED.become(RecoveryState.INCOMPLETE, ""),
+                Map.of());
+    }
+
+    boolean isSingleReplay() {
+        return id < 0;
+    }
+
     RecoveryState state() {
         return progress.state();
     }
 
     String label() {
-        return "recovery " + id + " from restore point '" + request.restorePoint() + "'";
+        return isSingleReplay()
+                ? "an unfinished replay"
+                : "recovery " + id + " from restore point '" + request.restorePoint() + "'";
     }
 
     boolean includes(EndpointConfig endpoint) {

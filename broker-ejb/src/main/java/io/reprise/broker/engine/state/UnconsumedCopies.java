@@ -8,7 +8,7 @@ import io.reprise.broker.model.message.WireWriter;
 /** Counts the copies of an endpoint's last replay that left it without an acknowledgement. */
 @SinceLevel(2)
 public record UnconsumedCopies(long deadLettered, long discarded) {
-    static final UnconsumedCopies NONE = new UnconsumedCopies(0, 0);
+    public static final UnconsumedCopies NONE = new UnconsumedCopies(0, 0);
 
     UnconsumedCopies plus(Effect.ReplayUnconsumed more) {
         return new UnconsumedCopies(deadLettered + more.deadLettered(), discarded + more.discarded());

@@ -26,6 +26,7 @@ import io.reprise.broker.model.vpn.Caller;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -53,6 +54,8 @@ class ConsumedReplayCrashTest {
             Replays replays = successor.administration.replays();
             RestorePoints points = successor.broker.replay().restorePoints(Caller.management(Broker.DEFAULT_VPN));
             assertThat(points.get("moved").covered()).isTrue();
+            assertThat(points.get("half").covered()).isFalse();
+            points.delete("half");
             replays.start(EndpointKind.QUEUE, "q", ALL);
             assertThat(replays.preview(EndpointKind.QUEUE, "q", ReplayRequest.since("moved"))
                             .matchingMsgs())
@@ -95,7 +98,26 @@ class ConsumedReplayCrashTest {
                     .orThrow();
             broker.vpn.commit(WorkUnit.acknowledging(TestVpn.next(session))).orThrow();
         }
+        startAHalfDoneReplayOver(broker);
         System.out.println("ready");
         System.in.readAllBytes();
+    }
+
+    private static void startAHalfDoneReplayOver(TestBroker broker) {
+        broker.createQueue("r", TestVpn.queue());
+        DeliverySession session = broker.consume("r");
+        for (String text : List.of("a", "b")) {
+            broker.vpn
+                    .commit(WorkUnit.publishing(TestVpn.message(TopicName.QUEUE_PREFIX + "r", text)))
+                    .orThrow();
+            broker.vpn.commit(WorkUnit.acknowledging(TestVpn.next(session))).orThrow();
+        }
+        broker.administration.replays().start(EndpointKind.QUEUE, "r", ReplayRequest.since("moved"));
+        broker.vpn.commit(WorkUnit.acknowledging(TestVpn.next(session))).orThrow();
+        broker.broker
+                .replay()
+                .restorePoints(Caller.management(Broker.DEFAULT_VPN))
+                .create(RestorePointRequest.named("half"));
+        broker.administration.replays().start(EndpointKind.QUEUE, "r", ReplayRequest.since("moved"));
     }
 }

@@ -1,21 +1,33 @@
 package io.reprise.broker.engine.replay;
 
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.log.Effect;
+import io.reprise.broker.engine.log.EntryCodec;
+import io.reprise.broker.engine.vpn.EngineBroker;
+import io.reprise.broker.engine.vpn.EngineInternals;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.replay.BackupPosition;
+import io.reprise.broker.model.replay.ConsumedPeriod;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryRequest;
 import io.reprise.broker.model.replay.RecoveryState;
+import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.RestorePointRequest;
+import java.util.Collections;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups that are taken after a recovery has ended without some work. */
 class LostWorkTest extends RecoveryFixture {
@@ -112,7 +124,107 @@ class LostWorkTest extends RecoveryFixture {
     }
 
     @Test
-    void theLimitOfRecoveriesKeepsTheOneThatUncoversAPoint() {
+    void theEntryThatStartsASingleReplayAlsoEndsTheCoverage() {
+        loseTheWork(Ending.SKIPPED);
+        create("lacking");
+
+        start("p");
+
+        VpnCore core = requireNonNull(EngineInternals.core((EngineBroker) broker.broker(), VPN));
+        long commitNo = Collections.max(
+                StoredRecovery.of(core.store().acks().recoveries().get(0))
+                        .supersededCommitNos()
+                        .values());
+        assertThat(EntryCodec.decode(core.store()
+                                .readHeads(commitNo, commitNo)
+                                .get(0)
+                                .head())
+                        .effects())
+                .hasAtLeastOneElementOfType(Effect.ReplayStarted.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBackupOfAHalfDoneSingleReplayIsAGapOnceItsWorkIsRedone(boolean byRecovery) {
+        process("b");
+        start("p");
+        consume(1);
+        replays().cancel(EndpointKind.QUEUE, "q");
+        assertThat(create("half").covered()).isTrue();
+
+        if (byRecovery) {
+            recoverFully("p", 2);
+        } else {
+            replay("p");
+        }
+        create("whole");
+        broker.reopen(VPN);
+
+        assertThat(covered()).containsExactly("p", "whole");
+        assertThatThrownBy(() -> start("half")).hasMessageContaining("unfinished replay");
+        assertThat(recoveries().list()).hasSize(byRecovery ? 1 : 0);
+    }
+
+    @Test
+    void theLossOfASingleReplayOutlastsOtherReplays() {
+        start("p");
+        replays().cancel(EndpointKind.QUEUE, "q");
+        create("lacking");
+        replay("lacking");
+        assertThat(covered()).containsExactly("p", "lacking");
+
+        recoverFully("p", 1);
+
+        assertThat(covered()).containsExactly("p");
+    }
+
+    @Test
+    void aSingleReplayAlsoLosesWhatItDeadLetters() {
+        start("p");
+        broker.broker().vpn(VPN).reject(take("q", 1).get(0)).await();
+        flows.forEach(Flow::close);
+        finish(0);
+        create("lacking");
+
+        recoverFully("p", 1);
+
+        assertThat(covered()).containsExactly("p");
+    }
+
+    @Test
+    void aSingleReplayThatAcceptsAGapLosesTheWorkAgain() {
+        loseTheWork(Ending.SKIPPED);
+        create("lacking");
+        recoverFully("p", 1);
+        replay(ReplayRequest.consumedIn(new ConsumedPeriod(Optional.empty(), Optional.empty(), true, "lacking")));
+        assertThat(create("accepted").covered()).isTrue();
+
+        recoverFully("p", 1);
+
+        assertThat(covered()).containsExactly("p");
+    }
+
+    @Test
+    void unfinishedSingleReplaysAreBoundedAndDisplaceNoRecovery() {
+        recoverFully("p", 1);
+        process("b");
+        BackupPosition earlierDump = snapshot();
+
+        for (int n = 0; n < RecoveryCatalog.MAX_RECOVERIES + 5; n++) {
+            start("p");
+            consume(1);
+        }
+
+        VpnCore core = requireNonNull(EngineInternals.core((EngineBroker) broker.broker(), VPN));
+        assertThat(core.store().acks().recoveries()).hasSize(1 + RecoveryCatalog.MAX_RECOVERIES);
+        assertThat(recoveries().list()).hasSize(1);
+        assertThat(points().createForBackup(RestorePointRequest.named("dump"), earlierDump)
+                        .covered())
+                .isTrue();
+    }
+
+    @Test
+    void theLimitOfRecoveriesKeepsTheOneThatBreaksAPoint() {
         loseTheWork(Ending.SKIPPED);
         create("lacking");
         recoverFully("p", 1);

@@ -31,7 +31,7 @@ class RepeatedWorkTest extends RecoveryFixture {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aMessageConsumedTwiceUncoversOnlyThePointsBeforeBothTimes(boolean takeover) {
+    void aMessageConsumedTwiceBreaksOnlyThePointsBeforeBothTimes(boolean takeover) {
         points().create(RestorePointRequest.named("other queue").of(EndpointNames.ofQueues("r")));
         process("a");
         create("between");

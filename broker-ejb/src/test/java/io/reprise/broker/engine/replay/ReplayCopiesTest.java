@@ -4,6 +4,7 @@ import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.EncodedMessage;
+import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.fixture.Faults;
 import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.log.Lanes;
@@ -12,6 +13,7 @@ import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.message.Message;
@@ -101,9 +103,12 @@ class ReplayCopiesTest extends ReplayFixture {
         ReplayScope stored = new ReplayScope("TRUE = -1", false);
 
         // Only an earlier release accepted this selector, so bypass the checks of a request.
-        new ReplayDecider(broker.core())
-                .start(new ReplayPlan(
-                        broker.endpointId("q"), "", 0, OptionalLong.empty(), Long.MAX_VALUE, 0, stored, false));
+        ReplayPlan plan =
+                new ReplayPlan(broker.endpointId("q"), "", 0, OptionalLong.empty(), Long.MAX_VALUE, 0, stored, false);
+        VpnCore core = broker.core();
+        RecoveryCatalog recoveries = new RestorePointCatalog(core).recoveries();
+        new ReplayDecider(core)
+                .start(plan, new LossRecorder(core, recoveries, core.endpoint(EndpointKind.QUEUE, "q"), plan, false));
 
         assertThat(drainReplay()).containsExactly("kept");
     }

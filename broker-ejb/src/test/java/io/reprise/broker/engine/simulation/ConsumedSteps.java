@@ -88,6 +88,19 @@ final class ConsumedSteps {
                     ? unfinished
                     : new Recovery(++world.ledger.tick);
             endpoint.copies.stream().filter(copy -> copy.replayed).forEach(copy -> copy.recovery = endpoint.recovery);
+            if (endpoint.recovery.equals(unfinished)) {
+                checkStartedOver(world, endpoint, endpoint.recovery.beganTick());
+            }
+        }
+
+        /** A point that has some work of the first attempt would get it again from the second. */
+        private static void checkStartedOver(World world, EndpointLedger endpoint, long beganTick) {
+            world.ledger.restorePoints.forEach((later, tick) -> Violation.check(
+                    endpoint.acks.stream().noneMatch(ack -> beganTick < ack.tick() && ack.tick() < tick)
+                            || !points(world).get(later).covered(),
+                    "restore point",
+                    "%s is listed as covered",
+                    later));
         }
     }
 

@@ -33,7 +33,7 @@ record RecoverAll(long seed) implements Step {
 
     static final String POINT = "start";
 
-    /** Taken after a cancelled attempt, so the recovery must uncover it. */
+    /** Taken after a cancelled attempt, so it is no longer covered after the recovery. */
     private static final String LACKING = "lacking";
 
     private record Work(EndpointLedger endpoint, ConfirmedMessage sent) {}
