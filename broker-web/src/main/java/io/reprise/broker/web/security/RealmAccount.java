@@ -1,6 +1,8 @@
 package io.reprise.broker.web.security;
 
 import io.reprise.broker.web.server.RealmIdentities;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.wildfly.security.auth.server.RealmIdentity;
 import org.wildfly.security.auth.server.RealmUnavailableException;
@@ -8,6 +10,7 @@ import org.wildfly.security.auth.server.SecurityDomain;
 import org.wildfly.security.credential.PasswordCredential;
 import org.wildfly.security.password.OneWayPassword;
 import org.wildfly.security.password.Password;
+import org.wildfly.security.password.interfaces.ClearPassword;
 import org.wildfly.security.password.interfaces.DigestPassword;
 import org.wildfly.security.password.interfaces.SimpleDigestPassword;
 
@@ -18,6 +21,8 @@ import org.wildfly.security.password.interfaces.SimpleDigestPassword;
  * @param salted whether it differs for two users who chose the same password
  */
 record RealmAccount(@Nullable Object fingerprint, boolean salted, boolean lockedOut) {
+    private static final UUID DIGEST_SALT = UUID.randomUUID();
+
     static final RealmAccount UNKNOWN = new RealmAccount(null, false, false);
     static final RealmAccount LOCKED_OUT = new RealmAccount(null, false, true);
 
@@ -39,11 +44,15 @@ record RealmAccount(@Nullable Object fingerprint, boolean salted, boolean locked
         return stored == null ? UNKNOWN : of(stored.getPassword());
     }
 
-    /** Keeps only the hash code of a clear or unsalted password. */
     static RealmAccount of(Password password) {
         boolean salted = password instanceof OneWayPassword
                 && !(password instanceof SimpleDigestPassword || password instanceof DigestPassword);
-        return new RealmAccount(salted ? password : password.hashCode(), salted, false);
+        return new RealmAccount(password instanceof ClearPassword clear ? digest(clear) : password, salted, false);
+    }
+
+    /** Keeps clear passwords out of the cache. */
+    private static UUID digest(ClearPassword clear) {
+        return UUID.nameUUIDFromBytes((DIGEST_SALT + new String(clear.getPassword())).getBytes(StandardCharsets.UTF_8));
     }
 
     boolean hasPasswordOf(RealmAccount other) {

@@ -1,22 +1,39 @@
 package io.reprise.broker.web.security;
 
+import java.text.Normalizer;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * What the text of a user name says about its owner. Collations disagree about characters outside ASCII, so each of those may stand
  * for any letters, or for none.
  *
- * @param folded the name in lower case, without spaces and control characters
+ * @param folded the name in lower case and in Unicode's compatibility form, without spaces and control characters
  * @param address whether it looks like an email address
+ * @param otherScript whether it has a letter that no collation takes for a Latin one, or ignores
  */
-record Spelling(String folded, boolean address) {
+record Spelling(String folded, boolean address, boolean ascii, boolean otherScript) {
+    /** U+FE73 is the one such letter that MariaDB's Unicode collations ignore. */
+    private static final Pattern OTHER_SCRIPT =
+            Pattern.compile("[\\p{Ll}\\p{Lo}&&[^\\p{IsLatin}\\p{IsCommon}\\x{FE73}]]");
+
     static Spelling of(String name) {
-        return new Spelling(name.toLowerCase(Locale.ROOT).replaceAll("[ \\p{Cntrl}]", ""), name.contains("@"));
+        String folded = Normalizer.normalize(name, Normalizer.Form.NFKC)
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[ \\p{Cntrl}]", "");
+        return new Spelling(
+                folded,
+                folded.contains("@"),
+                name.chars().allMatch(c -> c < 128),
+                OTHER_SCRIPT.matcher(folded).find());
     }
 
-    /** Returns false if the first or the last difference is within ASCII. */
+    /** Returns false if the scripts differ, or if the first or the last difference is within ASCII. */
     boolean mayEqual(Spelling other) {
-        return mayEqual(other, false) && mayEqual(other, true);
+        return !(ascii && other.otherScript)
+                && !(otherScript && other.ascii)
+                && mayEqual(other, false)
+                && mayEqual(other, true);
     }
 
     private boolean mayEqual(Spelling other, boolean fromEnd) {

@@ -32,13 +32,24 @@ class PasswordAliasesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "till, tiłł, true", "till, Ŧi ll, true", "straße, strasse, true", "müller, myller, true", "till, tillـ, true",
-        "till, till2, false", "dev1, dev2, false", "касса1, касса11, false", "søren, max, false", "øa, ob, false"
+        "till, tiłł, true",
+        "till, Ŧi ll, true",
+        "straße, strasse, true",
+        "müller, myller, true",
+        "till, tillـ, true",
+        "till, till2, false",
+        "dev1, dev2, false",
+        "касса1, касса11, false",
+        "søren, max, false",
+        "øa, ob, false",
+        "pos2, pos１, false",
+        "李明, device7, false",
+        "till, tillﹳ, true"
     })
     void anEqualPasswordJoinsOnlyNamesThatACollationMayEquate(String username, String login, boolean joined)
             throws Exception {
         configured = Set.of(username);
-        accounts.putAll(Map.of(username, clear(), login, clear()));
+        accounts.putAll(Map.of(username, clear("secret"), login, clear("secret")));
 
         assertThat(of(login)).hasSize(joined ? 1 : 0);
     }
@@ -50,6 +61,20 @@ class PasswordAliasesTest {
 
         assertThat(of(ADDRESS)).isEmpty();
         assertThat(aliases.of("tiłł", false)).isEmpty();
+    }
+
+    @Test
+    void anAddressCountsInEverySpellingOfItsAtSign() throws Exception {
+        accounts.put("desk＠example.com", salted(1));
+
+        assertThat(of("desk＠example.com")).containsExactly("till");
+    }
+
+    @Test
+    void passwordsWithTheSameHashCodeDiffer() throws Exception {
+        accounts.putAll(Map.of("till", clear("Aa"), "tiłł", clear("BB")));
+
+        assertThat(of("tiłł")).isEmpty();
     }
 
     @Test
@@ -160,8 +185,8 @@ class PasswordAliasesTest {
         return requireNonNull(accounts.get(name));
     }
 
-    private static RealmAccount clear() {
-        return RealmAccount.of(ClearPassword.createRaw("clear", "secret".toCharArray()));
+    private static RealmAccount clear(String password) {
+        return RealmAccount.of(ClearPassword.createRaw("clear", password.toCharArray()));
     }
 
     private static RealmAccount salted(int salt) {

@@ -67,7 +67,8 @@ class JdbcRealmIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"till", "Front@example.com", "tiłł", "Øłga", "soren", "sales@example.com"})
+    @ValueSource(
+            strings = {"till", "Front@example.com", "front＠example.com", "tiłł", "Øłga", "soren", "sales@example.com"})
     void noNameEscapesTheRules(String name) throws JMSException {
         assertThat(publish(name, "closed")).isEqualTo(403);
         assertThat(publish(name, "open")).isEqualTo(200);
