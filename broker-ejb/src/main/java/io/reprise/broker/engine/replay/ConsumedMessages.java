@@ -176,6 +176,11 @@ record ConsumedMessages(
                         + ", or acceptGap=true to replay the rest");
     }
 
+    /** Lets a dry run fail as the start would, if none of its fields can show the gap. */
+    ConsumedMessages requireNoHiddenGap(EndpointConfig endpoint) {
+        return missing() == 0 && unrecordedBeforeMillis == 0 ? requireNoGap(endpoint) : this;
+    }
+
     /** Narrows a plan for the whole log to these messages. If there are none, its range is empty and at the end of the log. */
     ReplayPlan narrow(ReplayPlan whole, @Nullable Redo redo) {
         boolean isEmpty = logged.isEmpty();

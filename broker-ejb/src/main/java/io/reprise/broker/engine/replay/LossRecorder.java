@@ -28,6 +28,8 @@ final class LossRecorder {
     private final EndpointConfig endpoint;
     private final @Nullable RollForward rollForward;
     private final boolean omitsWork;
+
+    /** The new replay then does exactly what a point since the first start lacks. A cancelled one may have preceded the restore. */
     private final boolean restartsUntouched;
 
     /**
@@ -89,6 +91,6 @@ final class LossRecorder {
                 && before.replaySkippedMessages() == 0;
         return Optional.ofNullable(last.scope().rollForward())
                 .filter(begun -> !finished && !last.scope().isRecovery())
-                .filter(begun -> !(restartsUntouched && begun.equals(rollForward)));
+                .filter(begun -> !(restartsUntouched && last.state().isRunning() && begun.equals(rollForward)));
     }
 }

@@ -52,15 +52,13 @@ record LostWork(StoredRecovery recovery) {
     }
 
     String gap() {
-        return "the backup " + description() + ", and that was recovered afterwards";
+        return "the backup was taken between " + recovery.label()
+                + " and a redo from an older point, so the result may lack work or repeat it";
     }
 
     String warning() {
-        return "The backup " + description() + ". Only a point from before that loss can bring it back.";
-    }
-
-    private String description() {
-        return "may lack work that " + recovery.label() + " left undone";
+        return "The backup may lack work that " + recovery.label()
+                + " left undone. Only a point from before that loss can bring it back.";
     }
 
     /** The broker cannot know whether the tables were restored before a cancellation. */

@@ -185,6 +185,10 @@ final class RecoveryCatalog {
         List<StoredPoint> all = points.get();
         return kept.values().stream()
                 .filter(recovery -> single || recovery.state().hasEnded())
+                .map(old -> changed.stream()
+                        .filter(next -> next.id() == old.id())
+                        .findAny()
+                        .orElse(old))
                 .sorted(Comparator.comparing((StoredRecovery recovery) -> new LostWork(recovery).relevanceTo(all))
                         .thenComparingLong(recovery -> Math.abs(recovery.id())))
                 .limit(count);

@@ -166,6 +166,19 @@ class LostWorkTest extends RecoveryFixture {
     }
 
     @Test
+    void aSingleReplayMayHaveBeenCancelledBeforeTheRestoreAndADryRunReportsTheGap() {
+        start("p");
+        replays().cancel(EndpointKind.QUEUE, "q");
+        create("unknown");
+
+        replay("p");
+
+        assertThat(covered()).containsExactly("p");
+        assertThatThrownBy(() -> replays().preview(EndpointKind.QUEUE, "q", ReplayRequest.since("unknown")))
+                .hasMessageContaining("may lack work or repeat it");
+    }
+
+    @Test
     void theLossOfASingleReplayOutlastsOtherReplays() {
         start("p");
         replays().cancel(EndpointKind.QUEUE, "q");
