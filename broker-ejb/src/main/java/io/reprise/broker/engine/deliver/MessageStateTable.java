@@ -288,6 +288,12 @@ final class MessageStateTable {
         return step;
     }
 
+    /** Records that a session will not take the message that it has peeked at. */
+    void passOver(EngineSession session, SelectorScan scan, long msgId) {
+        scan.decline(free, msgId);
+        groups.passOver(session);
+    }
+
     /** Claims the given message, and returns whether it was free and need not wait for its group. */
     boolean claimFree(EngineSession session, long msgId) {
         boolean taken = !free.isHidden(msgId) && free.take(msgId) && groups.admit(session, msgId);

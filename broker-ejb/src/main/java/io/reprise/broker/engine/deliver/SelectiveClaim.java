@@ -43,7 +43,7 @@ record SelectiveClaim(EndpointDispatch dispatch, EngineSession session, Selector
             } else if (matches && dispatch.sessionDispatcher().claimMatching(session, scan, step.msgId())) {
                 return step.msgId();
             } else if (!matches && step.action() != Action.ROUTE) {
-                dispatch.sessionDispatcher().passOver(session);
+                dispatch.sessionDispatcher().passOver(session, scan, step.msgId());
             } else if (step.action() == Action.TEST) {
                 dispatch.sessionDispatcher().forwardSignal();
             }

@@ -130,7 +130,7 @@ final class SessionDispatcher {
                 return false;
             }
             if (monitor.messages().remoteHistory().isWithheld(session, msgId)) {
-                monitor.messages().groups().passOver(session);
+                monitor.messages().passOver(session, scan, msgId);
                 return false;
             }
             return monitor.messages().claimFree(session, msgId);
@@ -138,8 +138,8 @@ final class SessionDispatcher {
     }
 
     /** Records that a peeked message does not match a session's selector, and signals a session that it may match. */
-    void passOver(EngineSession session) {
-        monitor.change(() -> monitor.messages().groups().passOver(session));
+    void passOver(EngineSession session, SelectorScan scan, long msgId) {
+        monitor.change(() -> monitor.messages().passOver(session, scan, msgId));
     }
 
     /** Adds a peeked message to the {@code IdIndex}. */

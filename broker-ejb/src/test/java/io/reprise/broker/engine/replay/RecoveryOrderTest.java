@@ -242,6 +242,27 @@ class RecoveryOrderTest extends RecoveryFixture {
         assertThat(finish(4)).containsExactly("a", "b", "c", "waiting");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"partitions", "selector", "no selector"})
+    void aSingleReplayKeepsTheOrderOfMessagesThatAnotherSessionHasPassedOver(String kind) {
+        boolean partitioned = kind.equals("partitions");
+        set("partitionCount", partitioned ? 1L : 0L);
+        publish("q", "d", "b", "c", "a");
+        List<Delivery> open = take("q", 4);
+        Stream.of(3, 1, 2, 0).map(open::get).forEach(this::acknowledge);
+        flows.forEach(Flow::close);
+        start("p");
+        String selector = kind.equals("selector") ? "n IS NULL" : "";
+        DeliverySession first = session("q", selector);
+        Delivery returning = TestVpn.next(first);
+
+        DeliverySession other = partitioned ? flows.get(flows.size() - 1).openSession() : session("q", "n = 1");
+        assertThat(other.receive(Duration.ZERO)).isNull();
+        broker.vpn().fail(returning).await();
+
+        assertThat(redo(4, List.of(first))).containsExactly("a", "b", "c", "d");
+    }
+
     private void commit(List<Delivery> deliveries) {
         WorkUnit unit = new WorkUnit();
         deliveries.forEach(unit::acknowledge);

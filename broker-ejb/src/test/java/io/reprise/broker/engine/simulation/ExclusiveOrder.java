@@ -42,6 +42,9 @@ final class ExclusiveOrder implements Invariant {
         if (!first.isAvailable()) {
             return false;
         }
+        if (first.redoRank > 0 && second.redoRank > 0 && !first.endpoint.ordersGroups()) {
+            return first.redoRank < second.redoRank && first.enlistedStep != first.endpoint.ledger.step();
+        }
         return first.priority == second.priority
                 ? first.precedes(second)
                 : first.priority > second.priority

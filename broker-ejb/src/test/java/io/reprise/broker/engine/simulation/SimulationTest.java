@@ -114,6 +114,12 @@ class SimulationTest {
         search.assertClean();
     }
 
+    @Test
+    void consumedMessageThatASessionPassedOverDoesNotOvertakeReturningOnes() {
+        search.run(Trace.parse("single:347554802:0,11,13,14,18,21,49,93,109,115"));
+        search.assertClean();
+    }
+
     private static Step bindOverLink(int slot, String queue, int credit) {
         return new ConsumerSteps.Bind(slot, queue, Client.Kind.REMOTE, Selection.ALL, credit, 1, false);
     }

@@ -166,6 +166,7 @@ public final class FreeMessages {
             index.freed(priority, msgId);
         }
         router.freed(priority, msgId);
+        hiddenCopies.becameVisible(Lanes.withPartition(priority, partition), msgId);
     }
 
     /**
@@ -307,7 +308,7 @@ public final class FreeMessages {
     long takeNext() {
         for (int priority = Lanes.PRIORITIES - 1; priority >= 0; priority--) {
             if (hasAny(priority)) {
-                return take(priority, ids(priority).first());
+                return takeHead(priority, ids(priority).first());
             }
         }
         return NONE;
@@ -316,7 +317,13 @@ public final class FreeMessages {
     /** Takes a session's next message of a partitioned queue; {@link #NONE} if there is none. */
     public long takeNext(Claimant session) {
         PartitionHeads.Head head = headFor(session);
-        return head == null ? NONE : take(head.lane(), head.msgId());
+        return head == null ? NONE : takeHead(head.lane(), head.msgId());
+    }
+
+    /** Takes a partition's first message, unless the order of consumption puts another first. */
+    private long takeHead(int lane, long msgId) {
+        RevealedCopies.Copy copy = hiddenCopies.visible().first(lane);
+        return copy == null ? take(lane, msgId) : take(copy.lane(), copy.msgId());
     }
 
     /** Whether a partitioned queue has a message for the session. */
@@ -377,7 +384,7 @@ public final class FreeMessages {
 
     private long take(int lane, long msgId) {
         ids(lane).removeLong(msgId);
-        hiddenCopies.taken(msgId);
+        hiddenCopies.takenFrom(lane, msgId);
         updateLaneIndexes(lane);
         addTaken(lane, msgId);
         return msgId;

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * Keeps a replay's copies in the order of consumption [LOG.md L45]. A copy that becomes free is hidden from sessions, and the first
- * hidden one is revealed when a session finds nothing else. Selectors, partitions and groups then treat it like any message. Guarded by the
+ * hidden one is revealed when a session finds nothing else. Unless the replay is serial, it then joins the {@link RevealedCopies}. Guarded by the
  * {@code DispatchMonitor}.
  */
 public final class HiddenCopies {
@@ -21,6 +21,11 @@ public final class HiddenCopies {
 
     /** The ids of the hidden copies whose order is known, by order. */
     private final TreeMap<Long, Long> hidden = new TreeMap<>();
+
+    private final RevealedCopies visible = new RevealedCopies();
+
+    /** A copy up to this order is not hidden again when it returns, because later ones may be visible. */
+    private long visibleOrder;
 
     private boolean serial;
 
@@ -58,6 +63,9 @@ public final class HiddenCopies {
     boolean hide(long msgId) {
         Long order = isUsed() ? orders.get(msgId) : null;
         if (order != null && order != UNKNOWN) {
+            if (order <= visibleOrder) {
+                return false;
+            }
             hidden.put(order, msgId);
             if (revealed != FreeMessages.NONE && order < orders.getOrDefault(revealed, UNKNOWN)) {
                 long overtaken = revealed;
@@ -66,6 +74,27 @@ public final class HiddenCopies {
             }
         }
         return order != null;
+    }
+
+    RevealedCopies visible() {
+        return visible;
+    }
+
+    void becameVisible(int lane, long msgId) {
+        long order = isUsed() && !serial ? orders.getOrDefault(msgId, UNKNOWN) : UNKNOWN;
+        if (order != UNKNOWN) {
+            RevealedCopies.Copy copy = new RevealedCopies.Copy(lane, order, msgId);
+            visible.add(copy);
+            visibleOrder = Math.max(visibleOrder, order);
+            free.router().selectors().all().forEach(scan -> scan.offer(copy));
+        }
+    }
+
+    void takenFrom(int lane, long msgId) {
+        if (!visible.isEmpty()) {
+            visible.remove(new RevealedCopies.Copy(lane, orders.getOrDefault(msgId, UNKNOWN), msgId));
+        }
+        taken(msgId);
     }
 
     void taken(long msgId) {
@@ -105,5 +134,6 @@ public final class HiddenCopies {
         orders.keySet().stream().filter(free::isHidden).forEach(free::reveal);
         orders.clear();
         hidden.clear();
+        visible.clear();
     }
 }

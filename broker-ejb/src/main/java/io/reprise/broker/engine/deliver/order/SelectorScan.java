@@ -46,6 +46,8 @@ public final class SelectorScan {
     /** Whether further messages can come only from the router. This keeps the search for a session to wake cheap. */
     private boolean exhausted;
 
+    private RevealedCopies.Cursor copies = new RevealedCopies.Cursor();
+
     public SelectorScan(Selector selector) {
         this.selector = selector;
         this.hashes = IdIndex.hashes(selector.requiredIds());
@@ -63,6 +65,7 @@ public final class SelectorScan {
     void restart(long[] routerPosition) {
         Arrays.fill(scannedTo, NONE);
         undecided.clear();
+        copies = new RevealedCopies.Cursor();
         dropMatches(routerPosition);
     }
 
@@ -90,10 +93,12 @@ public final class SelectorScan {
         return matches.size();
     }
 
-    /** Returns the next step, or null. Unless it is {@link Action#ROUTE}, its message counts as seen from now on. */
+    /** Returns the next step, or null. Unless it is {@link Action#ROUTE} or one of the {@link RevealedCopies}, its message counts as seen from now on. */
     public @Nullable Step next(FreeMessages free) {
         Step step = peek(free);
-        if (step != null && step.action() != Action.ROUTE) {
+        if (step != null
+                && step.action() != Action.ROUTE
+                && free.hiddenCopies().visible().isEmpty()) {
             boolean listed = matches.remove(step.priority(), step.msgId()) != null;
             listed |= undecided.remove(step.priority(), step.msgId()) != null;
             if (!listed) {
@@ -101,6 +106,15 @@ public final class SelectorScan {
             }
         }
         return step;
+    }
+
+    void offer(RevealedCopies.Copy copy) {
+        copies.offer(copy);
+    }
+
+    /** Records that the flow will not take a message that it has examined. */
+    public void decline(FreeMessages free, long msgId) {
+        copies.decline(free.hiddenCopies().visible(), msgId);
     }
 
     public boolean hasNext(FreeMessages free) {
@@ -121,6 +135,10 @@ public final class SelectorScan {
     }
 
     private @Nullable Step peek(FreeMessages free) {
+        if (!free.hiddenCopies().visible().isEmpty()) {
+            RevealedCopies.Copy copy = copies.next(free.hiddenCopies().visible());
+            return copy == null ? null : new Step(Action.TEST, Lanes.priority(copy.lane()), copy.msgId());
+        }
         if (exhausted && free.router().isIdle()) {
             return null;
         }
