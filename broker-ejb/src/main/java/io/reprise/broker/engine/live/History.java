@@ -35,6 +35,9 @@ final class History {
     private long bytes;
     private HistoryChanges changes = new HistoryChanges();
 
+    /** No subject has more messages than this. */
+    private int longest;
+
     History(LiveCounters counters, Consumer<Subject> onEmptied) {
         this.counters = counters;
         this.onEmptied = onEmptied;
@@ -78,6 +81,7 @@ final class History {
         count++;
         bytes += sizeBytes + OVERHEAD_BYTES;
         enforceLimits(subject, limits);
+        longest = Math.max(longest, subject.historySize());
         enforceLimits(limits);
     }
 
@@ -96,6 +100,15 @@ final class History {
                         || limits.isTooOldToKeep(bufferOf(oldest).receivedMillis(0), nowMillis))) {
             removeFirst(oldest);
             oldest = oldest();
+        }
+        if (longest > limits.maxPerSubject()) {
+            longest = limits.maxPerSubject();
+            // Evicting changes the buffer.
+            for (Subject subject : subjects.clone()) {
+                if (subject != null) {
+                    enforceLimits(subject, limits);
+                }
+            }
         }
         enforceLimits(limits);
     }

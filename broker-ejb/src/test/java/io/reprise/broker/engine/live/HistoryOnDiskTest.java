@@ -65,6 +65,17 @@ class HistoryOnDiskTest {
     }
 
     @Test
+    void aLowerLimitFreesTheHistoryOfAnIdleTopic() {
+        publish("idle", LARGE);
+        publish("idle", "newest");
+        assertThat(Storage.assertBound(broker).storedBytes()).isGreaterThan(2_000);
+
+        set(VpnAttributes.MAX_CACHED_MESSAGES, 1);
+
+        assertThat(Storage.assertBound(broker).storedBytes()).isLessThan(2_000);
+    }
+
+    @Test
     void subscriberIsNotifiedOfMessagesEvictedBeforeTheRestart() {
         set(VpnAttributes.MAX_CACHED_MESSAGES, 2);
         long first = publish("quiet", "one");
