@@ -75,6 +75,10 @@ public final class EndpointRedo {
     }
 
     void joined(EndpointState state) {
+        copies().forEach(msgId -> {
+            monitor.messages().groups().resetRank(msgId);
+            monitor.messages().blockedKeys().resetRank(msgId);
+        });
         copies().revealAll();
         byMsgId.clear();
         unfinished.clear();

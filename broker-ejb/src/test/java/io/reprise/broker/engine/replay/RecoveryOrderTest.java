@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,15 +15,18 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
+import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -261,6 +265,82 @@ class RecoveryOrderTest extends RecoveryFixture {
         broker.vpn().fail(returning).await();
 
         assertThat(redo(4, List.of(first))).containsExactly("a", "b", "c", "d");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSingleReplayKeepsTheOrderOfMessagesThatWaitForTheirGroupOrKey(boolean partitioned) {
+        replayOneGroup(partitioned, List.of("d", "b", "c", "a"), List.of(3, 1, 2, 0));
+        DeliverySession session = session("q");
+
+        failAndLetTheRestWait(session);
+
+        assertThat(redo(4, List.of(session))).containsExactly("a", "b", "c", "d");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void newMessagesStayBehindTheReplayedOnesThatWaitForTheirGroupOrKey(boolean partitioned) {
+        replayOneGroup(partitioned, List.of("b", "a", "c", "d", "new"), List.of(1, 0, 2, 3));
+        DeliverySession session = session("q");
+        failAndLetTheRestWait(session);
+        acknowledge(TestVpn.next(session));
+        soon().until(() -> replays().status(EndpointKind.QUEUE, "q").state() == ReplayState.PENDING_COMPLETE);
+
+        failAndLetTheRestWait(session);
+
+        assertThat(redo(4, List.of(session))).containsExactly("b", "c", "d", "new");
+    }
+
+    private void replayOneGroup(boolean partitioned, List<String> texts, List<Integer> consumed) {
+        set(partitioned ? "partitionCount" : "groupOrderEnabled", partitioned ? (Object) 1L : true);
+        set("redeliveryDelayEnabled", true);
+        texts.forEach(text -> broker.vpn()
+                .commit(WorkUnit.publishing(Message.to(TopicName.of("q"))
+                        .property("JMSXGroupID", "g")
+                        .text(text)
+                        .build()))
+                .orThrow());
+        consumed.stream().map(take("q", consumed.size())::get).forEach(this::acknowledge);
+        flows.forEach(Flow::close);
+        start("p");
+    }
+
+    private void failAndLetTheRestWait(DeliverySession session) {
+        broker.vpn().fail(TestVpn.next(session)).await();
+        assertThat(session.receive(Duration.ZERO)).isNull();
+        clock.advance(Duration.ofSeconds(5));
+    }
+
+    @Test
+    void concurrentConsumersWithSelectorsEachGetTheirPartOfASingleReplayInOrder() {
+        IntStream.range(0, 1_500)
+                .forEach(n -> broker.vpn()
+                        .commit(WorkUnit.publishing(Message.to(TopicName.of("q"))
+                                .property("part", n % 3)
+                                .text(n % 3 + "/" + n)
+                                .build()))
+                        .orThrow());
+        List<Delivery> work = new ArrayList<>(take("q", 1_500));
+        Collections.shuffle(work, new Random(Seeds.seed()));
+        work.forEach(this::acknowledge);
+        flows.forEach(Flow::close);
+        start("p");
+
+        List<CompletableFuture<List<String>>> parts = IntStream.range(0, 3)
+                .mapToObj(part -> session("q", "part = " + part))
+                .map(session -> CompletableFuture.supplyAsync(
+                        () -> Stream.generate(() -> TestVpn.text(TestVpn.next(session)))
+                                .limit(500)
+                                .toList(),
+                        task -> new Thread(task).start()))
+                .toList();
+
+        assertThat(parts.stream().flatMap(part -> part.join().stream()).toList())
+                .isEqualTo(work.stream()
+                        .map(TestVpn::text)
+                        .sorted(Comparator.comparing(text -> text.charAt(0)))
+                        .toList());
     }
 
     private void commit(List<Delivery> deliveries) {

@@ -105,9 +105,26 @@ public final class BlockedKeys {
         return next != null && next[0] == row[1];
     }
 
+    /** Keeps a replay's copy ahead of the messages that follow the replay. */
+    public void resetRank(long copyMsgId) {
+        long[] row = byId.get(copyMsgId);
+        if (row != null) {
+            int rank = usualRank(free.lane(copyMsgId));
+            keyQueues.remove(row[1], row[2], copyMsgId);
+            keyQueues.put(row[1], rank, copyMsgId);
+            byId.put(copyMsgId, row[1], rank);
+            free.unpark(firstOf(row[1]));
+        }
+    }
+
+    private static int usualRank(int lane) {
+        return Lanes.PRIORITIES - Lanes.priority(lane);
+    }
+
     private long join(long msgId, int lane, int keyHash) {
         long keyQueue = ((long) Lanes.partition(lane) << Integer.SIZE) | Integer.toUnsignedLong(keyHash);
-        int rank = Lanes.PRIORITIES - Lanes.priority(lane);
+        long[] queued = byId.get(msgId);
+        long rank = queued == null ? free.hiddenCopies().rank(msgId, usualRank(lane)) : queued[2];
         keyQueues.put(keyQueue, rank, msgId);
         byId.put(msgId, keyQueue, rank);
         return keyQueue;

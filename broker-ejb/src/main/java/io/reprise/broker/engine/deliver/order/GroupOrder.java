@@ -122,6 +122,18 @@ public final class GroupOrder<S extends Claimant> {
         }
     }
 
+    /** Keeps a replay's copy ahead of the messages that follow the replay. */
+    public void resetRank(long copyMsgId) {
+        long[] row = row(copyMsgId);
+        if (row != null && row[RANK] != NOT_QUEUED) {
+            queues.remove(row[GROUP], row[RANK], copyMsgId);
+            row[RANK] = usualRank(true, Lanes.priority(free.lane(copyMsgId)));
+            queues.put(row[GROUP], row[RANK], copyMsgId);
+            byId.put(row);
+            advance(row[GROUP]);
+        }
+    }
+
     public void forget(long msgId) {
         if (isUsed()) {
             unblock(msgId);
@@ -194,11 +206,15 @@ public final class GroupOrder<S extends Claimant> {
             int priority = Lanes.priority(free.lane(row[ID]));
             long[] started = recovered.isEmpty() ? null : recovered.get(row[GROUP]);
             boolean mayHaveStarted = started != null && row[ID] < started[1] && priority >= started[2];
-            row[RANK] = (hasStarted || mayHaveStarted ? 1 : 2) * Lanes.PRIORITIES - priority;
+            row[RANK] = free.hiddenCopies().rank(row[ID], usualRank(hasStarted || mayHaveStarted, priority));
             queues.put(row[GROUP], row[RANK], row[ID]);
         }
         row[TENTATIVE] = isTentative ? 1 : 0;
         byId.put(row);
+    }
+
+    private static int usualRank(boolean hasStarted, int priority) {
+        return (hasStarted ? 1 : 2) * Lanes.PRIORITIES - priority;
     }
 
     private void dequeue(long[] row) {

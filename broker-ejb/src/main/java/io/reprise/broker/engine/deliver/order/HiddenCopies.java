@@ -3,6 +3,7 @@ package io.reprise.broker.engine.deliver.order;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -74,6 +75,17 @@ public final class HiddenCopies {
             }
         }
         return order != null;
+    }
+
+    /** Returns a message's rank among those that wait for its group or key: its order if it is a copy, and else the usual one. */
+    long rank(long msgId, long usual) {
+        long order = isUsed() ? orders.getOrDefault(msgId, UNKNOWN) : UNKNOWN;
+        return order == UNKNOWN ? usual : order;
+    }
+
+    /** Visits all copies, whatever their state, in id order. */
+    public void forEach(Consumer<Long> action) {
+        orders.keySet().stream().sorted().forEach(action);
     }
 
     RevealedCopies visible() {
