@@ -32,7 +32,6 @@ final class Conservation {
             ReplayState replay = endpoint.replay == null
                     ? ReplayState.NONE
                     : vpn.replays().status(endpoint.kind(), endpoint.name).state();
-            endpoint.withdrawn.clear();
             followReplay(endpoint, replay);
             compare(endpoint, list(endpoint));
             if (replay == ReplayState.COMPLETE) {

@@ -31,7 +31,7 @@ final class EndpointLedger {
      */
     final List<ExpectedCopy> copies = new ArrayList<>();
 
-    /** The copies of a replay that has just failed by itself. They may have been delivered before that. */
+    /** The copies that have just left, by a replay's failure or the acknowledgement of a voided probe. They may have been delivered before that. */
     final List<ExpectedCopy> withdrawn = new ArrayList<>();
 
     final List<ConsumedSelection.Ack> acks = new ArrayList<>();

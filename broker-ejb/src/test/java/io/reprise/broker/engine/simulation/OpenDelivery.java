@@ -43,6 +43,11 @@ final class OpenDelivery {
 
     void acknowledged() {
         ignored |= !prepared && !copy.preparedBy.isEmpty();
+        if (probe && !prepared && copy.present && copy.voided && !copy.isTaken()) {
+            // The answer lets the link send again, before the acknowledgement removes the message that a replay has
+            // freed.
+            copy.endpoint.withdrawn.add(copy);
+        }
         end();
         Ledger ledger = copy.endpoint.ledger;
         long tick = ++ledger.tick;

@@ -120,6 +120,7 @@ final class Simulation {
                 record(client, delivery);
             }
         }
+        world.ledger.endpoints().forEach(endpoint -> endpoint.withdrawn.clear());
     }
 
     private void record(Client client, Delivery delivery) {
