@@ -3,11 +3,12 @@ package io.reprise.broker.web.security;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ final class PasswordAliases {
     private final Realm realm;
     private final Supplier<Set<String>> clientUsernames;
     private final InstantSource clock;
-    private final Map<String, Name> names = new ConcurrentHashMap<>();
+    private final Map<String, Name> names = Collections.synchronizedMap(new HashMap<>());
     private Set<String> lastConfigured = Set.of();
     private long version;
 
@@ -128,7 +129,7 @@ final class PasswordAliases {
                 found.add(candidate);
             }
         }
-        names.values().stream()
+        List.copyOf(names.values()).stream()
                 .filter(other -> own.hasPasswordOf(other.account))
                 .filter(isCandidate)
                 .forEach(found::add);

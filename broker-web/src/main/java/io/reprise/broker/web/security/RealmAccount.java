@@ -1,7 +1,7 @@
 package io.reprise.broker.web.security;
 
+import io.reprise.broker.model.message.Sha256;
 import io.reprise.broker.web.server.RealmIdentities;
-import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.wildfly.security.auth.server.RealmIdentity;
@@ -51,8 +51,8 @@ record RealmAccount(@Nullable Object fingerprint, boolean salted, boolean locked
     }
 
     /** Keeps clear passwords out of the cache. */
-    private static UUID digest(ClearPassword clear) {
-        return UUID.nameUUIDFromBytes((DIGEST_SALT + new String(clear.getPassword())).getBytes(StandardCharsets.UTF_8));
+    private static String digest(ClearPassword clear) {
+        return Sha256.hex(DIGEST_SALT + new String(clear.getPassword()), Sha256.BYTES);
     }
 
     boolean hasPasswordOf(RealmAccount other) {
