@@ -272,10 +272,11 @@ class MqttDeliveryTest extends MqttFixture {
     void aBusyMemberDoesNotHoldUpItsGroup() throws IOException {
         MqttPeer busy = connect(5, "busy", CLEAN, "210001");
         busy.subscribe("$share/g/t", 1);
-        for (int i = 1; i <= 3; i++) {
-            busy.publish("t", 1, "" + i);
-        }
+        busy.publish("t", 1, "1");
+        // Read first, or 2 may be prefetched with 1. The other member would then take 3 before it steals 2.
         busy.read();
+        busy.publish("t", 1, "2");
+        busy.publish("t", 1, "3");
 
         MqttPeer free = clean("free");
         free.subscribe("$share/g/t", 1);
