@@ -3,10 +3,13 @@ package io.reprise.broker.web.security;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.object.ObjectView;
+import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.spi.BrokerSpi;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The client usernames of all VPNs, because a login names no VPN. One that is down keeps its last list. Thread-safe; blocks. */
 final class ClientUsernames implements Supplier<Set<String>> {
-    private static final int MAX_PER_VPN = 1_000;
+    private static final int PAGE_SIZE = 1_000;
+
+    /** For each page of a VPN's list, so that a long one causes no more load. */
     private static final Duration LIFETIME = Duration.ofSeconds(1);
 
     private final InstantSource clock;
@@ -26,7 +31,11 @@ final class ClientUsernames implements Supplier<Set<String>> {
     private volatile @Nullable BrokerSpi broker;
     private volatile @Nullable Set<String> all;
 
-    private record Listing(List<String> names, Instant expiry) {}
+    private record Listing(List<String> names, Instant time) {
+        boolean isValidAt(Instant now) {
+            return now.isBefore(time.plus(LIFETIME.multipliedBy(1L + names.size() / PAGE_SIZE)));
+        }
+    }
 
     ClientUsernames(InstantSource clock) {
         this.clock = clock;
@@ -65,24 +74,32 @@ final class ClientUsernames implements Supplier<Set<String>> {
     private void refresh(BrokerSpi current, String vpn) {
         Listing last = byVpn.get(vpn);
         Instant now = clock.instant();
-        // Only the thread that renews the expiry waits for the VPN's owner.
-        if (last != null
-                && (now.isBefore(last.expiry())
-                        || !byVpn.replace(vpn, last, new Listing(last.names(), now.plus(LIFETIME))))) {
+        // Only the thread that renews the time waits for the VPN's owner.
+        if (last != null && (last.isValidAt(now) || !byVpn.replace(vpn, last, new Listing(last.names(), now)))) {
             return;
         }
         try {
             current.requireStarted(vpn);
-            List<String> names =
-                    current.administration(vpn).objects().page(ObjectKind.CLIENT_USERNAME, "", "", MAX_PER_VPN).stream()
-                            .map(user -> user.name().name())
-                            .toList();
+            List<String> names = readAll(current.administration(vpn).objects());
             synchronized (byVpn) {
-                byVpn.put(vpn, new Listing(names, now.plus(LIFETIME)));
-                merge();
+                Listing replaced = byVpn.put(vpn, new Listing(names, now));
+                if (replaced == null || !replaced.names().equals(names)) {
+                    merge();
+                }
             }
         } catch (BrokerException down) {
             // It admits no clients now, and must not keep those of other VPNs out.
         }
+    }
+
+    private static List<String> readAll(VpnObjects objects) {
+        List<String> names = new ArrayList<>();
+        List<ObjectView> page;
+        do {
+            String after = names.isEmpty() ? "" : names.get(names.size() - 1);
+            page = objects.page(ObjectKind.CLIENT_USERNAME, "", after, PAGE_SIZE);
+            page.forEach(user -> names.add(user.name().name()));
+        } while (page.size() == PAGE_SIZE);
+        return names;
     }
 }
