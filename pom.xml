@@ -448,6 +448,11 @@
       </dependency>
       <dependency>
         <groupId>org.wildfly.security</groupId>
+        <artifactId>wildfly-elytron-realm</artifactId>
+        <version>${version.elytron}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.wildfly.security</groupId>
         <artifactId>wildfly-elytron-realm-token</artifactId>
         <version>${version.elytron}</version>
       </dependency>

@@ -1,16 +1,19 @@
 package io.reprise.broker.web.security;
 
+import io.reprise.broker.model.spi.access.SimilarNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.wildfly.security.auth.server.RealmUnavailableException;
 
@@ -23,15 +26,14 @@ final class PasswordAliases {
     static final int MAX_ALIASES = 100;
     static final Duration LIFETIME = Duration.ofMinutes(5);
 
-    /** Logins with more candidates than this share their lookups for {@link #SHORT_LIFETIME}. */
-    private static final int MAX_OWN_LOOKUPS = 10;
-
+    /** How long logins share a lookup, and an uncertain result is kept. */
     static final Duration SHORT_LIFETIME = Duration.ofSeconds(10);
 
     private final Realm realm;
     private final Supplier<Set<String>> clientUsernames;
     private final InstantSource clock;
     private final Map<String, Name> names = Collections.synchronizedMap(new HashMap<>());
+    private final AtomicLong lookups = new AtomicLong();
     private Set<String> lastConfigured = Set.of();
     private long version;
 
@@ -44,29 +46,27 @@ final class PasswordAliases {
 
     private final class Name {
         final String text;
+        final String key;
         final Spelling spelling;
-        volatile RealmAccount account = RealmAccount.UNKNOWN;
+        volatile AccountLookup lookup = AccountLookup.NONE;
         volatile @Nullable Result result;
         volatile boolean hasNewAlias;
-        private volatile Instant sharedUntil = Instant.MIN;
 
         Name(String text) {
             this.text = text;
+            key = SimilarNames.key(text);
             spelling = Spelling.of(text);
         }
 
-        /** A session can outlast the account, and a lock-out hides it, so the last known password stays. */
-        RealmAccount read() throws RealmUnavailableException {
-            RealmAccount current = realm.read(text);
-            if (current.fingerprint() != null || account.fingerprint() == null) {
-                account = current;
+        /** Returns a recent lookup with a higher number. */
+        synchronized AccountLookup readAfter(long number) throws RealmUnavailableException {
+            AccountLookup last = lookup;
+            if (last.number() <= number || !clock.instant().isBefore(last.time().plus(SHORT_LIFETIME))) {
+                long next = lookups.incrementAndGet();
+                RealmAccount found = realm.read(text);
+                lookup = last.followedBy(next, clock.instant(), found, lookups.get());
             }
-            sharedUntil = clock.instant().plus(SHORT_LIFETIME);
-            return account;
-        }
-
-        synchronized RealmAccount readShared() throws RealmUnavailableException {
-            return clock.instant().isBefore(sharedUntil) ? account : read();
+            return lookup;
         }
     }
 
@@ -99,10 +99,14 @@ final class PasswordAliases {
         List<String> aliases = last == null ? List.of() : last.aliases();
         boolean certain = false;
         try {
-            aliases = search(name, inexact, configured, aliases);
-            certain = aliases.stream().noneMatch(alias -> name(alias).account.lockedOut());
+            aliases = new Search(name, inexact, aliases).among(configured);
+            certain = aliases.stream().noneMatch(alias -> name(alias).lookup.lockedOut());
         } catch (RealmUnavailableException | RuntimeException outage) {
             if (last == null) {
+                // An unsalted password could change and return unseen before the next attempt.
+                if (!configured.contains(username)) {
+                    names.remove(username);
+                }
                 throw outage;
             }
         }
@@ -110,32 +114,90 @@ final class PasswordAliases {
         return aliases;
     }
 
-    private List<String> search(Name name, boolean inexact, Set<String> configured, List<String> known)
-            throws RealmUnavailableException {
-        RealmAccount own = name.read();
-        // Without a salt, users who chose the same password look alike, so only a spelling counts.
-        Predicate<Name> isCandidate = other -> !other.equals(name)
-                && ((own.salted() && name.spelling.address() != other.spelling.address())
-                        || ((own.salted() || inexact) && name.spelling.mayEqual(other.spelling)));
-        List<Name> candidates =
-                configured.stream().map(this::name).filter(isCandidate).toList();
-        Set<Name> found = new LinkedHashSet<>();
-        for (Name candidate : candidates) {
-            boolean shares = candidates.size() > MAX_OWN_LOOKUPS && !known.contains(candidate.text);
-            RealmAccount account = shares ? candidate.readShared() : candidate.read();
-            // A name that was never seen unlocked may be anyone's. Otherwise users could shed their rules by locking
-            // it.
-            if (account.lockedOut() || own.hasPasswordOf(account)) {
-                found.add(candidate);
-            }
+    /** A different password tells two spellings apart only if the login had its own both before and after that lookup. */
+    private final class Search {
+        private final Name login;
+        private final boolean inexact;
+        private final List<String> known;
+        private final AccountLookup own;
+
+        Search(Name login, boolean inexact, List<String> known) throws RealmUnavailableException {
+            this.login = login;
+            this.inexact = inexact;
+            this.known = known;
+            own = readLogin();
         }
-        List.copyOf(names.values()).stream()
-                .filter(other -> own.hasPasswordOf(other.account))
-                .filter(isCandidate)
-                .forEach(found::add);
-        List<Name> aliases = found.stream().limit(MAX_ALIASES).toList();
-        aliases.stream().filter(alias -> !known.contains(alias.text)).forEach(alias -> alias.hasNewAlias = true);
-        return aliases.stream().map(alias -> alias.text).toList();
+
+        List<String> among(Set<String> configured) throws RealmUnavailableException {
+            List<Name> users =
+                    configured.stream().map(PasswordAliases.this::name).toList();
+            Set<Name> found = compare(users.stream().filter(this::isCandidate).toList());
+            if (found.size() > MAX_ALIASES && !configured.contains(login.text)) {
+                throw new RealmUnavailableException("it may stand for more than " + MAX_ALIASES + " client usernames");
+            }
+            // An alias brings the rules of similar client usernames, but earlier logins must share only limits.
+            Set<String> othersKeys =
+                    users.stream().map(user -> user.key).collect(Collectors.toCollection(HashSet::new));
+            othersKeys.remove(login.key);
+            found.forEach(user -> othersKeys.remove(user.key));
+            List<Name> earlier = List.copyOf(names.values()).stream()
+                    .filter(other ->
+                            isCandidate(other) && !configured.contains(other.text) && !othersKeys.contains(other.key))
+                    .toList();
+            found.addAll(compare(
+                    earlier.stream().filter(this::maySpell).limit(MAX_ALIASES).toList()));
+            earlier.stream().filter(other -> own.hasPasswordOf(other.lookup)).forEach(found::add);
+
+            List<Name> aliases = found.stream().limit(MAX_ALIASES).toList();
+            aliases.stream().filter(alias -> !known.contains(alias.text)).forEach(alias -> alias.hasNewAlias = true);
+            return aliases.stream().map(alias -> alias.text).toList();
+        }
+
+        /** Without a salt, users who chose the same password look alike, so only a spelling counts. */
+        private boolean isCandidate(Name other) {
+            return !other.equals(login)
+                    && (own.account().salted()
+                            ? maySpell(other) || login.spelling.address() != other.spelling.address()
+                            : inexact && maySpell(other));
+        }
+
+        private boolean maySpell(Name other) {
+            return login.spelling.mayEqual(other.spelling);
+        }
+
+        private Set<Name> compare(List<Name> candidates) throws RealmUnavailableException {
+            // Once the owner of an address is known, older lookups of the others will do.
+            boolean hasOwner =
+                    candidates.stream().anyMatch(other -> !maySpell(other) && own.hasPasswordOf(other.lookup));
+            Set<Name> found = new LinkedHashSet<>();
+            for (Name other : candidates) {
+                long since = hasOwner && !maySpell(other) ? 0 : own.passwordSince();
+                AccountLookup theirs = other.readAfter(known.contains(other.text) ? own.number() : since);
+                if (own.hasPasswordOf(theirs) || mayHidePassword(other, theirs)) {
+                    found.add(other);
+                }
+            }
+            if (found.size() < candidates.size() && readLogin().passwordSince() != own.passwordSince()) {
+                throw new RealmUnavailableException("its stored password has just changed");
+            }
+            return found;
+        }
+
+        /** Users must not shed their rules by locking the name that has them. */
+        private boolean mayHidePassword(Name other, AccountLookup theirs) {
+            return theirs.lockedOut()
+                    && (theirs.account().fingerprint() == null
+                            || known.contains(other.text)
+                            || (inexact && maySpell(other) && theirs.lastUnlocked() <= own.passwordSince()));
+        }
+
+        private AccountLookup readLogin() throws RealmUnavailableException {
+            AccountLookup current = login.readAfter(lookups.get());
+            if (current.lockedOut()) {
+                throw new RealmUnavailableException("the user is locked out");
+            }
+            return current;
+        }
     }
 
     private Name name(String text) {

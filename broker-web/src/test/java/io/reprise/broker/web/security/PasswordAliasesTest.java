@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.wildfly.security.auth.server.RealmUnavailableException;
 import org.wildfly.security.password.interfaces.BCryptPassword;
 import org.wildfly.security.password.interfaces.ClearPassword;
@@ -23,11 +24,15 @@ import org.wildfly.security.password.interfaces.SimpleDigestPassword;
 class PasswordAliasesTest {
     private static final String ADDRESS = "desk@example.com";
 
+    /** Makes a name that may equal any other. */
+    private static final String INVISIBLE = Character.toString(0x200b);
+
     private final Map<String, RealmAccount> accounts = new HashMap<>(
             Map.of("till", salted(1), ADDRESS, salted(1), "ann", salted(2), "ann@example.com", salted(2)));
     private Set<String> configured = Set.of("till");
     private Instant now = Instant.EPOCH;
     private int lookups;
+    private Runnable afterLookup = () -> {};
     private final PasswordAliases aliases = new PasswordAliases(this::read, () -> configured, () -> now);
 
     @ParameterizedTest
@@ -97,7 +102,7 @@ class PasswordAliasesTest {
             assertThat(of(address)).hasSize(1);
         }
 
-        assertThat(lookups).isEqualTo(2_000);
+        assertThat(lookups).isEqualTo(3_000);
     }
 
     @Test
@@ -110,6 +115,99 @@ class PasswordAliasesTest {
         accounts.putAll(Map.of("user1", salted(99), ADDRESS, salted(99)));
 
         assertThat(of(ADDRESS)).containsExactly("user1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ťiłł1ـ", ADDRESS})
+    void aNewPasswordFreesNoNewName(String login) throws Exception {
+        configured = add(20, n -> "till" + n, PasswordAliasesTest::salted);
+        of("ann@example.com");
+
+        accounts.putAll(Map.of("till1", salted(99), login, salted(99)));
+
+        assertThat(of(login)).containsExactly("till1");
+    }
+
+    @Test
+    void takingAnotherUsersPasswordFreesNoSpelling() throws Exception {
+        configured = add(20, n -> "till" + n, n -> clear("secret" + n));
+        of("ann@example.com");
+
+        accounts.putAll(Map.of("till1", clear("secret2"), "ťiłł1ـ", clear("secret2")));
+
+        assertThat(of("ťiłł1ـ")).contains("till1");
+    }
+
+    @Test
+    void aNewPasswordDuringALockOutFreesNoSpellingAndRestrictsNoEarlierLogin() throws Exception {
+        accounts.putAll(Map.of("tøll", salted(3), "Till", salted(4)));
+        of("tøll");
+
+        accounts.putAll(Map.of("till", RealmAccount.LOCKED_OUT, "tiłł", salted(99)));
+        now = now.plus(PasswordAliases.LIFETIME);
+
+        assertThat(of("tiłł")).containsExactly("till");
+        assertThat(of("tøll")).isEmpty();
+        assertThat(aliases.of("Till", false)).isEmpty();
+    }
+
+    @Test
+    void aNewPasswordKeepsTheLimitsOfAnEarlierSpelling() throws Exception {
+        of("ann");
+
+        accounts.putAll(Map.of("ann", salted(99), "aŋn", salted(99)));
+
+        assertThat(of("aŋn")).containsExactly("ann");
+    }
+
+    @Test
+    void aNewPasswordDuringTheSearchRefusesThatLogin() throws Exception {
+        accounts.put("tiłł", salted(1));
+        afterLookup = () -> accounts.putAll(Map.of("till", salted(99), "tiłł", salted(99)));
+
+        assertThatThrownBy(() -> of("tiłł")).hasMessageContaining("password has just changed");
+        assertThat(of("tiłł")).containsExactly("till");
+    }
+
+    @Test
+    void aSessionCannotHideItsPasswordByLockingItsName() throws Exception {
+        of(ADDRESS);
+
+        accounts.putAll(Map.of("till", salted(99), "tiłł", RealmAccount.LOCKED_OUT, ADDRESS, RealmAccount.LOCKED_OUT));
+        now = now.plus(PasswordAliases.LIFETIME);
+
+        assertThat(of(ADDRESS)).containsExactly("till");
+        assertThatThrownBy(() -> of("tiłł")).hasMessageContaining("locked out");
+    }
+
+    @Test
+    void aSpellingOfOneDeviceDoesNotPassItsRulesToAnother() throws Exception {
+        String spelling = INVISIBLE + "pos1" + INVISIBLE;
+        configured = Set.of("pos1");
+        accounts.putAll(Map.of("pos1", salted(7), "pos2", salted(7), spelling, salted(7)));
+
+        assertThat(of(spelling)).containsExactly("pos1");
+        assertThat(of("pos2")).isEmpty();
+        assertThat(of("pos1")).containsExactly(spelling);
+    }
+
+    @Test
+    void aSpellingOfTooManyClientUsernamesIsRefused() {
+        configured = add(PasswordAliases.MAX_ALIASES + 1, n -> "device" + n, n -> salted(7));
+        accounts.put("đevice7" + INVISIBLE, salted(7));
+
+        assertThatThrownBy(() -> of("đevice7" + INVISIBLE)).hasMessageContaining("more than 100 client usernames");
+    }
+
+    @Test
+    void clientUsernamesInAnotherScriptShareTheirLookups() throws Exception {
+        configured = add(1_000, n -> "李" + (char) (0x4e00 + n), PasswordAliasesTest::salted);
+
+        for (String user : configured) {
+            assertThat(of(user)).isEmpty();
+        }
+
+        assertThat(lookups).isLessThanOrEqualTo(4_000);
     }
 
     @Test
@@ -182,7 +280,9 @@ class PasswordAliasesTest {
         if (accounts.isEmpty()) {
             throw new RealmUnavailableException();
         }
-        return requireNonNull(accounts.get(name));
+        RealmAccount account = requireNonNull(accounts.get(name));
+        afterLookup.run();
+        return account;
     }
 
     private static RealmAccount clear(String password) {

@@ -57,12 +57,12 @@ class JdbcRealmIT {
         execute("""
                 INSERT INTO staff VALUES ('till', 'front@example.com', 'a'), ('ann', 'accounts@example.com', 'b'),
                 ('bob', 'store@example.com', 'c'), ('eve', 'yard@example.com', 'd'), ('joe', 'gate@example.com', 'e'),
-                ('device1', NULL, 'f'), ('device2', NULL, 'f')""");
+                ('lily', NULL, 'g'), ('device1', NULL, 'f'), ('device2', NULL, 'f')""");
         execute("CREATE TABLE guests LIKE staff");
         execute("INSERT INTO guests (name) VALUES ('olga'), ('søren'), ('max')");
         execute("CREATE TABLE partners LIKE staff");
         execute("INSERT INTO partners (name, email) VALUES ('acme', 'sales@example.com')");
-        LoginServer.restrict("till", "bob", "eve", "device1", "olga", "søren", "acme");
+        LoginServer.restrict("till", "bob", "eve", "lily", "device1", "olga", "søren", "acme");
         adviceForLocalUsers = advice();
     }
 
@@ -105,12 +105,20 @@ class JdbcRealmIT {
     void lockOutNeitherFreesAnAliasNorRestrictsOthers() {
         assertThat(publish("eve", "open")).isEqualTo(200);
 
-        for (int i = 0; i < 10; i++) {
-            assertThat(as("eve", "wrong").get("health").status()).isEqualTo(401);
-        }
+        lockOut("eve");
 
         assertThat(publish("yard@example.com", "closed")).isEqualTo(403);
         assertThat(publish("Accounts@example.com", "closed")).isEqualTo(200);
+    }
+
+    @Test
+    void newPasswordHashDuringALockOutDoesNotFreeASpelling() throws SQLException {
+        assertThat(publish("lily", "closed")).isEqualTo(403);
+
+        lockOut("lily");
+        execute("UPDATE staff SET salt = 'newer' WHERE name = 'lily'");
+
+        assertThat(publish("liły", "closed")).isEqualTo(403);
     }
 
     @Test
@@ -132,6 +140,12 @@ class JdbcRealmIT {
 
         assertThat(adviceForLocalUsers).contains("open-acl-profile").doesNotContain("realm");
         assertThat(advice()).contains("realm-without-username");
+    }
+
+    private static void lockOut(String user) {
+        for (int i = 0; i < 10; i++) {
+            assertThat(as(user, "wrong").get("health").status()).isEqualTo(401);
+        }
     }
 
     private static String advice() {
