@@ -75,15 +75,16 @@ public final class EndpointRedo {
     }
 
     void joined(EndpointState state) {
-        copies().forEach(msgId -> {
-            monitor.messages().groups().resetRank(msgId);
-            monitor.messages().blockedKeys().resetRank(msgId);
-        });
-        copies().revealAll();
+        copies().revealAll().forEach(this::updateRank);
         byMsgId.clear();
         unfinished.clear();
         replay = state.replay();
         knownOrder = Long.MAX_VALUE;
+    }
+
+    private void updateRank(long copyMsgId) {
+        monitor.messages().groups().updateRank(copyMsgId);
+        monitor.messages().blockedKeys().updateRank(copyMsgId);
     }
 
     void removed(long msgId, boolean acknowledged) {
@@ -263,6 +264,7 @@ public final class EndpointRedo {
                         RedoStep step = new RedoStep(original);
                         byMsgId.put(original.msgId(), step);
                         unfinished.put(step.order(), step);
+                        updateRank(original.msgId());
                     }
                 }
                 knownOrder = Math.max(knownOrder, throughOrder);

@@ -292,6 +292,18 @@ class RecoveryOrderTest extends RecoveryFixture {
         assertThat(redo(4, List.of(session))).containsExactly("b", "c", "d", "new");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestartKeepsTheOrderOfFailedMessagesOfAGroupOrKey(boolean partitioned) {
+        replayOneGroup(partitioned, List.of("d", "c", "b", "a"), List.of(3, 2, 1, 0));
+        take("q", 3).forEach(delivery -> broker.vpn().fail(delivery).await());
+
+        broker.reopen(VPN);
+        clock.advance(Duration.ofSeconds(5));
+
+        assertThat(redo(4, List.of(session("q")))).containsExactly("a", "b", "c", "d");
+    }
+
     private void replayOneGroup(boolean partitioned, List<String> texts, List<Integer> consumed) {
         set(partitioned ? "partitionCount" : "groupOrderEnabled", partitioned ? (Object) 1L : true);
         set("redeliveryDelayEnabled", true);

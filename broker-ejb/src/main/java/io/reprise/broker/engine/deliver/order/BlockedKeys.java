@@ -105,11 +105,11 @@ public final class BlockedKeys {
         return next != null && next[0] == row[1];
     }
 
-    /** Keeps a replay's copy ahead of the messages that follow the replay. */
-    public void resetRank(long copyMsgId) {
+    /** As {@link GroupOrder#updateRank}. */
+    public void updateRank(long copyMsgId) {
         long[] row = byId.get(copyMsgId);
         if (row != null) {
-            int rank = usualRank(free.lane(copyMsgId));
+            long rank = free.hiddenCopies().rank(copyMsgId, usualRank(free.lane(copyMsgId)));
             keyQueues.remove(row[1], row[2], copyMsgId);
             keyQueues.put(row[1], rank, copyMsgId);
             byId.put(copyMsgId, row[1], rank);

@@ -122,12 +122,12 @@ public final class GroupOrder<S extends Claimant> {
         }
     }
 
-    /** Keeps a replay's copy ahead of the messages that follow the replay. */
-    public void resetRank(long copyMsgId) {
+    /** Moves a queued copy whose replay has set or dropped its order. Without one, it stays ahead of the messages that follow the replay. */
+    public void updateRank(long copyMsgId) {
         long[] row = row(copyMsgId);
         if (row != null && row[RANK] != NOT_QUEUED) {
             queues.remove(row[GROUP], row[RANK], copyMsgId);
-            row[RANK] = usualRank(true, Lanes.priority(free.lane(copyMsgId)));
+            row[RANK] = free.hiddenCopies().rank(copyMsgId, usualRank(true, Lanes.priority(free.lane(copyMsgId))));
             queues.put(row[GROUP], row[RANK], copyMsgId);
             byId.put(row);
             advance(row[GROUP]);

@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.deliver.order;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -83,11 +83,6 @@ public final class HiddenCopies {
         return order == UNKNOWN ? usual : order;
     }
 
-    /** Visits all copies, whatever their state, in id order. */
-    public void forEach(Consumer<Long> action) {
-        orders.keySet().stream().sorted().forEach(action);
-    }
-
     RevealedCopies visible() {
         return visible;
     }
@@ -141,11 +136,13 @@ public final class HiddenCopies {
         free.reveal(msgId);
     }
 
-    /** Leaves the copies to the usual order. */
-    public void revealAll() {
-        orders.keySet().stream().filter(free::isHidden).forEach(free::reveal);
+    /** Leaves the copies to the usual order. Returns the ids of all, whatever their state, in ascending order. */
+    public List<Long> revealAll() {
+        List<Long> all = orders.keySet().stream().sorted().toList();
+        all.stream().filter(free::isHidden).forEach(free::reveal);
         orders.clear();
         hidden.clear();
         visible.clear();
+        return all;
     }
 }
