@@ -255,12 +255,7 @@ class LastValueKeyTest extends KeyFixture {
         keepOnlyOneMessage();
         send(value("a0"), value("a1"));
         messages("q").deadLetter("");
-        broker.administration
-                .replays()
-                .start(
-                        EndpointKind.QUEUE,
-                        "q",
-                        new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 1));
+        startStalledReplay();
         broker.acknowledge(next(broker.consume("q")));
         send(value("a2"));
 
@@ -272,19 +267,11 @@ class LastValueKeyTest extends KeyFixture {
     @Test
     void aDeadLetterDoesNotReplaceTheValueThatAReplayHasYetToAdd() {
         keepOnlyOneMessage();
-        // At one message a second, the replay does not reach the dead letter's value within the test's time limit.
-        for (int n = 0; n < 600; n++) {
-            send(value("a" + n));
-        }
+        send(value("a0"), value("a1"), value("a2"));
         messages("q").deadLetter("");
         send(value("a-newest"));
         broker.acknowledge(next(broker.consume("q")));
-        broker.administration
-                .replays()
-                .start(
-                        EndpointKind.QUEUE,
-                        "q",
-                        new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 1));
+        startStalledReplay();
 
         assertThat(messages(DEAD).retry("").stayed()).containsOnlyKeys(RetryObstacle.REPLACED);
     }
@@ -293,18 +280,23 @@ class LastValueKeyTest extends KeyFixture {
     void deletingTheLogDuringAReplayLeavesOnlyTheNewestValue() {
         keepOnlyOneMessage();
         send(value("a0"), value("a1"));
-        broker.administration
-                .replays()
-                .start(
-                        EndpointKind.QUEUE,
-                        "q",
-                        new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 1));
+        startStalledReplay();
         send(value("a2"));
 
         broker.administration.deleteReplayLog(ReplayLogs.NAME, -1);
 
         assertThat(drain()).containsExactly("a2");
         assertThat(broker.queueStatistics("q").spooledBytes()).isZero();
+    }
+
+    /** It adds one message a second, and the clock stands still. */
+    private void startStalledReplay() {
+        broker.administration
+                .replays()
+                .start(
+                        EndpointKind.QUEUE,
+                        "q",
+                        new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 1));
     }
 
     private void keepOnlyOneMessage() {

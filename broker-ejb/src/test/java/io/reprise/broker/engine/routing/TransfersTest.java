@@ -152,11 +152,7 @@ class TransfersTest {
 
     @Test
     void aReplayDoesNotOvertakeTheHeldValueThatWouldReplaceIt() {
-        broker.administration()
-                .createReplayLog(
-                        "all",
-                        ReplayLogSettings.DEFAULTS.with(
-                                Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 1)));
+        createLog();
         createOrders(Map.of("maxMsgSpoolUsage", 0));
         transfers.hold(ORDERS);
         publish(order("older"));
@@ -171,6 +167,32 @@ class TransfersTest {
         transfers.release(ORDERS);
         replays.start(ORDERS.kind(), "orders", all);
         await().untilAsserted(() -> assertThat(texts(ORDERS)).containsExactly("newer"));
+    }
+
+    @Test
+    void theHeldValueOfAKeyFollowsAReplayAndReplacesNoneOfItsCopies() {
+        createLog();
+        createOrders(Map.of("lastValueKey", "key"));
+        transfers.hold(ORDERS);
+        publish(order("older").property("key", "a"));
+        changeOrders(Map.of("lastValueKey", "key", "ingressEnabled", false));
+        publish(order("newer").property("key", "a"));
+
+        broker.administration()
+                .replays()
+                .start(ORDERS.kind(), "orders", ReplayRequest.from(new ReplayStart.Beginning()));
+        await().until(() -> texts(ORDERS).contains("newer"));
+        transfers.release(ORDERS);
+
+        assertThat(texts(ORDERS)).containsExactly("older", "newer", "older");
+    }
+
+    private void createLog() {
+        broker.administration()
+                .createReplayLog(
+                        "all",
+                        ReplayLogSettings.DEFAULTS.with(
+                                Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 1)));
     }
 
     static Stream<Map<String, ?>> lastValueSettings() {
