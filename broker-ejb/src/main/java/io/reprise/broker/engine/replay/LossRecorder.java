@@ -29,7 +29,10 @@ final class LossRecorder {
     private final @Nullable RollForward rollForward;
     private final boolean omitsWork;
 
-    /** The new replay then does exactly what a point since the first start lacks. A cancelled one may have preceded the restore. */
+    /**
+     * Whether the start repeats a running replay of which nothing has been consumed. That loses no work: a backup taken between the two
+     * starts lacks exactly what the new replay redoes.
+     */
     private final boolean restartsUntouched;
 
     /**
@@ -43,12 +46,11 @@ final class LossRecorder {
         this.endpoint = endpoint;
         rollForward = plan.scope().rollForward();
         omitsWork = acceptsGap || !plan.scope().selector().isEmpty();
+        EndpointReplay last = core.dispatchOf(endpoint).storedSummary().replay();
         restartsUntouched = rollForward != null
-                && rollForward.equals(core.dispatchOf(endpoint)
-                        .storedSummary()
-                        .replay()
-                        .scope()
-                        .rollForward())
+                && core.formatLevel().allows(FormatLevel.THREE)
+                && last.state().isRunning()
+                && rollForward.equals(last.scope().rollForward())
                 && acknowledgedNothingSince(core, endpoint, rollForward.beganCommitNo());
     }
 

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 final class RecoveryCatalog {
 
-    /** As many single replays are stored besides. */
+    /** The limit of stored recoveries. The rows of unfinished single replays have a separate limit of the same size. */
     static final int MAX_RECOVERIES = 64;
 
     private static final System.Logger LOG = SafeLogger.of(RecoveryCatalog.class);
