@@ -27,7 +27,8 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
  * @param all the published ids, also of those that it lacks
  * @param unrecordedBeforeMillis the start of the record if the period begins before it; otherwise 0
  * @param rollForward null unless the period begins at a restore point
- * @param pointGaps why the point lacks work that the record does not show for this endpoint
+ * @param recreated whether the endpoint was created again after the point
+ * @param lostWork the {@linkplain LostWork#gap gap} of the point, or empty
  */
 record ConsumedMessages(
         ConsumedPeriod period,
@@ -36,7 +37,8 @@ record ConsumedMessages(
         Roaring64Bitmap all,
         long unrecordedBeforeMillis,
         @Nullable RollForward rollForward,
-        List<String> pointGaps) {
+        boolean recreated,
+        String lostWork) {
 
     /** Reads the record. Blocks on the database. */
     static ConsumedMessages find(
@@ -67,7 +69,7 @@ record ConsumedMessages(
                 .between(endpoint.id(), Math.max(logCreatedMillis, afterMillis - marginMillis), throughMillis);
         long beginMillis = Math.max(logCreatedMillis, found.completeFromMillis());
         boolean isTooEarly = (period.after().isPresent() ? afterMillis : throughMillis) < beginMillis;
-        return of(core, period, found, isTooEarly ? beginMillis : 0, null, List.of());
+        return of(core, period, found, isTooEarly ? beginMillis : 0, null, false, "");
     }
 
     private static ConsumedMessages sincePoint(
@@ -93,18 +95,14 @@ record ConsumedMessages(
         long beginMillis = Math.max(
                 found.completeFromMillis(), point.belongsTo(core.directory().replayLog()) ? 0 : logCreatedMillis(core));
         boolean recreated = points.coverage().wasRecreated(point, endpoint);
-        List<String> pointGaps = new ArrayList<>();
-        if (recreated) {
-            pointGaps.add("it was deleted and created again after the point, so its earlier work cannot be redone");
-        }
-        points.recoveries().breaking(point, endpoint).map(LostWork::gap).ifPresent(pointGaps::add);
         return of(
                 core,
                 period,
                 found,
                 recreated ? Math.max(beginMillis, endpoint.createdMillis()) : beginMillis,
                 rollForward,
-                pointGaps);
+                recreated,
+                points.recoveries().breaking(point, endpoint).map(LostWork::gap).orElse(""));
     }
 
     /** A replay that takes over the work of an unfinished one continues its recovery. A point in between then misses nothing. */
@@ -125,10 +123,18 @@ record ConsumedMessages(
             AckReader.Found found,
             long unrecordedBeforeMillis,
             @Nullable RollForward rollForward,
-            List<String> pointGaps) {
+            boolean recreated,
+            String lostWork) {
         Roaring64Bitmap logged = new LogReader(core.store(), core.entries()).loggedAmong(found.msgIds());
         return new ConsumedMessages(
-                period, found.commits(), logged, found.msgIds(), unrecordedBeforeMillis, rollForward, pointGaps);
+                period,
+                found.commits(),
+                logged,
+                found.msgIds(),
+                unrecordedBeforeMillis,
+                rollForward,
+                recreated,
+                lostWork);
     }
 
     /** Returns the ids of the erased messages in the replay log. */
@@ -152,7 +158,13 @@ record ConsumedMessages(
 
     /** Says what a replay would lack; empty if nothing. */
     String gap() {
-        List<String> gaps = new ArrayList<>(pointGaps);
+        List<String> gaps = new ArrayList<>();
+        if (recreated) {
+            gaps.add("it was deleted and created again after the point, so its earlier work cannot be redone");
+        }
+        if (!lostWork.isEmpty()) {
+            gaps.add(lostWork);
+        }
         if (unrecordedBeforeMillis != 0) {
             gaps.add("acknowledgements are recorded only from " + Instant.ofEpochMilli(unrecordedBeforeMillis));
         }
@@ -174,11 +186,6 @@ record ConsumedMessages(
                 gap(),
                 (rollForward == null ? "another period" : "a later restore point")
                         + ", or acceptGap=true to replay the rest");
-    }
-
-    /** Lets a dry run fail as the start would, if none of its fields can show the gap. */
-    ConsumedMessages requireNoHiddenGap(EndpointConfig endpoint) {
-        return missing() == 0 && unrecordedBeforeMillis == 0 ? requireNoGap(endpoint) : this;
     }
 
     /** Narrows a plan for the whole log to these messages. If there are none, its range is empty and at the end of the log. */

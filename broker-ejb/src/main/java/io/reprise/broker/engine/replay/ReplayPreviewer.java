@@ -91,7 +91,8 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 0,
                 kept,
                 consumed.missing(),
-                consumed.unrecordedBeforeMillis());
+                consumed.unrecordedBeforeMillis(),
+                consumed.lostWork());
     }
 
     /** Removes the published ids of the endpoint's own messages from a set, and returns how many messages it has. */

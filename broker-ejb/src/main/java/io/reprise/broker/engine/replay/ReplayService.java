@@ -196,8 +196,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
         ReplayPreviewer previewer = new ReplayPreviewer(core, replayAccess.log(), replayAccess.locator());
         boolean isFiltered = config != null && config.settings().topicFilterEnabled();
         return request.consumed()
-                .map(period -> ConsumedMessages.find(core, replayAccess.points(), endpoint, period)
-                        .requireNoHiddenGap(endpoint))
+                .map(period -> ConsumedMessages.find(core, replayAccess.points(), endpoint, period))
                 .map(consumed -> previewer.preview(endpoint, consumed.narrow(plan, null), consumed, isFiltered))
                 .orElseGet(() -> previewer.preview(endpoint, plan, isFiltered));
     }

@@ -174,8 +174,14 @@ class LostWorkTest extends RecoveryFixture {
         replay("p");
 
         assertThat(covered()).containsExactly("p");
-        assertThatThrownBy(() -> replays().preview(EndpointKind.QUEUE, "q", ReplayRequest.since("unknown")))
-                .hasMessageContaining("may lack work or repeat it");
+        assertThat(replays()
+                        .preview(EndpointKind.QUEUE, "q", ReplayRequest.since("unknown"))
+                        .lostWork())
+                .contains("may lack work or repeat it");
+        assertThat(replays()
+                        .preview(EndpointKind.QUEUE, "q", ReplayRequest.since("p"))
+                        .lostWork())
+                .isEmpty();
     }
 
     @Test
@@ -211,6 +217,18 @@ class LostWorkTest extends RecoveryFixture {
         recoverFully("p", 1);
         replay(ReplayRequest.consumedIn(new ConsumedPeriod(Optional.empty(), Optional.empty(), true, "lacking")));
         assertThat(create("accepted").covered()).isTrue();
+
+        recoverFully("p", 1);
+
+        assertThat(covered()).containsExactly("p");
+    }
+
+    @Test
+    void aSingleReplayAlsoLosesWhatItsSelectorOmits() {
+        ReplayRequest all = ReplayRequest.since("p");
+        assertThat(replay(new ReplayRequest(all.from(), all.to(), 0, "colour = 'red'", true, all.consumed())))
+                .isEmpty();
+        assertThat(create("lacking").covered()).isTrue();
 
         recoverFully("p", 1);
 

@@ -16,6 +16,7 @@ import io.reprise.broker.model.forwarding.SinceLevel;
  * @param missingMsgs the messages of a {@link ConsumedPeriod} that are not in the log
  * @param unrecordedBeforeMillis when the record of acknowledgements begins, in Unix milliseconds, if that is after the start of a
  *     {@link ConsumedPeriod}; otherwise 0
+ * @param lostWork why the restore point has a gap, if it follows an unfinished recovery or replay; otherwise empty
  */
 public record ReplayPreview(
         ReplayRange range,
@@ -26,7 +27,32 @@ public record ReplayPreview(
         long discardedMsgs,
         long keptMsgs,
         @SinceLevel(2) long missingMsgs,
-        @SinceLevel(2) long unrecordedBeforeMillis) {
+        @SinceLevel(2) long unrecordedBeforeMillis,
+        @SinceLevel(3) String lostWork) {
+
+    /** A preview without lost work. */
+    public ReplayPreview(
+            ReplayRange range,
+            long matchingMsgs,
+            long removedMsgs,
+            long removedNotLoggedMsgs,
+            boolean topicFilterEnabled,
+            long discardedMsgs,
+            long keptMsgs,
+            long missingMsgs,
+            long unrecordedBeforeMillis) {
+        this(
+                range,
+                matchingMsgs,
+                removedMsgs,
+                removedNotLoggedMsgs,
+                topicFilterEnabled,
+                discardedMsgs,
+                keptMsgs,
+                missingMsgs,
+                unrecordedBeforeMillis,
+                "");
+    }
 
     /** A preview of a replay that selects by publication. */
     public ReplayPreview(

@@ -412,4 +412,25 @@ class ApplicationRecoveryIT {
         assertThat(cli.run("consume plain --count 1").ok()).isEqualTo("logged\n");
         awaitEndOfRecoveries();
     }
+
+    @Test
+    void dryRunsReportAPointThatFollowsLostWork() {
+        Cli cli = bookings.cli;
+        cli.run("queue create redone").ok();
+        cli.run("restore-point create early --queue redone").ok();
+        cli.run("publish --queue redone work").ok();
+        cli.run("consume redone --count 1").ok();
+        cli.run("replay start redone --restore-point early").ok();
+        cli.run("replay cancel redone --yes").ok();
+        cli.run("restore-point create late --queue redone").ok();
+        cli.run("recover early --exec true --no-wait --yes").ok();
+        cli.run("consume redone --count 1").ok();
+        awaitEndOfRecoveries();
+
+        assertThat(cli.run("recover late --dry-run --json").ok()).contains("lostWork", "may lack work");
+        assertThat(cli.run("replay start redone --restore-point late --dry-run").ok())
+                .contains("may lack work");
+        assertThat(cli.run("replay start redone --restore-point late").failed(1))
+                .contains("may lack work", "--accept-gap");
+    }
 }

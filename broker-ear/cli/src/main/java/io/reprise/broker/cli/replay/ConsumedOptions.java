@@ -64,6 +64,8 @@ public final class ConsumedOptions {
     }
 
     public static boolean hasGap(JsonObject plan) {
-        return Fields.number(plan, "missingMsgCount") > 0 || Fields.number(plan, "unrecordedBeforeTime") > 0;
+        return Fields.number(plan, "missingMsgCount") > 0
+                || Fields.number(plan, "unrecordedBeforeTime") > 0
+                || !Fields.text(plan, "lostWork").isEmpty();
     }
 }

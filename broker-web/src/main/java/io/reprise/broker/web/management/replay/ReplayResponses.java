@@ -38,6 +38,7 @@ final class ReplayResponses {
         result.put("keptMsgCount", preview.keptMsgs());
         result.put("missingMsgCount", preview.missingMsgs());
         result.put("unrecordedBeforeTime", (preview.unrecordedBeforeMillis() + 999) / 1_000);
+        result.put("lostWork", preview.lostWork());
         result.put("summary", summary(preview));
         result.put("topicFilterEnabled", preview.topicFilterEnabled());
         result.put(
@@ -66,6 +67,9 @@ final class ReplayResponses {
         if (preview.unrecordedBeforeMillis() != 0) {
             text.append(" Warning: acknowledgements are recorded only from "
                     + Instant.ofEpochMilli(preview.unrecordedBeforeMillis()) + ".");
+        }
+        if (!preview.lostWork().isEmpty()) {
+            text.append(" Warning: " + preview.lostWork() + ".");
         }
         return text.toString();
     }
