@@ -1,5 +1,6 @@
 package io.reprise.broker.web.security;
 
+import io.reprise.broker.web.security.RealmAccount.LockOut;
 import java.time.Instant;
 
 /**
@@ -9,8 +10,9 @@ import java.time.Instant;
  * @param lastUnlocked the number of the last lookup that found no lock-out
  * @param passwordSince lookups with a higher number began after this name had got its password
  */
-record AccountLookup(long number, Instant time, RealmAccount account, long lastUnlocked, long passwordSince) {
-    static final AccountLookup NONE = new AccountLookup(0, Instant.MIN, RealmAccount.UNKNOWN, 0, 0);
+record AccountLookup(
+        long number, Instant time, RealmAccount account, LockOut lockOut, long lastUnlocked, long passwordSince) {
+    static final AccountLookup NONE = new AccountLookup(0, Instant.MIN, RealmAccount.UNKNOWN, LockOut.NONE, 0, 0);
 
     /** @param lastBegun the highest number of any lookup when this one ended */
     AccountLookup followedBy(long next, Instant now, RealmAccount found, long lastBegun) {
@@ -19,12 +21,13 @@ record AccountLookup(long number, Instant time, RealmAccount account, long lastU
                 next,
                 now,
                 isNewPassword ? found : account,
+                found.lockOut(),
                 found.lockedOut() ? lastUnlocked : next,
                 isNewPassword ? lastBegun : passwordSince);
     }
 
     boolean lockedOut() {
-        return lastUnlocked < number;
+        return lockOut != LockOut.NONE;
     }
 
     boolean hasPasswordOf(AccountLookup other) {

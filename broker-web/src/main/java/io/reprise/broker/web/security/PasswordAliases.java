@@ -1,6 +1,7 @@
 package io.reprise.broker.web.security;
 
 import io.reprise.broker.model.spi.access.SimilarNames;
+import io.reprise.broker.web.security.RealmAccount.LockOut;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -25,6 +26,9 @@ final class PasswordAliases {
     static final int MAX_LOGINS = 10_000;
     static final int MAX_ALIASES = 100;
     static final Duration LIFETIME = Duration.ofMinutes(5);
+
+    /** With more candidates than this, only spellings are worth a new lookup for each login. */
+    private static final int MANY_CANDIDATES = 100;
 
     /** How long logins share a lookup, and an uncertain result is kept. */
     static final Duration SHORT_LIFETIME = Duration.ofSeconds(10);
@@ -63,10 +67,25 @@ final class PasswordAliases {
             AccountLookup last = lookup;
             if (last.number() <= number || !clock.instant().isBefore(last.time().plus(SHORT_LIFETIME))) {
                 long next = lookups.incrementAndGet();
-                RealmAccount found = realm.read(text);
+                RealmAccount found = read();
                 lookup = last.followedBy(next, clock.instant(), found, lookups.get());
             }
             return lookup;
+        }
+
+        /** A lock-out covers only the name as it was typed, so another spelling can still show the password. */
+        private RealmAccount read() throws RealmUnavailableException {
+            RealmAccount account = realm.read(text);
+            if (account.lockedOut()) {
+                for (String variant : Spelling.variants(text)) {
+                    RealmAccount other = realm.read(variant);
+                    if (other.fingerprint() != null) {
+                        return other;
+                    }
+                    account = other.lockedOut() ? RealmAccount.SPELLINGS_LOCKED_OUT : account;
+                }
+            }
+            return account;
         }
     }
 
@@ -99,8 +118,9 @@ final class PasswordAliases {
         List<String> aliases = last == null ? List.of() : last.aliases();
         boolean certain = false;
         try {
-            aliases = new Search(name, inexact, aliases).among(configured);
-            certain = aliases.stream().noneMatch(alias -> name(alias).lookup.lockedOut());
+            Search search = new Search(name, inexact, aliases);
+            aliases = search.among(configured);
+            certain = search.certain;
         } catch (RealmUnavailableException | RuntimeException outage) {
             if (last == null) {
                 // An unsalted password could change and return unseen before the next attempt.
@@ -120,6 +140,7 @@ final class PasswordAliases {
         private final boolean inexact;
         private final List<String> known;
         private final AccountLookup own;
+        private boolean certain = true;
 
         Search(Name login, boolean inexact, List<String> known) throws RealmUnavailableException {
             this.login = login;
@@ -144,8 +165,10 @@ final class PasswordAliases {
                     .filter(other ->
                             isCandidate(other) && !configured.contains(other.text) && !othersKeys.contains(other.key))
                     .toList();
-            found.addAll(compare(
-                    earlier.stream().filter(this::maySpell).limit(MAX_ALIASES).toList()));
+            found.addAll(compare(earlier.stream()
+                    .filter(other -> needsNewLookup(other, earlier))
+                    .limit(MANY_CANDIDATES)
+                    .toList()));
             earlier.stream().filter(other -> own.hasPasswordOf(other.lookup)).forEach(found::add);
 
             List<Name> aliases = found.stream().limit(MAX_ALIASES).toList();
@@ -165,17 +188,19 @@ final class PasswordAliases {
             return login.spelling.mayEqual(other.spelling);
         }
 
+        private boolean needsNewLookup(Name other, List<Name> candidates) {
+            return candidates.size() <= MANY_CANDIDATES || maySpell(other);
+        }
+
         private Set<Name> compare(List<Name> candidates) throws RealmUnavailableException {
-            // Once the owner of an address is known, older lookups of the others will do.
-            boolean hasOwner =
-                    candidates.stream().anyMatch(other -> !maySpell(other) && own.hasPasswordOf(other.lookup));
             Set<Name> found = new LinkedHashSet<>();
             for (Name other : candidates) {
-                long since = hasOwner && !maySpell(other) ? 0 : own.passwordSince();
+                long since = needsNewLookup(other, candidates) ? own.passwordSince() : 0;
                 AccountLookup theirs = other.readAfter(known.contains(other.text) ? own.number() : since);
                 if (own.hasPasswordOf(theirs) || mayHidePassword(other, theirs)) {
                     found.add(other);
                 }
+                certain &= !theirs.lockedOut() && theirs.number() > own.passwordSince();
             }
             if (found.size() < candidates.size() && readLogin().passwordSince() != own.passwordSince()) {
                 throw new RealmUnavailableException("its stored password has just changed");
@@ -185,10 +210,10 @@ final class PasswordAliases {
 
         /** Users must not shed their rules by locking the name that has them. */
         private boolean mayHidePassword(Name other, AccountLookup theirs) {
-            return theirs.lockedOut()
-                    && (theirs.account().fingerprint() == null
-                            || known.contains(other.text)
-                            || (inexact && maySpell(other) && theirs.lastUnlocked() <= own.passwordSince()));
+            boolean isUndecided = maySpell(other)
+                    ? theirs.lockOut() == LockOut.SPELLINGS && theirs.lastUnlocked() <= own.passwordSince()
+                    : theirs.account().fingerprint() == null;
+            return theirs.lockedOut() && (isUndecided || known.contains(other.text));
         }
 
         private AccountLookup readLogin() throws RealmUnavailableException {

@@ -20,11 +20,19 @@ import org.wildfly.security.password.interfaces.SimpleDigestPassword;
  * @param fingerprint equal for equal stored passwords; null if the realm shows none
  * @param salted whether it differs for two users who chose the same password
  */
-record RealmAccount(@Nullable Object fingerprint, boolean salted, boolean lockedOut) {
+record RealmAccount(@Nullable Object fingerprint, boolean salted, LockOut lockOut) {
     private static final UUID DIGEST_SALT = UUID.randomUUID();
 
-    static final RealmAccount UNKNOWN = new RealmAccount(null, false, false);
-    static final RealmAccount LOCKED_OUT = new RealmAccount(null, false, true);
+    static final RealmAccount UNKNOWN = new RealmAccount(null, false, LockOut.NONE);
+    static final RealmAccount LOCKED_OUT = new RealmAccount(null, false, LockOut.NAME);
+    static final RealmAccount SPELLINGS_LOCKED_OUT = new RealmAccount(null, false, LockOut.SPELLINGS);
+
+    /** What hides the password: a lock-out of the name, or also of the {@linkplain Spelling#variants spellings} that could have shown it. */
+    enum LockOut {
+        NONE,
+        NAME,
+        SPELLINGS
+    }
 
     static RealmAccount read(SecurityDomain domain, String name) throws RealmUnavailableException {
         RealmIdentity identity = find(domain, name);
@@ -47,12 +55,17 @@ record RealmAccount(@Nullable Object fingerprint, boolean salted, boolean locked
     static RealmAccount of(Password password) {
         boolean salted = password instanceof OneWayPassword
                 && !(password instanceof SimpleDigestPassword || password instanceof DigestPassword);
-        return new RealmAccount(password instanceof ClearPassword clear ? digest(clear) : password, salted, false);
+        return new RealmAccount(
+                password instanceof ClearPassword clear ? digest(clear) : password, salted, LockOut.NONE);
     }
 
     /** Keeps clear passwords out of the cache. */
     private static String digest(ClearPassword clear) {
         return Sha256.hex(DIGEST_SALT + new String(clear.getPassword()), Sha256.BYTES);
+    }
+
+    boolean lockedOut() {
+        return lockOut != LockOut.NONE;
     }
 
     boolean hasPasswordOf(RealmAccount other) {

@@ -196,7 +196,8 @@ final class RealmUsers {
     /** Looks up spellings that nobody would choose for a second user. In doubt a name is inexact, which never adds a right. */
     private Probe probeSpellings(String name, RealmEntry entry, @Nullable Probe previous) {
         try {
-            boolean inexact = exists(name + " ") || (exists(alternateCase(name, 0)) && exists(alternateCase(name, 1)));
+            boolean inexact = exists(name + " ")
+                    || (exists(Spelling.alternateCase(name, 0)) && exists(Spelling.alternateCase(name, 1)));
             return new Probe(inexact, entry, clock.instant().plus(PROBE_LIFETIME));
         } catch (RealmUnavailableException | RuntimeException unknown) {
             return new Probe(
@@ -204,18 +205,6 @@ final class RealmUsers {
                     entry,
                     clock.instant().plus(RETRY_DELAY));
         }
-    }
-
-    /** Changes only ASCII letters, because realms disagree about the case of others. */
-    private static String alternateCase(String name, int upperParity) {
-        char[] letters = name.toCharArray();
-        for (int i = 0; i < letters.length; i++) {
-            if (letters[i] < 128) {
-                letters[i] =
-                        i % 2 == upperParity ? Character.toUpperCase(letters[i]) : Character.toLowerCase(letters[i]);
-            }
-        }
-        return new String(letters);
     }
 
     /** Checks no password, and so counts towards no lock-out. */

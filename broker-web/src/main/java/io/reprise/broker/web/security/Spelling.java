@@ -1,8 +1,10 @@
 package io.reprise.broker.web.security;
 
 import java.text.Normalizer;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What the text of a user name says about its owner. Collations disagree about characters outside ASCII, so each of those may stand
@@ -17,6 +19,8 @@ record Spelling(String folded, boolean address, boolean ascii, boolean otherScri
     private static final Pattern OTHER_SCRIPT =
             Pattern.compile("[\\p{Ll}\\p{Lo}&&[^\\p{IsLatin}\\p{IsCommon}\\x{FE73}]]");
 
+    private static final char ZERO_WIDTH_SPACE = 0x200b;
+
     static Spelling of(String name) {
         String folded = Normalizer.normalize(name, Normalizer.Form.NFKC)
                 .toLowerCase(Locale.ROOT)
@@ -26,6 +30,25 @@ record Spelling(String folded, boolean address, boolean ascii, boolean otherScri
                 folded.contains("@"),
                 name.chars().allMatch(c -> c < 128),
                 OTHER_SCRIPT.matcher(folded).find());
+    }
+
+    /** Returns spellings that a realm may accept for a name, and that nobody would choose for a second user. */
+    static List<String> variants(String name) {
+        return Stream.of(name + " ", alternateCase(name, 1), name + ZERO_WIDTH_SPACE)
+                .filter(variant -> !variant.equals(name))
+                .toList();
+    }
+
+    /** Changes only ASCII letters, because realms disagree about the case of others. */
+    static String alternateCase(String name, int upperParity) {
+        char[] letters = name.toCharArray();
+        for (int i = 0; i < letters.length; i++) {
+            if (letters[i] < 128) {
+                letters[i] =
+                        i % 2 == upperParity ? Character.toUpperCase(letters[i]) : Character.toLowerCase(letters[i]);
+            }
+        }
+        return new String(letters);
     }
 
     /** Returns false if the scripts differ, or if the first or the last difference is within ASCII. */

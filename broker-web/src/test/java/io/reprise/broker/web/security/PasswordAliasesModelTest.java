@@ -59,7 +59,7 @@ class PasswordAliasesModelTest {
         }
         return locked.contains(name)
                 ? RealmAccount.LOCKED_OUT
-                : new RealmAccount(passwords[userOf(name)], salted, false);
+                : new RealmAccount(passwords[userOf(name)], salted, RealmAccount.LockOut.NONE);
     }
 
     /** Without a salt, a stored password can return, or be another user's. */
@@ -68,8 +68,12 @@ class PasswordAliasesModelTest {
         switch (random.nextInt(10)) {
             case 0 -> locked.add(USERS.get(user));
             case 1 -> locked.add(anySpelling());
-            case 2 -> locked.clear();
-            case 3 -> now = now.plusSeconds(random.nextBoolean() ? 6 : 200);
+            case 2 -> {
+                locked.add(USERS.get(user));
+                locked.addAll(Spelling.variants(USERS.get(user)));
+            }
+            case 3 -> locked.clear();
+            case 4 -> now = now.plusSeconds(random.nextBoolean() ? 6 : 200);
             default -> passwords[user] = salted ? random.nextInt() : random.nextInt(2);
         }
     }

@@ -1,6 +1,5 @@
 package io.reprise.broker.web.security;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -94,12 +93,13 @@ class PasswordAliasesTest {
         assertThat(lookups).isEqualTo(1_000);
     }
 
-    @Test
-    void loginsByAddressShareTheirLookupsOfClientUsernames() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void loginsByAddressShareTheirLookupsOfClientUsernames(boolean haveOne) throws Exception {
         configured = add(1_000, n -> "user" + n, PasswordAliasesTest::salted);
 
-        for (String address : add(1_000, n -> n + "@example.com", PasswordAliasesTest::salted)) {
-            assertThat(of(address)).hasSize(1);
+        for (String address : add(1_000, n -> n + "@example.com", n -> salted(haveOne ? n : 1_000 + n))) {
+            assertThat(of(address)).hasSize(haveOne ? 1 : 0);
         }
 
         assertThat(lookups).isEqualTo(3_000);
@@ -138,26 +138,79 @@ class PasswordAliasesTest {
         assertThat(of("ťiłł1ـ")).contains("till1");
     }
 
-    @Test
-    void aNewPasswordDuringALockOutFreesNoSpellingAndRestrictsNoEarlierLogin() throws Exception {
-        accounts.putAll(Map.of("tøll", salted(3), "Till", salted(4)));
-        of("tøll");
+    @ParameterizedTest
+    @ValueSource(strings = {"till ", "tIlL"})
+    void aLockedNameIsReadInAnotherSpelling(String accepted) throws Exception {
+        of("till");
 
-        accounts.putAll(Map.of("till", RealmAccount.LOCKED_OUT, "tiłł", salted(99)));
-        now = now.plus(PasswordAliases.LIFETIME);
+        accounts.putAll(
+                Map.of("till", RealmAccount.LOCKED_OUT, accepted, salted(99), "tiłł", salted(99), "tøll", salted(3)));
 
         assertThat(of("tiłł")).containsExactly("till");
         assertThat(of("tøll")).isEmpty();
+    }
+
+    @Test
+    void aLockedNameWithoutAsciiLettersIsReadWithAnInvisibleCharacter() throws Exception {
+        configured = Set.of("李明");
+        accounts.putAll(Map.of(
+                "李明", RealmAccount.LOCKED_OUT, "李明" + INVISIBLE, salted(3), "李明ـ", salted(3), "ольга", salted(4)));
+
+        assertThat(of("李明ـ")).containsExactly("李明");
+        assertThat(of("ольга")).isEmpty();
+    }
+
+    @Test
+    void aLockedNameThatHasNoOtherSpellingRestrictsNoOtherName() throws Exception {
+        configured = Set.of("иван", "till");
+        accounts.putAll(Map.of(
+                "иван",
+                RealmAccount.LOCKED_OUT,
+                "till",
+                RealmAccount.LOCKED_OUT,
+                "ольга",
+                salted(4),
+                "Till",
+                salted(5)));
+
+        assertThat(of("ольга")).isEmpty();
         assertThat(aliases.of("Till", false)).isEmpty();
     }
 
     @Test
-    void aNewPasswordKeepsTheLimitsOfAnEarlierSpelling() throws Exception {
+    void lockingItsOtherSpellingsTooRestrictsOnlyNewLogins() throws Exception {
+        accounts.put("tøll", salted(3));
+        of("tøll");
+
+        accounts.putAll(Map.of("till", RealmAccount.LOCKED_OUT, "till ", RealmAccount.LOCKED_OUT, "tiłł", salted(99)));
+        now = now.plus(PasswordAliases.LIFETIME);
+
+        assertThat(of("tiłł")).containsExactly("till");
+        assertThat(of("tøll")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"aŋn", "ann@example.com"})
+    void aNewPasswordKeepsTheLimitsOfAnEarlierLogin(String login) throws Exception {
         of("ann");
 
-        accounts.putAll(Map.of("ann", salted(99), "aŋn", salted(99)));
+        accounts.putAll(Map.of("ann", salted(99), login, salted(99)));
 
-        assertThat(of("aŋn")).containsExactly("ann");
+        assertThat(of(login)).containsExactly("ann");
+    }
+
+    @Test
+    void amongManyClientUsernamesANewPasswordFreesNoSpellingAndAnAddressOnlyBriefly() throws Exception {
+        configured = add(200, n -> "till" + n, PasswordAliasesTest::salted);
+        of("ann@example.com");
+
+        accounts.putAll(Map.of("till1", salted(998), ADDRESS, salted(998)));
+        of(ADDRESS);
+        accounts.putAll(Map.of("till3", salted(999), "ťiłł3ـ", salted(999)));
+
+        assertThat(of("ťiłł3ـ")).containsExactly("till3");
+        now = now.plus(PasswordAliases.SHORT_LIFETIME);
+        assertThat(of(ADDRESS)).containsExactly("till1");
     }
 
     @Test
@@ -280,7 +333,7 @@ class PasswordAliasesTest {
         if (accounts.isEmpty()) {
             throw new RealmUnavailableException();
         }
-        RealmAccount account = requireNonNull(accounts.get(name));
+        RealmAccount account = accounts.getOrDefault(name, RealmAccount.UNKNOWN);
         afterLookup.run();
         return account;
     }

@@ -57,7 +57,7 @@ class JdbcRealmIT {
         execute("""
                 INSERT INTO staff VALUES ('till', 'front@example.com', 'a'), ('ann', 'accounts@example.com', 'b'),
                 ('bob', 'store@example.com', 'c'), ('eve', 'yard@example.com', 'd'), ('joe', 'gate@example.com', 'e'),
-                ('lily', NULL, 'g'), ('device1', NULL, 'f'), ('device2', NULL, 'f')""");
+                ('lily', NULL, 'g'), ('lély', NULL, 'h'), ('device1', NULL, 'f'), ('device2', NULL, 'f')""");
         execute("CREATE TABLE guests LIKE staff");
         execute("INSERT INTO guests (name) VALUES ('olga'), ('søren'), ('max')");
         execute("CREATE TABLE partners LIKE staff");
@@ -112,13 +112,14 @@ class JdbcRealmIT {
     }
 
     @Test
-    void newPasswordHashDuringALockOutDoesNotFreeASpelling() throws SQLException {
+    void newPasswordHashDuringALockOutNeitherFreesASpellingNorRestrictsOthers() throws SQLException {
         assertThat(publish("lily", "closed")).isEqualTo(403);
 
         lockOut("lily");
         execute("UPDATE staff SET salt = 'newer' WHERE name = 'lily'");
 
         assertThat(publish("liły", "closed")).isEqualTo(403);
+        assertThat(publish("lély", "closed")).isEqualTo(200);
     }
 
     @Test
