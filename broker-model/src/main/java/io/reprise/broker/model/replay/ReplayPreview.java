@@ -16,7 +16,8 @@ import io.reprise.broker.model.forwarding.SinceLevel;
  * @param missingMsgs the messages of a {@link ConsumedPeriod} that are not in the log
  * @param unrecordedBeforeMillis when the record of acknowledgements begins, in Unix milliseconds, if that is after the start of a
  *     {@link ConsumedPeriod}; otherwise 0
- * @param lostWork why the restore point has a gap, if it follows an unfinished recovery or replay; otherwise empty
+ * @param lostWork why the restore point has a gap, if it lies between an unfinished recovery or replay and a redo from an older
+ *     point; otherwise empty
  */
 public record ReplayPreview(
         ReplayRange range,

@@ -360,7 +360,7 @@ final class ActionOperations {
                         "With dryRun: when the record of acknowledgements begins, in Unix seconds, if the period begins earlier; otherwise 0.")
                 .text(
                         "lostWork",
-                        "With dryRun: why the restore point needs acceptGap, if it follows an unfinished recovery or replay; otherwise empty.")
+                        "With dryRun: why the restore point needs acceptGap, if it lies between an unfinished recovery or replay and a redo from an older point; otherwise empty.")
                 .text("summary", "With dryRun: the counts in words.")
                 .flag("topicFilterEnabled", "With dryRun: whether the log has a topic filter.")
                 .text("topicFilterRemark", "With dryRun: what the filter means for the replay.")
