@@ -87,7 +87,7 @@
     <version.bytebuddy>1.18.14</version.bytebuddy>
     <version.beanutils>1.11.0</version.beanutils>
     <version.protonj>0.34.1</version.protonj>
-    <version.jqwik>1.10.1</version.jqwik>
+    <version.jqwik>1.9.3</version.jqwik>
     <version.commonmark>0.24.0</version.commonmark>
     <version.assertj>3.27.7</version.assertj>
     <version.swagger>2.2.40</version.swagger>
