@@ -22,6 +22,10 @@
     <!-- An older remote client: the first for Jakarta EE 10, with Artemis 2.26 -->
     <version.wildfly.oldClient>27.0.1.Final</version.wildfly.oldClient>
     <version.wildfly.javaxClient>26.1.3.Final</version.wildfly.javaxClient>
+    <version.postgresql.driver>42.7.15</version.postgresql.driver>
+    <version.mysql.driver>8.4.0</version.mysql.driver>
+    <!-- The newest major version of MariaDB's driver that the installer accepts -->
+    <version.mariadb.newestDriver>4.0.0</version.mariadb.newestDriver>
     <!-- The short forms of the long runs, see docs/campaigns.md -->
     <campaign.rounds>3</campaign.rounds>
     <campaign.messages>1000</campaign.messages>
@@ -255,6 +259,25 @@
       <type>pom</type>
       <scope>test</scope>
     </dependency>
+    <!-- The drivers of the test applications' databases -->
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <version>${version.postgresql.driver}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.mysql</groupId>
+      <artifactId>mysql-connector-j</artifactId>
+      <version>${version.mysql.driver}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>com.google.protobuf</groupId>
+          <artifactId>protobuf-java</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -347,6 +370,24 @@
                   <version>${version.keycloak}</version>
                   <type>tar.gz</type>
                   <outputDirectory>${project.build.directory}</outputDirectory>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
+            <id>newest-driver</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.mariadb.jdbc</groupId>
+                  <artifactId>mariadb-java-client</artifactId>
+                  <version>${version.mariadb.newestDriver}</version>
+                  <outputDirectory>${project.build.directory}/newest-driver</outputDirectory>
+                  <destFileName>mariadb-java-client.jar</destFileName>
                 </artifactItem>
               </artifactItems>
             </configuration>
