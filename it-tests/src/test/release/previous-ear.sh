@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Prints the path of the previous release's EAR. The first call builds it from the repository's history, and keeps it in ~/.cache/reprise.
 set -euo pipefail
-commit=cf9b8501124880873734cc4e4ffa3417c6b654f6
+commit=4dcf27c82454af36ca86e978a8e747d84bbdd438
 ear=~/.cache/reprise/$commit/broker-ear.ear
 
 build() {

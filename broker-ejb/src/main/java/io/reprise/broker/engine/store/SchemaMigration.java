@@ -48,6 +48,8 @@ final class SchemaMigration {
 
     private static final List<String> LEVEL_THREE = List.of("V23__format_level_3.sql", "V24__recoveries.sql");
 
+    private static final List<String> LEVEL_FOUR = List.of("V25__format_level_4.sql");
+
     private SchemaMigration() {}
 
     static List<String> migrations(FormatLevel level) {
@@ -55,6 +57,7 @@ final class SchemaMigration {
             case ONE -> LEVEL_ONE;
             case TWO -> LEVEL_TWO;
             case THREE -> LEVEL_THREE;
+            case FOUR -> LEVEL_FOUR;
         };
     }
 

@@ -13,11 +13,13 @@ public enum FormatLevel {
     ONE,
     /** Release 1.0: schemas V19 to V22. */
     TWO,
-    /** Release 1.1: schema V23 and later. */
-    THREE;
+    /** Release 1.1: schemas V23 and V24. */
+    THREE,
+    /** Release 1.2: schema V25 and later. */
+    FOUR;
 
     public static final FormatLevel OLDEST = ONE;
-    public static final FormatLevel LATEST = THREE;
+    public static final FormatLevel LATEST = FOUR;
 
     private static final ClassValue<List<FormatLevel>> OF_CONSTANTS = new ClassValue<>() {
         @Override
