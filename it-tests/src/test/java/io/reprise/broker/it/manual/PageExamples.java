@@ -26,7 +26,10 @@ final class PageExamples {
     private final Map<String, String> variables = new HashMap<>();
     private final Map<String, String> functions = new HashMap<>();
 
-    private PageExamples() {}
+    /** Starts with the shell set-up that all pages assume. */
+    private PageExamples() {
+        calls(ManualPage.named("management-api.md").commands("api() {"));
+    }
 
     /** Returns the calls of each block that has any. The path is relative to the repository root. */
     static List<List<Example>> of(String page) {
