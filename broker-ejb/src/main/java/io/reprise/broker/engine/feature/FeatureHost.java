@@ -22,6 +22,7 @@ public final class FeatureHost implements Singletons {
     private final Map<Class<?>, Object> routers = new ConcurrentHashMap<>();
     private final List<Feature<?>> running = new ArrayList<>();
     private final List<VpnEpoch> epochs = new ArrayList<>();
+    private final NodeApplications applications = new NodeApplications();
     private volatile Instrumentation instrumentation = Instrumentation.NONE;
 
     /** @param vpns finds a VPN by name, or throws */
@@ -110,6 +111,10 @@ public final class FeatureHost implements Singletons {
         references.put(type, feature);
         running.remove(feature);
         epochs.forEach(feature::onEpochEnded);
+    }
+
+    public NodeApplications applications() {
+        return applications;
     }
 
     public Instrumentation instrumentation() {

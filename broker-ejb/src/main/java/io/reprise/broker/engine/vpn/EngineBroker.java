@@ -44,6 +44,7 @@ import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.VpnEndListeners;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.model.spi.management.ApplicationServer;
 import io.reprise.broker.model.spi.management.BacklogFile;
 import io.reprise.broker.model.spi.management.Checklist;
 import io.reprise.broker.model.spi.management.DatabaseLatency;
@@ -124,6 +125,7 @@ public final class EngineBroker implements BrokerSpi {
         this.tasks = new BrokerTasks(context, this::databaseFault);
         shared.put(UpgradeSpi.class, upgrade);
         shared.put(FeatureHost.class, features);
+        shared.put(ApplicationServer.Registry.class, features.applications());
         shared.put(MemoryBudget.class, context.memory());
         shared.put(ThreadFailures.class, context.failures());
         shared.put(DatabaseSettings.class, (DatabaseSettings)

@@ -23,6 +23,7 @@ import io.reprise.broker.ra.inbound.ActivationWatch;
 import io.reprise.broker.ra.inbound.BeanAdvice;
 import io.reprise.broker.ra.inbound.InboundDelivery;
 import io.reprise.broker.ra.inbound.RepriseActivationSpec;
+import io.reprise.broker.ra.inbound.ServerApplications;
 import io.reprise.broker.ra.server.AdapterHooks;
 import io.reprise.broker.ra.server.ApplicationDataSources;
 import io.reprise.broker.ra.server.ArtemisAdapter;
@@ -79,6 +80,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         WireSettings wire = readSettings(() -> WireSettings.read(System.getProperties()));
         Optional<SharingSettings> sharing = readSettings(SharingSettings::ofSenders);
         readSettings(XaOverlap.ENABLED::read);
+        readSettings(ServerApplications.REDEPLOY::read);
         int ceiling = readSettings(() -> DeliveryThreads.readCeiling(System.getProperties()));
         try {
             WorkManagerExecutor executor = new WorkManagerExecutor(context);
@@ -89,6 +91,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
                 DrainWatch.start(locator.engine(), executor, InstantSource.system());
                 AdapterHooks.start(locator.engine(), executor::schedule, EmbeddedArtemis::probe);
                 BeanAdvice.register(locator.engine());
+                ServerApplications.register(locator.engine(), executor::execute);
                 return locator;
             });
             ServerTransactions transactions = ServerTransactions.of(context.getTransactionSynchronizationRegistry());

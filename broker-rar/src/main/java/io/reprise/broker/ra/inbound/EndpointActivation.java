@@ -139,6 +139,11 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         LOG.log(Level.INFO, "{0} is deactivated", name);
     }
 
+    /** Returns the server's name for the module that has the bean's class. */
+    String module() {
+        return presenters.module();
+    }
+
     BeanProfile profile() {
         return new BeanProfile(
                 name,

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.XaOverlap;
+import io.reprise.broker.ra.server.ServerDeployment;
 import io.reprise.broker.ra.shared.SharedDataSource;
 import io.reprise.broker.ra.shared.SharingSettings;
 import io.reprise.broker.ra.xa.VpnAccess;
@@ -68,6 +69,11 @@ final class PresenterFactory {
                     + (sharing.isEmpty() ? "the bean has no sharedDataSource" : obstacle) + "; allowed: false");
         }
         return Optional.empty();
+    }
+
+    String module() {
+        Class<?> bean = factory.getEndpointClass();
+        return bean == null ? "" : ServerDeployment.moduleOf(bean.getClassLoader());
     }
 
     Optional<SharedDataSource> sharedDataSource() {

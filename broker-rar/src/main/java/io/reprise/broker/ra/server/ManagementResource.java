@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A resource of WildFly's management model, for reading only. The reads count as the server's own, so that role-based access control hides
+ * A resource of WildFly's management model. The requests count as the server's own, so that role-based access control hides
  * nothing [WILDFLY.md 60]. A read that fails, as any does during the boot, throws an {@code IllegalStateException}. Thread-safe.
  *
  * @param address types and names in turn
@@ -39,7 +39,7 @@ public record ManagementResource(List<String> address) {
     }
 
     private Stream<ManagementResource> children(String type, String wanted) {
-        return textsOf(read("read-children-names", Map.of("child-type", type))).stream()
+        return textsOf(call("read-children-names", Map.of("child-type", type))).stream()
                 .filter(name -> wanted.equals("*") || wanted.equals(name))
                 .map(name -> new ManagementResource(
                         Stream.concat(address.stream(), Stream.of(type, name)).toList()));
@@ -68,7 +68,7 @@ public record ManagementResource(List<String> address) {
     }
 
     private Optional<ServerObject> attribute(String name) {
-        return read("read-attribute", Map.of("name", name, "resolve-expressions", "true"));
+        return call("read-attribute", Map.of("name", name, "resolve-expressions", "true"));
     }
 
     private static List<String> textsOf(Optional<ServerObject> list) {
@@ -78,7 +78,7 @@ public record ManagementResource(List<String> address) {
                 .toList();
     }
 
-    private Optional<ServerObject> read(String operation, Map<String, String> parameters) {
+    private Optional<ServerObject> call(String operation, Map<String, String> parameters) {
         if (ServerController.isBooting()) {
             throw new IllegalStateException("The management model cannot be read while the server starts");
         }
@@ -93,11 +93,17 @@ public record ManagementResource(List<String> address) {
             if (ABSENT.stream().anyMatch(failure::startsWith)) {
                 return Optional.empty();
             }
-            throw new IllegalStateException("Cannot read " + address + ": " + failure);
+            throw new IllegalStateException("Cannot run " + operation + " on " + address + ": " + failure);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(
-                    "Cannot read " + address + ": " + Objects.requireNonNullElse(e.getCause(), e), e);
+                    "Cannot run " + operation + " on " + address + ": " + Objects.requireNonNullElse(e.getCause(), e),
+                    e);
         }
+    }
+
+    /** Runs an operation without parameters, and throws an {@code IllegalStateException} if it fails. */
+    void run(String operation) {
+        call(operation, Map.of());
     }
 
     private ServerObject request(String operation, Map<String, String> parameters) throws ReflectiveOperationException {

@@ -5,6 +5,7 @@ import io.reprise.broker.engine.cluster.delivery.RoutedCoordination;
 import io.reprise.broker.engine.cluster.link.OwnerRoute;
 import io.reprise.broker.engine.cluster.link.Target;
 import io.reprise.broker.engine.cluster.management.ClusterView;
+import io.reprise.broker.engine.cluster.management.RemoteApplications;
 import io.reprise.broker.engine.cluster.management.RoutedManagement;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.model.access.ClientIdentity;
@@ -59,6 +60,7 @@ public final class RoutedBroker implements BrokerSpi {
         features.routeThrough(RoutingSpi.class, routing);
         features.routeThrough(RedeliverySpi.class, new RoutedRedelivery(routes));
         features.routeThrough(Replay.class, RoutedManagement.replay(routes));
+        RemoteApplications.connect(features.applications(), routes.peers());
         routes.peers().serve(VPNS_CHANGED, request -> {
             routes.engine().discoverVpns();
             return CompletableFuture.completedFuture(request);

@@ -1,0 +1,77 @@
+package io.reprise.broker.engine.feature;
+
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.spi.management.ApplicationServer;
+import io.reprise.broker.model.spi.management.DeployedApplication;
+import io.reprise.broker.model.work.Uninterruptibly;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The applications that are deployed beside the broker, on this node and on the others. An embedded broker has none. Thread-safe. */
+public final class NodeApplications implements ApplicationServer.Registry {
+    private static final System.Logger LOG = SafeLogger.of(NodeApplications.class);
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+
+    private final AtomicReference<@Nullable ApplicationServer> server = new AtomicReference<>();
+    private volatile OtherNodes others = restartIds -> Map.of();
+
+    /** Calls {@link #answer} on each other node of a cluster, and returns the answers by the node's name. */
+    public interface OtherNodes {
+        Map<String, CompletableFuture<List<DeployedApplication>>> ask(List<String> restartIds);
+    }
+
+    /** @param silentNodes the members of the cluster whose applications are unknown */
+    public record Answers(Map<String, List<DeployedApplication>> byNode, List<String> silentNodes) {
+        public Stream<DeployedApplication> all() {
+            return byNode.values().stream().flatMap(List::stream);
+        }
+    }
+
+    @Override
+    public void register(ApplicationServer local) {
+        server.compareAndSet(null, local);
+    }
+
+    public void join(OtherNodes cluster) {
+        others = cluster;
+    }
+
+    /** Begins to restart this node's applications that have these start ids, and lists all of its applications. */
+    public List<DeployedApplication> answer(List<String> restartIds) {
+        ApplicationServer local = server.get();
+        if (local == null) {
+            return List.of();
+        }
+        restartIds.forEach(local::restart);
+        return local.applications();
+    }
+
+    /** Calls {@link #answer} on all nodes, and waits up to five seconds for the others. */
+    public Answers askAll(String localNode, List<String> restartIds) {
+        Map<String, CompletableFuture<List<DeployedApplication>>> requests = new TreeMap<>(others.ask(restartIds));
+        requests.put(localNode, CompletableFuture.completedFuture(restartIds).thenApply(this::answer));
+        Uninterruptibly.awaitDone(
+                CompletableFuture.allOf(requests.values().toArray(CompletableFuture<?>[]::new)),
+                ANSWER_TIMEOUT.toNanos());
+        Answers answers = new Answers(new TreeMap<>(), new ArrayList<>());
+        requests.forEach((node, request) -> {
+            request.cancel(false);
+            try {
+                answers.byNode().put(node, request.join());
+            } catch (CompletionException | CancellationException e) {
+                LOG.log(System.Logger.Level.DEBUG, "Node " + node + " did not list its applications", e);
+                answers.silentNodes().add(node);
+            }
+        });
+        return answers;
+    }
+}

@@ -1,0 +1,31 @@
+package io.reprise.broker.model.spi.management;
+
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.forwarding.SinceLevel;
+import java.util.List;
+
+/**
+ * A deployment on one node.
+ *
+ * @param name such as {@code shop.war}
+ * @param startId differs for each start of each deployment, on all nodes
+ * @param running false while it starts, and after it has failed to start
+ * @param restartProblem why the broker cannot restart it; otherwise empty
+ */
+@SinceLevel(4)
+public record DeployedApplication(
+        String name, String startId, boolean running, String restartProblem, List<Bean> beans) {
+    /**
+     * A message-driven bean.
+     *
+     * @param endpointName empty if the bean is not active on a durable endpoint of this broker
+     * @param dataSources the JNDI names that its transactions have used since it was activated
+     */
+    @SinceLevel(4)
+    public record Bean(
+            String className, String vpnName, EndpointKind kind, String endpointName, List<String> dataSources) {
+        public static Bean withoutEndpoint(String className) {
+            return new Bean(className, "", EndpointKind.QUEUE, "", List.of());
+        }
+    }
+}
