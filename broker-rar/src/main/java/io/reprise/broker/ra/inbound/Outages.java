@@ -3,11 +3,18 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.ra.server.ReadOnlyServer;
 import io.reprise.broker.ra.shared.SharedDataSource;
+import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Recognises the failures of one bean that mean an outage. Thread-safe. */
 record Outages(OutageExceptions exceptions, Optional<SharedDataSource> sharedDataSource) {
+    /** The SQL standard's class "connection exception", and PostgreSQL's states for a shutdown, a crash and a start. */
+    private static final Pattern LOST_CONNECTION = Pattern.compile("08[0-9A-Z]{0,3}|57P0[123]");
+
     boolean canOccur() {
         return !exceptions.names().isEmpty() || sharedDataSource.isPresent();
     }
@@ -29,6 +36,23 @@ record Outages(OutageExceptions exceptions, Optional<SharedDataSource> sharedDat
                         .map(refusal -> "the database is read-only"))
                 .or(() -> exceptions
                         .match(causes)
-                        .map(name -> "a delivery failed with " + name + ", which means an outage"));
+                        .map(name -> "a delivery failed with " + name + ", which means an outage"))
+                .or(() -> lostConnection(causes));
+    }
+
+    /**
+     * PostgreSQL's driver has one exception class for all errors, so only the SQL state shows a lost connection. A shared datasource has
+     * judged its connection already, and may have found that the message itself breaks it. Only the bean's own list overrules that.
+     */
+    private Optional<String> lostConnection(List<Throwable> causes) {
+        boolean wanted = sharedDataSource.isPresent()
+                ? exceptions.names().contains(SQLNonTransientConnectionException.class.getName())
+                : canOccur();
+        return causes.stream()
+                .flatMap(cause ->
+                        Stream.ofNullable(wanted && cause instanceof SQLException error ? error.getSQLState() : null))
+                .filter(LOST_CONNECTION.asMatchPredicate())
+                .findFirst()
+                .map(state -> "a database connection failed with SQL state " + state);
     }
 }

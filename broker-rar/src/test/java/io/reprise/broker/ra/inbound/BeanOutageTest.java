@@ -23,6 +23,7 @@ import io.reprise.broker.ra.fake.TestTransactions;
 import jakarta.jms.Message;
 import jakarta.transaction.TransactionManager;
 import java.net.ConnectException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The bean is on a node that does not own the VPN, and its queue allows five deliveries. */
@@ -107,6 +109,29 @@ class BeanOutageTest {
         assertRecovers(2);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "java.sql.SQLNonTransientConnectionException, 08006, true",
+        "java.sql.SQLNonTransientConnectionException, 57P01, true",
+        "java.net.SocketException, 08S01, true",
+        "java.net.SocketException, 57P03, true",
+        "java.net.SocketException, 57014, false",
+        "java.net.SocketException, 23505, false",
+        "java.net.SocketException, , false",
+        "none, 08006, false"
+    })
+    void sqlStateOfALostConnectionIsAnOutage(String exceptions, String state, boolean outage) throws Exception {
+        spec.setOutageExceptions(exceptions);
+        service = () -> {
+            throw new SQLException("the pool's wrapper", new SQLException("the driver's error", state));
+        };
+        engine.finalizeUpgrade();
+
+        deployAndWait(1);
+
+        assertThat(queue.waiting()).isEqualTo(outage ? List.of("m0:0") : List.of());
+    }
+
     @Test
     void beforeTheUpgradeIsFinalizedTheBeanUnbindsWithoutCounting() throws Exception {
         spec.setOutageExceptions("java.net.ConnectException");
@@ -136,13 +161,17 @@ class BeanOutageTest {
         assertRecovers(1);
     }
 
-    private void deployAndFail(int messages) throws Exception {
+    private void deployAndWait(int messages) throws Exception {
         IntStream.range(0, messages).forEach(i -> vpn.put("q", "m" + i));
         access.open();
         inbound.activate(bean, spec);
         for (int minute = 0; minute < 15; minute++) {
             passMinute();
         }
+    }
+
+    private void deployAndFail(int messages) throws Exception {
+        deployAndWait(messages);
         assertThat(redelivered).hasSizeGreaterThan(10);
         assertThat(activation().state()).isEqualTo(ActivationState.PAUSED);
     }
