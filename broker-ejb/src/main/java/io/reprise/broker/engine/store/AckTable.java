@@ -4,6 +4,7 @@ import io.reprise.broker.model.store.AckBlock;
 import io.reprise.broker.model.store.RecoveryRow;
 import io.reprise.broker.model.store.RestorePointRow;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The stored blocks of a VPN's record of acknowledgements, which checkpoints write [LOG.md L38]. It exists from format level 2 on. Any
@@ -29,4 +30,7 @@ public interface AckTable {
 
     /** Returns the recoveries, which are also written as configuration. Needs format level 3 [LOG.md L46]. */
     List<RecoveryRow> recoveries();
+
+    /** Returns the id that the last loaded backup file of an application's schema has reported. Needs format level 4. */
+    Optional<String> loadedBackupId(String schema);
 }

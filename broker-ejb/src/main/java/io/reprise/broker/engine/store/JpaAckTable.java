@@ -4,6 +4,7 @@ import io.reprise.broker.model.store.AckBlock;
 import io.reprise.broker.model.store.RecoveryRow;
 import io.reprise.broker.model.store.RestorePointRow;
 import java.util.List;
+import java.util.Optional;
 
 /** The table {@code ack_block}, for one owner of a VPN. */
 record JpaAckTable(SessionRunner sessions, OwnerWrites writes) implements AckTable {
@@ -54,5 +55,13 @@ record JpaAckTable(SessionRunner sessions, OwnerWrites writes) implements AckTab
                 session -> session.createSelectionQuery("from RecoveryRow r where r.vpn = :vpn", RecoveryRow.class)
                         .setParameter("vpn", writes.vpn())
                         .getResultList());
+    }
+
+    @Override
+    public Optional<String> loadedBackupId(String schema) {
+        return sessions.call(session -> session.createNativeQuery(
+                        "SELECT backup_id FROM loaded_backup WHERE schema_name = :schema", String.class)
+                .setParameter("schema", schema)
+                .uniqueResultOptional());
     }
 }

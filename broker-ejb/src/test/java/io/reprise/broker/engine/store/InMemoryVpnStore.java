@@ -28,6 +28,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -40,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #takeOver} creates another owner of the same rows. Tests can inject faults. Thread-safe.
  */
 public final class InMemoryVpnStore implements VpnStore {
+    /** Stands for the table that backup files write, by schema. */
+    public final Map<String, String> loadedBackupIds = new ConcurrentHashMap<>();
+
     private static final long MAX_ROW_BYTES = 16L << 20;
 
     private final String vpn;
@@ -621,6 +625,11 @@ public final class InMemoryVpnStore implements VpnStore {
             public List<AckBlock> oldestFrom(long offset, int limit) {
                 return read(() ->
                         rows.acks.tailMap(offset).values().stream().limit(limit).toList());
+            }
+
+            @Override
+            public Optional<String> loadedBackupId(String schema) {
+                return read(() -> Optional.ofNullable(loadedBackupIds.get(schema)));
             }
 
             @Override
