@@ -233,6 +233,12 @@ class ArchitectureTest {
             .beFreeOfCycles();
 
     @ArchTest
+    static final ArchRule theReplayPackagesHaveNoCycles = slices().matching("io.reprise.broker.engine.(**)")
+            .that(describe("replay messages", slice -> slice.getNamePart(1).startsWith("replay")))
+            .should()
+            .beFreeOfCycles();
+
+    @ArchTest
     static final ArchRule theModelsPackagesHaveNoCycles = slices().matching("io.reprise.broker.model.(*)..")
             .should()
             .beFreeOfCycles()

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.replay.feed.LogReader.translatingReadFailures;
+
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.read.StoredContent;
@@ -8,11 +10,12 @@ import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.MessageSlot;
-import io.reprise.broker.engine.replay.LogReader.Page;
+import io.reprise.broker.engine.replay.feed.LogReader;
+import io.reprise.broker.engine.replay.feed.LogReader.Page;
+import io.reprise.broker.engine.replay.point.RestorePointCatalog;
 import io.reprise.broker.engine.state.LoggedIndex;
 import io.reprise.broker.engine.state.LoggedIndex.Cut;
 import io.reprise.broker.engine.state.ReplayLogSummary;
-import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
@@ -30,7 +33,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.function.Supplier;
 
 /**
  * Lets administrators browse and trim a VPN's replay log; see docs/replay.md. An instance stays valid when the VPN is
@@ -202,14 +204,6 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
                     ErrorCode.INVALID_PARAMETER, "message id for trimming the replay log", id, "an id of this VPN");
         }
         return translatingReadFailures(() -> access.reader().cutBefore(id.msgId()));
-    }
-
-    static <T> T translatingReadFailures(Supplier<T> read) {
-        try {
-            return read.get();
-        } catch (StoreUnavailableException e) {
-            throw e.readFailure("the replay log");
-        }
     }
 
     /** Removes the oldest messages, and returns their number. The commit thread runs {@code selectCut} to choose them. */

@@ -15,6 +15,20 @@ import io.reprise.broker.engine.log.Redo;
 import io.reprise.broker.engine.maintenance.AgeScrubber;
 import io.reprise.broker.engine.maintenance.FaultTolerantTask;
 import io.reprise.broker.engine.maintenance.Scrubber;
+import io.reprise.broker.engine.replay.feed.LogReader;
+import io.reprise.broker.engine.replay.feed.ReplayDecider;
+import io.reprise.broker.engine.replay.feed.ReplayFeeders;
+import io.reprise.broker.engine.replay.feed.ReplayLocator;
+import io.reprise.broker.engine.replay.feed.ReplayPlan;
+import io.reprise.broker.engine.replay.point.AckTrimmer;
+import io.reprise.broker.engine.replay.point.ConsumedMessages;
+import io.reprise.broker.engine.replay.point.EngineRestorePoints;
+import io.reprise.broker.engine.replay.point.PointCoverage;
+import io.reprise.broker.engine.replay.point.RestorePointCatalog;
+import io.reprise.broker.engine.replay.recovery.EngineRecoveries;
+import io.reprise.broker.engine.replay.recovery.LossRecorder;
+import io.reprise.broker.engine.replay.recovery.RecoveryCatalog;
+import io.reprise.broker.engine.replay.recovery.RecoverySteps;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.store.StoreUnavailableException;
@@ -95,7 +109,11 @@ public class ReplayService extends Feature<Replay> implements Replay {
 
     /** The objects that one call needs, all from the same opening of the VPN. */
     private record ReplayAccess(
-            VpnCore core, RestorePointCatalog points, LogReader log, ReplayLocator locator, boolean byClient) {}
+            VpnCore core, RecoveryCatalog recoveries, LogReader log, ReplayLocator locator, boolean byClient) {
+        RestorePointCatalog points() {
+            return recoveries.points();
+        }
+    }
 
     private ReplayAccess replayAccess(Caller caller) {
         VpnEpoch epoch = host().scope(caller).epoch();
@@ -103,7 +121,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
         LogReader log = new LogReader(core.store(), core.entries());
         return new ReplayAccess(
                 core,
-                epoch.state(RestorePointCatalog.class),
+                epoch.state(RecoveryCatalog.class),
                 log,
                 ReplayLocator.of(epoch),
                 !host().scope(caller).access().client().administrator());
@@ -120,7 +138,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
             ReplayAccess replayAccess, EndpointConfig endpoint, String replayId, ReplayRequest request) {
         VpnCore core = replayAccess.core();
         try {
-            ReplayPlan plan = EngineReplayLog.translatingReadFailures(() -> replayAccess
+            ReplayPlan plan = LogReader.translatingReadFailures(() -> replayAccess
                     .locator()
                     .locate(core.directory().replayLog(), endpoint, replayId, request, replayAccess.byClient()));
             boolean hasGap = false;
@@ -138,7 +156,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
                                 ? Redo.ofSingleReplay(request.consumed().get().parallel())
                                 : null);
             }
-            LossRecorder losses = new LossRecorder(core, replayAccess.points().recoveries(), endpoint, plan, hasGap);
+            LossRecorder losses = new LossRecorder(core, replayAccess.recoveries(), endpoint, plan, hasGap);
             if (!new ReplayDecider(core).start(plan, losses)) {
                 return Optional.empty();
             }
@@ -185,7 +203,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
 
     @Override
     public ReplayPreview preview(Caller caller, EndpointKind kind, String endpointName, ReplayRequest request) {
-        return EngineReplayLog.translatingReadFailures(
+        return LogReader.translatingReadFailures(
                 () -> preview(replayAccess(caller), requireReplayable(caller, kind, endpointName), request));
     }
 
@@ -272,7 +290,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
         ReplayAccess replayAccess = replayAccess(caller);
         EndpointConfig endpoint =
                 requireAdministrator(caller, "copying a logged message").core().endpoint(kind, endpointName);
-        CopyOperation copy = EngineReplayLog.translatingReadFailures(() -> new CopyOperation(
+        CopyOperation copy = LogReader.translatingReadFailures(() -> new CopyOperation(
                 replayAccess.core(),
                 replayAccess.locator().requireLogged(id),
                 CopyOperation.FROM_REPLAY_LOG,

@@ -1,4 +1,4 @@
-/** The Replay singleton: the replay log, the decisions of a replay, and the background tasks (feeders) that advance it. */
+/** The Replay singleton and the replay log. Behind it, {@code recovery} builds on {@code point}, and both build on {@code feed}. */
 @NullMarked
 package io.reprise.broker.engine.replay;
 

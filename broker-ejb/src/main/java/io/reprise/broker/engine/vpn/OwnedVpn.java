@@ -30,8 +30,9 @@ import io.reprise.broker.engine.maintenance.SnapshotSweeper;
 import io.reprise.broker.engine.maintenance.UploadSweeper;
 import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.redelivery.Settlements;
-import io.reprise.broker.engine.replay.DeliveryPauses;
-import io.reprise.broker.engine.replay.RestorePointCatalog;
+import io.reprise.broker.engine.replay.point.DeliveryPauses;
+import io.reprise.broker.engine.replay.point.RestorePointCatalog;
+import io.reprise.broker.engine.replay.recovery.RecoveryCatalog;
 import io.reprise.broker.engine.routing.Publishing;
 import io.reprise.broker.engine.routing.SubscriptionChanges;
 import io.reprise.broker.engine.routing.TemporaryEndpoints;
@@ -156,13 +157,16 @@ final class OwnedVpn implements VpnEpoch {
         this.features = context.features();
         this.scrubber = new Scrubber(
                 core, durableTailFrom, new Compactor(core, durableTailFrom), new UploadSweeper(core, wallClock));
+        RecoveryCatalog recoveries = new RecoveryCatalog(core);
         this.featureState = Map.of(
                 Scrubber.class,
                 scrubber,
                 ErasureJobs.class,
                 new ErasureJobs(new ErasureContext(core, live, slots, messageHistory, scrubber, background())),
                 RestorePointCatalog.class,
-                new RestorePointCatalog(core),
+                recoveries.points(),
+                RecoveryCatalog.class,
+                recoveries,
                 DeliveryPauses.class,
                 new DeliveryPauses(core),
                 HistoryWriter.class,

@@ -10,7 +10,7 @@ import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.maintenance.SnapshotSweeper;
 import io.reprise.broker.engine.redelivery.BacklogLosses;
 import io.reprise.broker.engine.redelivery.OldMessages;
-import io.reprise.broker.engine.replay.RestorePointCatalog;
+import io.reprise.broker.engine.replay.point.RestorePointCatalog;
 import io.reprise.broker.engine.state.LoggedIndex.Cut;
 import io.reprise.broker.engine.state.StoredKeys;
 import io.reprise.broker.engine.store.StoreUnavailableException;

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.vpn;
 import io.reprise.broker.engine.history.HistoryWriter;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.owner.OwnerDirectory;
-import io.reprise.broker.engine.replay.RestorePointCatalog;
+import io.reprise.broker.engine.replay.point.RestorePointCatalog;
 import io.reprise.broker.engine.state.VpnSummary;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;

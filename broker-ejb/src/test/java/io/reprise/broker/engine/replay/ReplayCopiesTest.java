@@ -10,10 +10,12 @@ import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.ReplayScope;
+import io.reprise.broker.engine.replay.feed.ReplayBatch;
+import io.reprise.broker.engine.replay.feed.ReplayDecider;
+import io.reprise.broker.engine.replay.feed.ReplayPlan;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
-import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.message.Message;
@@ -28,6 +30,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -106,9 +109,7 @@ class ReplayCopiesTest extends ReplayFixture {
         ReplayPlan plan =
                 new ReplayPlan(broker.endpointId("q"), "", 0, OptionalLong.empty(), Long.MAX_VALUE, 0, stored, false);
         VpnCore core = broker.core();
-        RecoveryCatalog recoveries = new RestorePointCatalog(core).recoveries();
-        new ReplayDecider(core)
-                .start(plan, new LossRecorder(core, recoveries, core.endpoint(EndpointKind.QUEUE, "q"), plan, false));
+        new ReplayDecider(core).start(plan, (before, commitNo) -> Optional.empty());
 
         assertThat(drainReplay()).containsExactly("kept");
     }

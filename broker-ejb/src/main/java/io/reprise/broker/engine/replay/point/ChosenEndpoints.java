@@ -1,0 +1,50 @@
+package io.reprise.broker.engine.replay.point;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.replay.EndpointNames;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Looks up the endpoints of a restore point or a pause. */
+public final class ChosenEndpoints {
+    private ChosenEndpoints() {}
+
+    /** Throws {@code NOT_FOUND} for an unknown name, and {@code REPLAY_TEMPORARY_ENDPOINT} for that of a temporary endpoint. */
+    public static List<EndpointConfig> resolve(VpnCore core, EndpointNames names) {
+        if (names.equals(EndpointNames.ALL)) {
+            return core.directory().all().stream()
+                    .filter(endpoint -> !endpoint.isTemporary())
+                    .toList();
+        }
+        return Stream.concat(
+                        names.queues().stream().map(name -> core.endpoint(EndpointKind.QUEUE, name)),
+                        names.topicEndpoints().stream().map(name -> core.endpoint(EndpointKind.TOPIC_ENDPOINT, name)))
+                .map(ChosenEndpoints::requireDurable)
+                .toList();
+    }
+
+    /** Replaces each alias with the name of its endpoint. */
+    public static EndpointNames canonical(VpnCore core, EndpointNames names) {
+        List<EndpointConfig> chosen = names.equals(EndpointNames.ALL) ? List.of() : resolve(core, names);
+        return new EndpointNames(namesOf(chosen, EndpointKind.QUEUE), namesOf(chosen, EndpointKind.TOPIC_ENDPOINT));
+    }
+
+    private static List<String> namesOf(List<EndpointConfig> endpoints, EndpointKind kind) {
+        return endpoints.stream()
+                .filter(endpoint -> endpoint.kind() == kind)
+                .map(EndpointConfig::name)
+                .toList();
+    }
+
+    private static EndpointConfig requireDurable(EndpointConfig endpoint) {
+        if (endpoint.isTemporary()) {
+            throw BrokerException.refused(
+                    ErrorCode.REPLAY_TEMPORARY_ENDPOINT, endpoint.label(), "it is temporary", "a durable endpoint");
+        }
+        return endpoint;
+    }
+}

@@ -1,0 +1,103 @@
+package io.reprise.broker.engine.replay.recovery;
+
+import io.reprise.broker.engine.commit.ConfigurationPlan;
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.log.CommitRange;
+import io.reprise.broker.engine.log.RollForward;
+import io.reprise.broker.engine.replay.feed.AckReader;
+import io.reprise.broker.engine.replay.feed.LogReader;
+import io.reprise.broker.engine.replay.feed.ReplayDecider;
+import io.reprise.broker.engine.replay.feed.ReplayPlan;
+import io.reprise.broker.engine.state.EndpointReplay;
+import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.state.EndpointSummary;
+import io.reprise.broker.engine.state.UnconsumedCopies;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.replay.ReplayState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans what the start of one replay changes about its endpoint's {@link LostWork}. Both are stored together, so a refused start changes
+ * nothing, and a crash cannot separate them [LOG.md L48].
+ */
+public final class LossRecorder implements ReplayDecider.StoredWithStart {
+    private final VpnCore core;
+    private final RecoveryCatalog catalog;
+    private final EndpointConfig endpoint;
+    private final @Nullable RollForward rollForward;
+    private final boolean omitsWork;
+
+    /**
+     * Whether the start repeats a running replay of which nothing has been consumed. That loses no work: a backup taken between the two
+     * starts lacks exactly what the new replay redoes.
+     */
+    private final boolean restartsUntouched;
+
+    /**
+     * Blocks on the database.
+     *
+     * @param acceptsGap whether a single replay starts despite a gap. A recovery's own row records that
+     */
+    public LossRecorder(
+            VpnCore core, RecoveryCatalog catalog, EndpointConfig endpoint, ReplayPlan plan, boolean acceptsGap) {
+        this.core = core;
+        this.catalog = catalog;
+        this.endpoint = endpoint;
+        rollForward = plan.scope().rollForward();
+        omitsWork = acceptsGap || !plan.scope().selector().isEmpty();
+        EndpointReplay last = core.dispatchOf(endpoint).storedSummary().replay();
+        restartsUntouched = rollForward != null
+                && core.formatLevel().allows(FormatLevel.THREE)
+                && last.state().isRunning()
+                && rollForward.equals(last.scope().rollForward())
+                && acknowledgedNothingSince(core, endpoint, rollForward.beganCommitNo());
+    }
+
+    private static boolean acknowledgedNothingSince(VpnCore core, EndpointConfig endpoint, long commitNo) {
+        CommitRange commits = new CommitRange(commitNo, core.summary().lastCommitNo());
+        return LogReader.translatingReadFailures(() -> new AckReader(core).in(endpoint.id(), commits, null))
+                .msgIds()
+                .isEmpty();
+    }
+
+    @Override
+    public Optional<ConfigurationPlan> plan(EndpointState before, long commitNo) {
+        if (!core.formatLevel().allows(FormatLevel.THREE)) {
+            return Optional.empty();
+        }
+        long id = catalog.nextSingleReplayId();
+        Map<Long, StoredRecovery> changed = new HashMap<>();
+        unfinished(EndpointSummary.of(before))
+                .ifPresent(last -> changed.put(id, StoredRecovery.ofSingleReplay(id, endpoint, last.beganCommitNo())));
+        if (rollForward != null) {
+            for (LostWork lost : Stream.concat(
+                            catalog.losses(), changed.values().stream().map(LostWork::new))
+                    .toList()) {
+                if (lost.standsOn(endpoint) && lost.isAfter(rollForward.pointCommitNo())) {
+                    changed.put(lost.recovery().id(), lost.recovery().supersededOn(endpoint, commitNo));
+                }
+            }
+            if (omitsWork) {
+                changed.put(id - 1, StoredRecovery.ofSingleReplay(id - 1, endpoint, commitNo));
+            }
+        }
+        return changed.isEmpty() ? Optional.empty() : Optional.of(catalog.planStoring(List.copyOf(changed.values())));
+    }
+
+    /** Returns the last replay if it was a single one from a point and left work undone. The endpoint forgets it at this start. */
+    private Optional<RollForward> unfinished(EndpointSummary before) {
+        EndpointReplay last = before.replay();
+        boolean finished = last.state() == ReplayState.COMPLETE
+                && before.unconsumed().equals(UnconsumedCopies.NONE)
+                && before.replaySkippedMessages() == 0;
+        return Optional.ofNullable(last.scope().rollForward())
+                .filter(begun -> !finished && !last.scope().isRecovery())
+                .filter(begun -> !(restartsUntouched && last.state().isRunning() && begun.equals(rollForward)));
+    }
+}

@@ -1,0 +1,239 @@
+package io.reprise.broker.engine.replay.recovery;
+
+import io.reprise.broker.engine.commit.ConfigurationPlan;
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.EndpointRedo;
+import io.reprise.broker.engine.deliver.RecoveryGate;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.replay.point.RecoveryHistory;
+import io.reprise.broker.engine.replay.point.RestorePointCatalog;
+import io.reprise.broker.engine.replay.point.StoredPoint;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.replay.RecoveryState;
+import io.reprise.broker.model.store.RecoveryRow;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
+
+/**
+ * A VPN's recoveries during one ownership epoch. The committer changes them as configuration, and each unfinished one holds its endpoints
+ * with a {@link RecoveryGate} [LOG.md L46]. Thread-safe. Its monitor belongs to {@link RecoverySteps}.
+ */
+public final class RecoveryCatalog implements RecoveryHistory {
+
+    /** The limit of stored recoveries. The rows of unfinished single replays have a separate limit of the same size. */
+    static final int MAX_RECOVERIES = 64;
+
+    private static final System.Logger LOG = SafeLogger.of(RecoveryCatalog.class);
+
+    private final VpnCore core;
+    private final RestorePointCatalog points;
+    private final NavigableMap<Long, StoredRecovery> rows = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Long, StoredRecovery> recoveries = rows.tailMap(0L, true);
+    private final NavigableMap<Long, StoredRecovery> singleReplays = rows.headMap(0L, false);
+
+    /** Reads the recoveries and their restore points from the database, before any consumer is bound. */
+    public RecoveryCatalog(VpnCore core) {
+        this.core = core;
+        this.points = new RestorePointCatalog(core, this);
+        if (core.formatLevel().allows(FormatLevel.THREE)) {
+            core.store().acks().recoveries().forEach(row -> rows.put(row.recoveryId(), StoredRecovery.of(row)));
+            unfinished().forEach(this::setGates);
+        }
+    }
+
+    public RestorePointCatalog points() {
+        return points;
+    }
+
+    List<StoredRecovery> all() {
+        return List.copyOf(recoveries.values());
+    }
+
+    List<StoredRecovery> unfinished() {
+        return recoveries.values().stream()
+                .filter(recovery -> !recovery.state().hasEnded())
+                .toList();
+    }
+
+    public StoredRecovery require(long id) {
+        return Optional.ofNullable(recoveries.get(id))
+                .orElseThrow(() -> new BrokerException(
+                        ErrorCode.NOT_FOUND,
+                        "recovery " + id + " does not exist in VPN '"
+                                + core.store().vpn() + "'"));
+    }
+
+    long nextId() {
+        return recoveries.isEmpty() ? 1 : recoveries.lastKey() + 1;
+    }
+
+    long nextSingleReplayId() {
+        return singleReplays.isEmpty() ? -1 : singleReplays.firstKey() - 1;
+    }
+
+    @Override
+    public void requireNoneSince(long commitNo, List<EndpointConfig> endpoints) {
+        for (StoredRecovery recovery : recoveries.descendingMap().values()) {
+            if (recovery.commits().last() > commitNo && endpoints.stream().anyMatch(recovery::includes)) {
+                throw new BrokerException(
+                        ErrorCode.NOT_ALLOWED,
+                        "A backup during " + recovery.label()
+                                + " gets no restore point, because it may lack work. Take it after the recovery has ended");
+            }
+        }
+    }
+
+    @Override
+    public void requireTakenOutside(StoredPoint point, EndpointConfig endpoint) {
+        for (StoredRecovery recovery : recoveries.values()) {
+            if (recovery.includes(endpoint)
+                    && recovery.commits().first() <= point.commitNo()
+                    && point.commitNo() < recovery.commits().last()) {
+                throw new BrokerException(
+                        ErrorCode.NOT_ALLOWED,
+                        point.label() + " was taken while " + endpoint.label() + " was in " + recovery.label()
+                                + ". Use another point");
+            }
+        }
+    }
+
+    @Override
+    public void requireUnused(StoredPoint point) {
+        for (StoredRecovery recovery : unfinished()) {
+            if (recovery.state() == RecoveryState.STOPPED
+                    && recovery.request().restorePoint().equals(point.name())) {
+                throw new BrokerException(
+                        ErrorCode.NOT_ALLOWED,
+                        "Recovery " + recovery.id() + " needs " + point.label() + ". Finish or cancel it first");
+            }
+        }
+    }
+
+    @Override
+    public Optional<String> gap(StoredPoint point, EndpointConfig endpoint) {
+        return losses().filter(lost -> lost.breaks(point, endpoint.id()))
+                .findFirst()
+                .map(LostWork::gap);
+    }
+
+    @Override
+    public Optional<String> gap(StoredPoint point) {
+        return losses().filter(lost -> lost.recovery().supersededCommitNos().keySet().stream()
+                        .filter(endpointId -> lost.breaks(point, endpointId))
+                        .flatMap(
+                                endpointId -> Stream.ofNullable(core.directory().byId(endpointId)))
+                        .anyMatch(point::isFor))
+                .findFirst()
+                .map(LostWork::gap);
+    }
+
+    /** Returns work that both the point's backup and the tables lack, while an older point could bring it back. */
+    Optional<LostWork> standingBefore(StoredPoint point, List<EndpointConfig> endpoints) {
+        return losses().filter(lost -> !lost.isAfter(point.commitNo())
+                        && endpoints.stream().anyMatch(lost::standsOn)
+                        && lost.isAfterAny(points.all()))
+                .findFirst();
+    }
+
+    Stream<LostWork> losses() {
+        return rows.values().stream().map(LostWork::new);
+    }
+
+    /** Plans to store these recoveries together. Runs on the committer thread. */
+    ConfigurationPlan planStoring(List<StoredRecovery> changed) {
+        List<ConfigurationPlan> parts = new ArrayList<>();
+        Set<Long> deletedIds = new HashSet<>();
+        for (StoredRecovery old : Stream.of(true, false)
+                .flatMap(single -> surplus(single, changed))
+                .toList()) {
+            deletedIds.add(old.id());
+            parts.add(new ConfigurationPlan(
+                    List.of(), writes -> writes.delete(old.toRow(core.store().vpn())), () -> rows.remove(old.id())));
+        }
+        for (StoredRecovery recovery : changed) {
+            if (!deletedIds.contains(recovery.id())) {
+                RecoveryRow row = recovery.toRow(core.store().vpn());
+                parts.add(new ConfigurationPlan(
+                        List.of(),
+                        rows.containsKey(recovery.id()) ? writes -> writes.update(row) : writes -> writes.insert(row),
+                        () -> stored(recovery)));
+            }
+        }
+        return ConfigurationPlan.all(parts);
+    }
+
+    /** Returns the oldest rows of one kind that must make room. Those that the coverage of a point depends on go last. */
+    private Stream<StoredRecovery> surplus(boolean single, List<StoredRecovery> changed) {
+        Map<Long, StoredRecovery> kept = single ? singleReplays : recoveries;
+        long added = changed.stream()
+                .filter(recovery -> recovery.isSingleReplay() == single && !rows.containsKey(recovery.id()))
+                .count();
+        long count = kept.size() + added - MAX_RECOVERIES;
+        if (count <= 0) {
+            return Stream.empty();
+        }
+        if (!single && unfinished().size() >= MAX_RECOVERIES) {
+            throw BrokerException.refused(
+                    ErrorCode.NOT_ALLOWED,
+                    "recovery",
+                    "the VPN has " + MAX_RECOVERIES + " unfinished ones",
+                    "a new one after another has ended");
+        }
+        List<StoredPoint> all = points.all();
+        return kept.values().stream()
+                .filter(recovery -> single || recovery.state().hasEnded())
+                .map(old -> changed.stream()
+                        .filter(next -> next.id() == old.id())
+                        .findAny()
+                        .orElse(old))
+                .sorted(Comparator.comparing((StoredRecovery recovery) -> new LostWork(recovery).relevanceTo(all))
+                        .thenComparingLong(recovery -> Math.abs(recovery.id())))
+                .limit(count);
+    }
+
+    private void stored(StoredRecovery recovery) {
+        setGates(recovery);
+        StoredRecovery before = rows.put(recovery.id(), recovery);
+        if (recovery.isSingleReplay() || (before != null && before.state() == recovery.state())) {
+            return;
+        }
+        LOG.log(
+                recovery.state() == RecoveryState.FAILED ? System.Logger.Level.WARNING : System.Logger.Level.INFO,
+                ("VPN '" + core.store().vpn() + "': " + recovery.label() + " is now "
+                                + recovery.state().text() + ". "
+                                + recovery.progress().reason())
+                        .strip());
+    }
+
+    private void setGates(StoredRecovery recovery) {
+        Map<EndpointRedo, Integer> members = new HashMap<>();
+        recovery.generations()
+                .forEach((endpointId, generation) -> Optional.ofNullable(
+                                core.dispatch().endpoint(endpointId))
+                        .ifPresent(dispatch -> members.put(dispatch.redo(), generation)));
+        boolean redoes = recovery.state() == RecoveryState.REDOING
+                && members.size() == recovery.generations().size();
+        RecoveryGate gate = new RecoveryGate(recovery.label(), redoes ? members : Map.of());
+        for (EndpointRedo member : members.keySet()) {
+            if (!recovery.state().hasEnded()) {
+                member.setGate(gate);
+            } else if (member.gate()
+                    .filter(held -> held.label().equals(recovery.label()))
+                    .isPresent()) {
+                member.setGate(null);
+            }
+        }
+    }
+}

@@ -1,0 +1,207 @@
+package io.reprise.broker.engine.replay.recovery;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.ConsumerTrouble;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.RecoveryGate;
+import io.reprise.broker.engine.log.Consumption;
+import io.reprise.broker.engine.state.EndpointSummary;
+import io.reprise.broker.model.replay.RecoveryState;
+import io.reprise.broker.model.replay.RecoveryStatus;
+import io.reprise.broker.model.replay.ReplayState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Derives a recovery's progress from its endpoints. Only {@link #status} can block. */
+record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
+
+    private static final long SLOW_MILLIS = 10_000;
+
+    List<EndpointDispatch> endpoints() {
+        return recovery.generations().keySet().stream()
+                .flatMap(id -> Stream.ofNullable(core.dispatch().endpoint(id)))
+                .toList();
+    }
+
+    Optional<RecoveryGate> gate() {
+        return recovery.state() == RecoveryState.REDOING
+                ? endpoints().stream()
+                        .findAny()
+                        .flatMap(endpoint -> endpoint.redo().gate())
+                : Optional.empty();
+    }
+
+    /** Returns the stored progress with the current counts. */
+    StoredRecovery.Progress counted() {
+        StoredRecovery.Progress stored = recovery.progress();
+        if (stored.state() != RecoveryState.REDOING) {
+            return stored;
+        }
+        long redone = 0;
+        long skipped = 0;
+        for (EndpointDispatch endpoint : endpoints()) {
+            EndpointSummary summary = endpoint.storedSummary();
+            // A failed replay has dropped its remaining copies, so its count is unknown.
+            if (summary.replay().state() != ReplayState.FAILED) {
+                long unconsumed = summary.unconsumed().deadLettered()
+                        + summary.unconsumed().discarded();
+                redone += summary.replay().fedMsgs() - summary.replayedMessages() - unconsumed;
+                skipped += unconsumed;
+            }
+        }
+        return new StoredRecovery.Progress(
+                stored.state(), stored.total(), redone, skipped, stored.missing(), stored.reason());
+    }
+
+    /** Returns the state to which the recovery must move by itself, if any. */
+    Optional<StoredRecovery.Progress> outcome() {
+        if (recovery.state() == RecoveryState.FAILED || recovery.state().hasEnded()) {
+            return Optional.empty();
+        }
+        boolean isDone = gate().isPresent()
+                && endpoints().stream()
+                        .allMatch(endpoint -> endpoint.storedSummary().replay().state() == ReplayState.COMPLETE)
+                && gate().filter(RecoveryGate::isCommitting).isEmpty();
+        return failure()
+                .map(reason -> counted().become(RecoveryState.FAILED, reason))
+                .or(() -> isDone ? Optional.of(ended()) : Optional.empty());
+    }
+
+    private Optional<String> failure() {
+        if (endpoints().size() < recovery.generations().size()) {
+            return Optional.of("One of its endpoints was deleted. Cancel the recovery, or begin another.");
+        }
+        return gate().flatMap(gate -> gate.overtaken()
+                .map(work -> "The order was lost: " + name(work) + " failed, and a later message was committed.")
+                .or(() -> endpoints().stream()
+                        .filter(endpoint -> endpoint.storedSummary().replay().state() == ReplayState.FAILED)
+                        .findFirst()
+                        .map(endpoint -> "The replay to " + endpoint.config().label() + " failed. "
+                                + endpoint.storedSummary().replay().failure().text())));
+    }
+
+    private StoredRecovery.Progress ended() {
+        StoredRecovery.Progress counts = counted();
+        long skipped = counts.total() - counts.redone();
+        String reason = (counts.reason()
+                        + (skipped > 0 ? " Messages skipped, deleted or dead-lettered: " + skipped + "." : ""))
+                .strip();
+        return new StoredRecovery.Progress(
+                reason.isEmpty() ? RecoveryState.COMPLETE : RecoveryState.INCOMPLETE,
+                counts.total(),
+                counts.redone(),
+                skipped,
+                counts.missing(),
+                reason);
+    }
+
+    RecoveryStatus status() {
+        StoredRecovery.Progress progress = counted();
+        Optional<String> pause = pause();
+        // Skipping a message would not end a pause, so none is named.
+        Optional<Consumption> head = pause.isPresent() ? Optional.empty() : gate().flatMap(RecoveryGate::head);
+        if (progress.state() == RecoveryState.STOPPED) {
+            long open = core.callOnCommitter(state -> endpoints().stream()
+                    .mapToLong(endpoint -> endpoint.pauseGate().openDeliveries(core.dispatch(), state))
+                    .sum());
+            progress = open == 0
+                    ? progress
+                    : progress.become(RecoveryState.STOPPING, "Deliveries still open: " + open + ".");
+        } else if (progress.state() == RecoveryState.REDOING) {
+            progress = progress.become(
+                    RecoveryState.REDOING,
+                    head.map(this::obstacle).or(() -> pause).orElseGet(this::obstacleOfAny));
+        }
+        return new RecoveryStatus(
+                recovery.id(),
+                recovery.request(),
+                Instant.ofEpochMilli(recovery.timeMillis()),
+                progress.state(),
+                progress.total(),
+                progress.redone(),
+                progress.skipped(),
+                progress.missing(),
+                progress.reason().isEmpty() ? 0 : head.map(Consumption::msgId).orElse(0L),
+                progress.reason());
+    }
+
+    private Optional<String> pause() {
+        return endpoints().stream()
+                .filter(endpoint -> endpoint.storedSummary().replayedMessages() > 0
+                        && endpoint.pauseGate().isClosed())
+                .findFirst()
+                .map(endpoint -> "Waiting for the end of a backup's pause of "
+                        + endpoint.config().label() + ".");
+    }
+
+    /** A parallel recovery waits at no single message. */
+    private String obstacleOfAny() {
+        for (EndpointDispatch endpoint : endpoints()) {
+            String label = endpoint.config().label();
+            if (endpoint.storedSummary().replayedMessages() > 0
+                    && endpoint.metrics().activeFlows() == 0) {
+                return "Waiting for a consumer of " + label
+                        + (endpoint.config().settings().egressEnabled() ? "." : ", which has egressEnabled=false.");
+            }
+            Optional<Long> first = endpoint.redo().firstMsgId();
+            String cause = first.isPresent() && isSlow(endpoint) ? obstacle(endpoint, first.get()) : "";
+            if (!cause.isEmpty()) {
+                return "Waiting for message " + first.orElseThrow() + " of " + label + ": " + cause + ".";
+            }
+        }
+        return "";
+    }
+
+    private static boolean isSlow(EndpointDispatch endpoint) {
+        return endpoint.redo().measureWaitMillis() > SLOW_MILLIS;
+    }
+
+    private String obstacle(Consumption head) {
+        EndpointDispatch endpoint = core.dispatch().endpoint(head.endpointId());
+        String cause = endpoint == null ? "" : obstacle(endpoint, head.msgId());
+        return cause.isEmpty() ? "" : "Waiting at " + name(head) + ": " + cause + ".";
+    }
+
+    /** An exception's text can quote the message, so only its kind is given to those who monitor. */
+    private String obstacle(EndpointDispatch endpoint, long msgId) {
+        ConsumerTrouble trouble = endpoint.trouble();
+        String kind = endpoint.failures().kind(msgId);
+        if (endpoint.attempts(msgId) > 0) {
+            return "its delivery has failed" + (kind.isEmpty() ? "" : " with " + kind);
+        }
+        if (endpoint.metrics().activeFlows() == 0) {
+            return endpoint.config().settings().egressEnabled()
+                    ? "there is no consumer"
+                    : "the endpoint has egressEnabled=false";
+        }
+        if (trouble.pause().isPresent()) {
+            return "bean '" + trouble.pause().get().consumer() + "' is paused";
+        }
+        return switch (endpoint.status(msgId).state()) {
+            case IN_FLIGHT ->
+                endpoint.redo()
+                        .firstOpen()
+                        .filter(idle -> core.clock().millis() - idle.sinceMillis() > SLOW_MILLIS)
+                        .map(idle -> "consumer '" + idle.clientName()
+                                + "' has not acknowledged it. If it is waiting for more messages, make it acknowledge or commit in smaller batches"
+                                + (endpoint.redo().isSerial() ? ", or restore again and recover in parallel" : ""))
+                        .orElse("");
+            case HELD -> "it is damaged";
+            case IN_DOUBT -> endpoint.redo().hasConsumer(msgId) ? "" : "its transaction is in doubt";
+            default -> {
+                if (trouble.selectsNothing()) {
+                    yield "no consumer's selector matches it";
+                }
+                yield isSlow(endpoint)
+                        ? "no consumer asks for it. Check whether one is stopped, busy, or waiting on another endpoint"
+                        : "";
+            }
+        };
+    }
+
+    private String name(Consumption work) {
+        return "message " + work.msgId() + " of " + core.dispatch().label(work.endpointId());
+    }
+}

@@ -1,0 +1,213 @@
+package io.reprise.broker.engine.replay.recovery;
+
+import io.reprise.broker.engine.change.ConfigurationDraft;
+import io.reprise.broker.engine.change.EndpointSteps;
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.RecoveryGate;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.endpoint.SettingSources;
+import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.log.CommitRange;
+import io.reprise.broker.engine.maintenance.BackgroundTask;
+import io.reprise.broker.engine.replay.feed.ReplayDecider;
+import io.reprise.broker.engine.state.EndpointReplay;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.replay.RecoveryOptions;
+import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryState;
+import io.reprise.broker.model.replay.RecoveryStatus;
+import io.reprise.broker.model.replay.ReplayFailure;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Moves recoveries from state to state, one step at a time in each VPN. A step can take several commits. The endpoints deliver nothing
+ * between them, so an interrupted step can be repeated [LOG.md L46]. Blocks on the database.
+ */
+public final class RecoverySteps implements BackgroundTask {
+
+    private final VpnEpoch epoch;
+    private final VpnCore core;
+    private final RecoveryCatalog catalog;
+
+    public RecoverySteps(VpnEpoch epoch) {
+        this.epoch = epoch;
+        this.core = epoch.core();
+        this.catalog = epoch.state(RecoveryCatalog.class);
+    }
+
+    /** Returns the new recovery's id. */
+    long begin(RecoveryRequest request) {
+        RecoveryPlanner plan = new RecoveryPlanner(epoch, request).requireNoGap();
+        synchronized (catalog) {
+            runOnce();
+            long id = catalog.nextId();
+            core.configure(state -> catalog.planStoring(beginning(id, plan, state.lastCommitNo() + 1)))
+                    .await()
+                    .orThrow();
+            cancelReplays(catalog.require(id));
+            setEgress(catalog.require(id), false);
+            return id;
+        }
+    }
+
+    /** Returns the new recovery, and then those that it replaces, so that no endpoint is released in between. */
+    private List<StoredRecovery> beginning(long id, RecoveryPlanner plan, long commitNo) {
+        plan.requireNoOtherReplay();
+        StoredRecovery begun = new StoredRecovery(
+                id,
+                plan.request(),
+                core.clock().millis(),
+                new CommitRange(commitNo, Long.MAX_VALUE),
+                plan.endpoints().stream().collect(Collectors.toMap(EndpointConfig::id, endpoint -> 0)),
+                StoredRecovery.Progress.STOPPED,
+                Map.of());
+        List<StoredRecovery> changed = new ArrayList<>(List.of(begun));
+        for (StoredRecovery other : catalog.unfinished()) {
+            if (plan.endpoints().stream().anyMatch(other::names)) {
+                RecoveryCheck check = new RecoveryCheck(core, other);
+                if (!check.endpoints().stream().map(EndpointDispatch::config).allMatch(begun::includes)) {
+                    throw new BrokerException(
+                            ErrorCode.NOT_ALLOWED,
+                            "Some of the endpoints belong to " + other.label()
+                                    + ". Include all of its endpoints, or finish or cancel it first");
+                }
+                changed.add(other.with(
+                        check.counted().become(RecoveryState.CANCELLED, "Recovery " + id + " replaced it."), commitNo));
+            }
+        }
+        return changed;
+    }
+
+    void redo(long id, RecoveryOptions options) {
+        synchronized (catalog) {
+            runOnce();
+            StoredRecovery recovery =
+                    require(id, state -> state == RecoveryState.STOPPED, "Only a stopped recovery can redo its work");
+            RecoveryPlanner plan = new RecoveryPlanner(
+                            epoch,
+                            new RecoveryRequest(
+                                    recovery.request().restorePoint(),
+                                    recovery.request().endpoints(),
+                                    options))
+                    .requireNoGap();
+            cancelReplays(recovery);
+            plan.parts()
+                    .forEach(part -> new EarlierAttempts(
+                                    core, plan.point(), part.endpoint().id(), part.consumed())
+                            .delete());
+            Map<Long, Integer> generations = new HashMap<>();
+            for (RecoveryPlanner.Part part : plan.parts()) {
+                new ReplayDecider(core)
+                        .start(part.replay(), new LossRecorder(core, catalog, part.endpoint(), part.replay(), false));
+                generations.put(
+                        part.endpoint().id(),
+                        core.dispatchOf(part.endpoint())
+                                .storedSummary()
+                                .replay()
+                                .generation());
+            }
+            setEgress(recovery, true);
+            store(
+                    new StoredRecovery(
+                            id,
+                            plan.request(),
+                            recovery.timeMillis(),
+                            recovery.commits(),
+                            generations,
+                            recovery.progress(),
+                            Map.of()),
+                    plan.start());
+        }
+    }
+
+    void cancel(long id) {
+        synchronized (catalog) {
+            StoredRecovery recovery = require(id, state -> !state.hasEnded(), "It has ended already");
+            StoredRecovery.Progress counts = new RecoveryCheck(core, recovery).counted();
+            cancelReplays(recovery);
+            setEgress(recovery, true);
+            store(recovery, counts.become(RecoveryState.CANCELLED, "An administrator cancelled it."));
+        }
+    }
+
+    /** Ends the recoveries whose replays have completed or failed. */
+    @Override
+    public void runOnce() {
+        for (StoredRecovery seen : catalog.unfinished()) {
+            RecoveryCheck check = new RecoveryCheck(core, seen);
+            check.gate().ifPresent(RecoveryGate::wakeNext);
+            check.endpoints().forEach(endpoint -> endpoint.redo().measureWaitMillis());
+            if (check.outcome().isPresent()) {
+                conclude(seen.id());
+            }
+        }
+    }
+
+    private void conclude(long id) {
+        synchronized (catalog) {
+            StoredRecovery recovery = catalog.require(id);
+            new RecoveryCheck(core, recovery).outcome().ifPresent(outcome -> store(recovery, outcome));
+        }
+    }
+
+    private StoredRecovery require(long id, Predicate<RecoveryState> allowed, String rule) {
+        StoredRecovery recovery = catalog.require(id);
+        RecoveryStatus status = new RecoveryCheck(core, recovery).status();
+        if (!allowed.test(status.state())) {
+            throw new BrokerException(
+                    ErrorCode.NOT_ALLOWED,
+                    ("The state of " + recovery.label() + " is "
+                                            + status.state().text() + ". " + status.reason())
+                                    .strip()
+                            + " " + rule);
+        }
+        return recovery;
+    }
+
+    private void store(StoredRecovery recovery, StoredRecovery.Progress progress) {
+        core.configure(state -> catalog.planStoring(List.of(recovery.with(progress, state.lastCommitNo() + 1))))
+                .await()
+                .orThrow();
+    }
+
+    /** Another kind of replay has no work left, and completes by itself. Cancelling it would bring back the backlog that it replaced. */
+    private void cancelReplays(StoredRecovery recovery) {
+        for (EndpointDispatch endpoint : new RecoveryCheck(core, recovery).endpoints()) {
+            EndpointReplay replay = endpoint.storedSummary().replay();
+            if (replay.state().isRunning() && replay.scope().rollForward() != null) {
+                CommitOutcome outcome = new ReplayDecider(core)
+                        .end(endpoint.config().id(), 0, ReplayFailure.CANCELLED)
+                        .await();
+                if (endpoint.storedSummary().replay().state().isRunning()) {
+                    outcome.orThrow();
+                }
+            }
+        }
+    }
+
+    /** The gate stops delivery. The attribute shows that to clients and scripts that know nothing of recoveries. */
+    private void setEgress(StoredRecovery recovery, boolean enabled) {
+        ConfigurationDraft.commit(
+                core,
+                draft -> new RecoveryCheck(core, recovery)
+                        .endpoints().stream()
+                                .map(EndpointDispatch::config)
+                                .filter(endpoint -> endpoint.settings().egressEnabled() != enabled)
+                                .forEach(endpoint -> new EndpointSteps(draft)
+                                        .change(
+                                                endpoint.kind(),
+                                                endpoint.name(),
+                                                endpoint.settings().with(EndpointAttributes.EGRESS_ENABLED, enabled),
+                                                endpoint.version(),
+                                                SettingSources.ADMINISTRATOR)));
+    }
+}

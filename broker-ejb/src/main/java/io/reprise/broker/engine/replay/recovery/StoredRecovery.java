@@ -1,0 +1,164 @@
+package io.reprise.broker.engine.replay.recovery;
+
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.log.CommitRange;
+import io.reprise.broker.engine.log.EntryCodec;
+import io.reprise.broker.engine.replay.point.StoredPoint;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.forwarding.SinceLevel;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.replay.EndpointNames;
+import io.reprise.broker.model.replay.RecoveryOptions;
+import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryState;
+import io.reprise.broker.model.store.RecoveryRow;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * A recovery, and the encoding of its row [LOG.md L46]. {@code STOPPING} is stored as {@code STOPPED}.
+ *
+ * @param id negative for a single replay from a point, which is stored only for its {@link LostWork} and is never listed
+ * @param commits from its first to its last commit, which is {@link Long#MAX_VALUE} until it ends
+ * @param generations by endpoint id, the generation of its replay; 0 before the redo
+ * @param supersededCommitNos by endpoint id, the commit at which a redo from an older point took up its {@link LostWork}
+ */
+@SinceLevel(3)
+record StoredRecovery(
+        long id,
+        RecoveryRequest request,
+        long timeMillis,
+        CommitRange commits,
+        Map<Long, Integer> generations,
+        Progress progress,
+        Map<Long, Long> supersededCommitNos) {
+
+    private static final int FORMAT = 1;
+
+    /** @param reason while it is redoing, what it will lack */
+    @SinceLevel(3)
+    record Progress(RecoveryState state, long total, long redone, long skipped, long missing, String reason) {
+
+        static final Progress STOPPED = new Progress(RecoveryState.STOPPED, 0, 0, 0, 0, "");
+
+        Progress become(RecoveryState next, String why) {
+            return new Progress(next, total, redone, skipped, missing, why);
+        }
+    }
+
+    static StoredRecovery ofSingleReplay(long id, EndpointConfig endpoint, long beganCommitNo) {
+        return new StoredRecovery(
+                id,
+                new RecoveryRequest("", EndpointNames.ALL, RecoveryOptions.DEFAULT),
+                0,
+                new CommitRange(beganCommitNo, beganCommitNo),
+                Map.of(endpoint.id(), 0),
+                Progress.STOPPED.become(RecoveryState.INCOMPLETE, ""),
+                Map.of());
+    }
+
+    boolean isSingleReplay() {
+        return id < 0;
+    }
+
+    RecoveryState state() {
+        return progress.state();
+    }
+
+    String label() {
+        return isSingleReplay()
+                ? "an unfinished replay"
+                : "recovery " + id + " from restore point '" + request.restorePoint() + "'";
+    }
+
+    boolean includes(EndpointConfig endpoint) {
+        return generations.containsKey(endpoint.id());
+    }
+
+    /** Also true for an endpoint that has taken the name of a deleted one. */
+    boolean names(EndpointConfig endpoint) {
+        EndpointNames names = request.endpoints();
+        return (endpoint.kind() == EndpointKind.QUEUE ? names.queues() : names.topicEndpoints())
+                .contains(endpoint.name());
+    }
+
+    /** @param commitNo the commit that stores the change */
+    StoredRecovery with(Progress next, long commitNo) {
+        return new StoredRecovery(
+                id,
+                request,
+                timeMillis,
+                next.state().hasEnded() ? new CommitRange(commits.first(), commitNo) : commits,
+                generations,
+                next,
+                supersededCommitNos);
+    }
+
+    StoredRecovery supersededOn(EndpointConfig endpoint, long commitNo) {
+        Map<Long, Long> superseded = new HashMap<>(supersededCommitNos);
+        superseded.put(endpoint.id(), commitNo);
+        return new StoredRecovery(id, request, timeMillis, commits, generations, progress, superseded);
+    }
+
+    RecoveryRow toRow(String vpn) {
+        RecoveryOptions options = request.options();
+        WireWriter out = new WireWriter(128).writeByte(FORMAT).writeString(request.restorePoint());
+        StoredPoint.writeAll(out, request.endpoints().queues(), out::writeString);
+        StoredPoint.writeAll(out, request.endpoints().topicEndpoints(), out::writeString);
+        out.writeByte(options.dropSends() ? 1 : 0)
+                .writeByte(options.parallel() ? 1 : 0)
+                .writeByte(options.acceptGap() ? 1 : 0)
+                .writeVarInt(options.ratePerSecond());
+        out.writeVarLong(timeMillis).writeVarLong(commits.first()).writeVarLong(commits.last());
+        StoredPoint.writeAll(
+                out,
+                generations.entrySet(),
+                each -> out.writeVarLong(each.getKey()).writeVarInt(each.getValue()));
+        out.writeByte(state().ordinal()).writeVarLong(progress.total()).writeVarLong(progress.redone());
+        out.writeVarLong(progress.skipped()).writeVarLong(progress.missing()).writeString(progress.reason());
+        StoredPoint.writeAll(
+                out,
+                supersededCommitNos.entrySet(),
+                each -> out.writeVarLong(each.getKey()).writeVarLong(each.getValue()));
+        out.writeInt(EntryCodec.crc32c(out.toByteArray(), 0, out.size()));
+        return new RecoveryRow(vpn, id, out.toByteArray());
+    }
+
+    /** A damaged row becomes a failed recovery without endpoints, which can be cancelled. */
+    static StoredRecovery of(RecoveryRow row) {
+        if (!EntryCodec.isIntact(row.content()) || row.content()[0] != FORMAT) {
+            return new StoredRecovery(
+                    row.recoveryId(),
+                    new RecoveryRequest("", EndpointNames.ALL, RecoveryOptions.DEFAULT),
+                    0,
+                    new CommitRange(0, Long.MAX_VALUE),
+                    Map.of(),
+                    Progress.STOPPED.become(RecoveryState.FAILED, "Its row in the table 'recovery' is damaged."),
+                    Map.of());
+        }
+        WireReader in = new WireReader(row.content(), 1, row.content().length - 1);
+        return new StoredRecovery(
+                row.recoveryId(),
+                new RecoveryRequest(
+                        in.readString(),
+                        new EndpointNames(
+                                StoredPoint.readAll(in, in::readString), StoredPoint.readAll(in, in::readString)),
+                        new RecoveryOptions(
+                                in.readByte() == 1, in.readByte() == 1, in.readByte() == 1, in.readVarInt())),
+                in.readVarLong(),
+                new CommitRange(in.readVarLong(), in.readVarLong()),
+                StoredPoint.readAll(in, () -> Map.entry(in.readVarLong(), in.readVarInt())).stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
+                new Progress(
+                        RecoveryState.values()[in.readByte()],
+                        in.readVarLong(),
+                        in.readVarLong(),
+                        in.readVarLong(),
+                        in.readVarLong(),
+                        in.readString()),
+                StoredPoint.readAll(in, () -> Map.entry(in.readVarLong(), in.readVarLong())).stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+    }
+}

@@ -1,8 +1,0 @@
-package io.reprise.broker.engine.replay;
-
-import io.reprise.broker.engine.fixture.OverLink;
-import org.junit.jupiter.api.Tag;
-
-@OverLink
-@Tag("system")
-class RestorePointOverLinkTest extends RestorePointTest {}

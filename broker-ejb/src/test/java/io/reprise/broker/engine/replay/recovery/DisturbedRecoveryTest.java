@@ -1,0 +1,107 @@
+package io.reprise.broker.engine.replay.recovery;
+
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.engine.fixture.DefinitionTexts;
+import io.reprise.broker.model.replay.BackupPosition;
+import io.reprise.broker.model.replay.EndpointNames;
+import io.reprise.broker.model.replay.RecoveryOptions;
+import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryState;
+import io.reprise.broker.model.replay.RestorePointRequest;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Imports, dumps and idle consumers during a recovery. */
+class DisturbedRecoveryTest extends RecoveryFixture {
+
+    @Test
+    void anImportNeitherResumesDeliveryNorChangesWhatIsRedone() {
+        process("a", "b");
+        publish("q", "waiting");
+        long id = stop("p");
+
+        importQueue("'egressEnabled':true,'accessType':'non-exclusive','selector':'n = 1'");
+        assertThat(session("q").receive(Duration.ZERO)).isNull();
+        recoveries().redo(id, RecoveryOptions.DEFAULT);
+        assertThat(redo(1)).containsExactly("a");
+        importQueue("'egressEnabled':true,'accessType':'non-exclusive','respectMsgPriorityEnabled':true");
+
+        assertThat(redo(2)).containsExactly("b", "waiting");
+        await(id, RecoveryState.COMPLETE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void saysThatAnImportHasDisabledDelivery(boolean parallel) {
+        process("a");
+        long id = recover(parallel ? PARALLEL : RecoveryOptions.DEFAULT);
+
+        importQueue("'egressEnabled':false");
+
+        soon().untilAsserted(() -> assertThat(recoveries().get(id).reason()).contains("egressEnabled=false"));
+        importQueue("'egressEnabled':true");
+        assertThat(redo(1)).containsExactly("a");
+        await(id, RecoveryState.COMPLETE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneWhoseQueueWasPrunedAndCreatedAgainIsCancelledOrReplaced(boolean replaced) {
+        RecoveryRequest request =
+                new RecoveryRequest("p", EndpointNames.ofQueues("q"), new RecoveryOptions(false, false, true, 0));
+        long id = recoveries().begin(request).id();
+        broker.api().definitions().importDocument(DefinitionTexts.ofDefault(""), DefinitionTexts.PRUNE_MESSAGES);
+        enableTheLog();
+        importQueue("'egressEnabled':true");
+        String reason = await(id, RecoveryState.FAILED).reason();
+
+        if (replaced) {
+            recoveries().begin(request);
+        } else {
+            recoveries().cancel(id);
+        }
+
+        assertThat(recoveries().get(id).state()).isEqualTo(RecoveryState.CANCELLED);
+        assertThat(reason).contains("was deleted", "Cancel");
+    }
+
+    @Test
+    void aDumpThatBeganBeforeItGetsNoPointDuringOrAfterIt() {
+        BackupPosition dump = snapshot();
+        RestorePointRequest nightly = RestorePointRequest.named("nightly").of(BOTH);
+        long id = stop("p");
+
+        assertThatThrownBy(() -> points().createForBackup(nightly, dump)).hasMessageContaining("during recovery 1");
+        await(recoveries().redo(id, RecoveryOptions.DEFAULT).id(), RecoveryState.COMPLETE);
+        broker.reopen(VPN);
+
+        assertThatThrownBy(() -> points().createForBackup(nightly, dump)).hasMessageContaining("during recovery 1");
+        assertThat(points().createForBackup(nightly, snapshot()).covered()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void saysThatABoundConsumerDoesNotAskForTheNextMessage(boolean parallel) {
+        process("a");
+        long id = recover(parallel ? PARALLEL : RecoveryOptions.DEFAULT);
+        session("q");
+
+        soon().untilAsserted(() -> {
+            clock.advance(Duration.ofSeconds(1));
+            assertThat(recoveries().get(id).reason()).contains("queue 'q'", "no consumer asks");
+        });
+    }
+
+    private void importQueue(String attributes) {
+        broker.api()
+                .definitions()
+                .importDocument(
+                        DefinitionTexts.ofDefault(",'queues':[{'queueName':'q'," + attributes + "}]"),
+                        DefinitionTexts.REPLACE);
+    }
+}

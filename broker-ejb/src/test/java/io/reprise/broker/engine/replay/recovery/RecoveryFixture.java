@@ -1,0 +1,125 @@
+package io.reprise.broker.engine.replay.recovery;
+
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.replay.point.RestorePointFixture;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.Prefetch;
+import io.reprise.broker.model.endpoint.RedeliveryOverride;
+import io.reprise.broker.model.replay.BackupPosition;
+import io.reprise.broker.model.replay.EndpointNames;
+import io.reprise.broker.model.replay.Recoveries;
+import io.reprise.broker.model.replay.RecoveryOptions;
+import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryState;
+import io.reprise.broker.model.replay.RecoveryStatus;
+import io.reprise.broker.model.replay.RestorePoint;
+import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.vpn.Caller;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+
+/** An application that consumes {@code q} and {@code r}, with a restore point {@code p} for both. */
+public abstract class RecoveryFixture extends RestorePointFixture {
+
+    protected static final EndpointNames BOTH = EndpointNames.ofQueues("q", "r");
+    protected static final RecoveryOptions PARALLEL = new RecoveryOptions(false, true, false, 0);
+
+    protected final List<Flow> flows = new ArrayList<>();
+
+    @BeforeEach
+    protected void backUp() {
+        points().create(RestorePointRequest.named("p").of(BOTH));
+    }
+
+    protected Recoveries recoveries() {
+        return broker.broker().replay().recoveries(Caller.management(VPN));
+    }
+
+    protected static RecoveryRequest from(String point) {
+        return new RecoveryRequest(point, BOTH, RecoveryOptions.DEFAULT);
+    }
+
+    /** Returns the position of a dump that begins now. */
+    protected BackupPosition snapshot() {
+        long commitNo = create("now").commitNo();
+        points().delete("now");
+        return new BackupPosition(broker.administration().vpn().origin(), commitNo, clock.millis(), List.of());
+    }
+
+    protected long stop(String point) {
+        flows.forEach(Flow::close);
+        long id = recoveries().begin(from(point)).id();
+        await(id, RecoveryState.STOPPED);
+        return id;
+    }
+
+    protected long recover(RecoveryOptions options) {
+        return recoveries().redo(stop("p"), options).id();
+    }
+
+    protected RecoveryStatus await(long id, RecoveryState state) {
+        return soon().until(() -> recoveries().get(id), status -> status.state() == state);
+    }
+
+    protected void deadLetterInAnAttempt() {
+        long id = recover(PARALLEL);
+        broker.broker().vpn(VPN).reject(take("q", 1).get(0)).await();
+        await(id, RecoveryState.INCOMPLETE);
+    }
+
+    protected List<String> covered() {
+        return points().list().stream()
+                .filter(RestorePoint::covered)
+                .map(RestorePoint::name)
+                .toList();
+    }
+
+    protected DeliverySession session(String queue) {
+        return session(queue, "");
+    }
+
+    protected DeliverySession session(String queue, String selector) {
+        Flow flow = broker.vpn()
+                .bind(new BindRequest(
+                        EndpointKind.QUEUE, queue, "test", selector, Prefetch.NONE, RedeliveryOverride.NONE));
+        flows.add(flow);
+        return flow.openSession();
+    }
+
+    protected List<Delivery> take(String queue, int count) {
+        DeliverySession session = session(queue);
+        return Stream.generate(() -> TestVpn.next(session)).limit(count).toList();
+    }
+
+    /** Offers each message to two consumers of each queue, and checks that they never get two at once. */
+    protected List<String> redo(int count) {
+        return redo(count, Stream.of("r", "r", "q", "q").map(this::session).toList());
+    }
+
+    protected List<String> redo(int count, List<DeliverySession> sessions) {
+        Supplier<List<Delivery>> poll = () -> sessions.stream()
+                .flatMap(session -> Stream.ofNullable(session.receive(Duration.ZERO)))
+                .toList();
+        List<String> texts = new ArrayList<>();
+        while (texts.size() < count) {
+            List<Delivery> open = poll.get();
+            open = open.isEmpty() ? soon().until(poll::get, found -> !found.isEmpty()) : open;
+            assertThat(open).hasSize(1);
+            texts.add(TestVpn.text(open.get(0)));
+            acknowledge(open.get(0));
+        }
+        flows.forEach(Flow::close);
+        return texts;
+    }
+}

@@ -1,0 +1,33 @@
+package io.reprise.broker.engine.replay.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.log.CommitRange;
+import io.reprise.broker.model.replay.EndpointNames;
+import io.reprise.broker.model.replay.RecoveryOptions;
+import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryState;
+import io.reprise.broker.model.store.RecoveryRow;
+import java.util.HexFormat;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Compares the rows of {@code recovery} with golden bytes. Databases hold them, so they never change. */
+class StoredRecoveryTest {
+    @Test
+    void aRecoveryKeepsItsFormat() {
+        byte[] golden = HexFormat.of()
+                .parseHex("01017001036bc3bc0001000000e807f403d80401ac02020509080102017201ac02bc05b7e82c57");
+        StoredRecovery recovery = new StoredRecovery(
+                7,
+                new RecoveryRequest("p", EndpointNames.ofQueues("kü"), RecoveryOptions.DROP_SENDS),
+                1_000,
+                new CommitRange(500, 600),
+                Map.of(300L, 2),
+                new StoredRecovery.Progress(RecoveryState.INCOMPLETE, 9, 8, 1, 2, "r"),
+                Map.of(300L, 700L));
+
+        assertThat(recovery.toRow("vpn").content()).isEqualTo(golden);
+        assertThat(StoredRecovery.of(new RecoveryRow("vpn", 7, golden))).isEqualTo(recovery);
+    }
+}
