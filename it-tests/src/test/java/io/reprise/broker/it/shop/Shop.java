@@ -54,6 +54,10 @@ public final class Shop implements AutoCloseable {
     public static final List<String> QUEUES = List.of(OrderBean.QUEUE, UpdateBean.QUEUE, MailBean.QUEUE);
     public static final String QUEUE_OPTIONS = " --queue " + String.join(" --queue ", QUEUES);
 
+    static final String ORDERS_TABLE = """
+            CREATE TABLE shop_order (id INT PRIMARY KEY, invoice INT UNIQUE, customer VARCHAR(20), state VARCHAR(10),
+                reservations INT, timeouts INT, mails INT)""";
+
     private static final String DATASOURCE = "java:jboss/datasources/Shop";
     private static final ApplicationUser OWNER =
             ApplicationUser.withGeneratedPassword("owner", "reprise-admin", "reprise-client");
@@ -93,9 +97,7 @@ public final class Shop implements AutoCloseable {
             throws SQLException {
         new TestSchema(database.jdbcUrl(), database.user(), database.password()).execute("CREATE DATABASE shop");
         tables = new TestSchema(database.jdbcUrl("shop"), database.user(), database.password());
-        tables.execute("""
-                CREATE TABLE shop_order (id INT PRIMARY KEY, invoice INT UNIQUE, customer VARCHAR(20), state VARCHAR(10),
-                    reservations INT, timeouts INT, mails INT)""");
+        tables.execute(ORDERS_TABLE);
         ServerSettings settings = ServerSettings.in(
                         Path.of("target", "it", "shop-" + transactions + "-" + database.port()))
                 .withConfiguration(ServerConfiguration.reprise().withAllSubsystems())
@@ -150,6 +152,11 @@ public final class Shop implements AutoCloseable {
                         true)));
         servers.forEach(each -> each.management().deploy(archive()));
         QUEUES.forEach(queue -> broker.awaitConsumers(queue, servers.size(), TIMEOUT));
+    }
+
+    /** Returns the server that takes the requests. */
+    public WildFlyServer server() {
+        return server;
     }
 
     public WildFlyCluster cluster() {

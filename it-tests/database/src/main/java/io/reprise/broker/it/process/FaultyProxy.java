@@ -51,13 +51,15 @@ public final class FaultyProxy implements Closeable {
     private final IntSupplier serverPort;
     private final byte[] marker;
     private final Deque<Fault> armed = new ArrayDeque<>();
-    private final Deque<Runnable> delayedRequests = new ArrayDeque<>();
+    private final Deque<DelayedRequest> delayedRequests = new ArrayDeque<>();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final AtomicInteger markedCount = new AtomicInteger();
     private volatile boolean blackHole;
     private volatile boolean dropsAllAnswers;
     private CountDownLatch held = new CountDownLatch(1);
     private CountDownLatch resumed = new CountDownLatch(1);
+
+    private record DelayedRequest(Link link, byte[] bytes) {}
 
     public FaultyProxy(int serverPort, String marker) throws IOException {
         this(() -> serverPort, marker);
@@ -86,15 +88,26 @@ public final class FaultyProxy implements Closeable {
 
     /** Sends the oldest delayed request to the server and waits for the answer. Returns false if there is none. */
     public boolean deliverLate() {
-        Runnable oldest;
+        DelayedRequest oldest;
         synchronized (this) {
             oldest = delayedRequests.poll();
         }
         if (oldest == null) {
             return false;
         }
-        oldest.run();
+        oldest.link().deliver(oldest.bytes());
         return true;
+    }
+
+    /** Discards the delayed requests, and only now closes the server's side of their connections. */
+    public synchronized void dropDelayed() {
+        delayedRequests.forEach(request -> request.link().end());
+        delayedRequests.clear();
+    }
+
+    /** Returns whether an armed fault still waits for its request. */
+    public synchronized boolean isArmed() {
+        return !armed.isEmpty();
     }
 
     /** Returns the number of requests that wait for {@link #deliverLate()}. */
@@ -259,7 +272,7 @@ public final class FaultyProxy implements Closeable {
                 case CUT_DELIVER_LATE -> {
                     byte[] delayed = Arrays.copyOf(bytes, length);
                     synchronized (FaultyProxy.this) {
-                        delayedRequests.add(() -> deliver(delayed));
+                        delayedRequests.add(new DelayedRequest(this, delayed));
                     }
                     dropAnswers = true;
                     closeQuietly(client);
