@@ -227,6 +227,7 @@ class PageExamplesIT extends ManagementSuite {
         String[] rest = command.arguments().stream()
                 .skip(1)
                 .map(word -> word.replace(EXAMPLE_BACKUP_TIME, backupTime))
+                .map(word -> word.replace("owner=app", "owner=client"))
                 .toArray(String[]::new);
         String output = new Cli("admin").run(command.arguments().get(0), rest).ok();
         if (command.arguments().contains("--json")) {
@@ -280,12 +281,11 @@ class PageExamplesIT extends ManagementSuite {
     private record Result(int status, String body) {}
 
     private Result call(CurlExample example) throws IOException, InterruptedException {
-        String content = example.body().replace("\"app\"", "\"client\"");
         String address = example.address(captured)
                 .replaceFirst("http://localhost:8080/reprise/", Api.root().toString())
                 .replace(EXAMPLE_ACTIVATION, activation);
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address))
-                .method(example.verb(), BodyPublishers.ofString(content))
+                .method(example.verb(), BodyPublishers.ofString(example.body()))
                 .header("Authorization", as(user(example)).authorization());
         for (int i = 0; i < example.headers().size(); i += 2) {
             request.header(example.headers().get(i), example.headers().get(i + 1));
