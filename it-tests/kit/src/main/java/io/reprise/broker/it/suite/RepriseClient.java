@@ -39,7 +39,8 @@ public final class RepriseClient {
 
     private static final Set<String> REPLAYED_STATES = Set.of("pending-complete", "complete");
 
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final URI root;
     private final String authorization;
     private final String vpn;
