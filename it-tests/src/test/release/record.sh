@@ -3,7 +3,7 @@
 # release's folder lacks. Each folder is named after a released commit. Do not record one from newer code to make a test pass.
 #
 #   mvn -Dquick -DskipTests package
-#   git worktree add ../released cf9b8501
+#   git worktree add ../released 4dcf27c8
 #   it-tests/src/test/release/record.sh ../released
 set -eu
 release=$(cd "${1:?Usage: record.sh <checkout of the release> [folder]}" && pwd)

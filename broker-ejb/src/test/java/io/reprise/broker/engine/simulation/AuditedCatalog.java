@@ -52,7 +52,8 @@ final class AuditedCatalog {
                     new AuditedOperatorSteps.SetFormatLevel(FormatLevel.LATEST));
             steps.add(
                     0,
-                    new AuditedOperatorSteps.SetFormatLevel(choices.percent(50) ? FormatLevel.ONE : FormatLevel.TWO));
+                    new AuditedOperatorSteps.SetFormatLevel(
+                            choices.pick(FormatLevel.ONE, FormatLevel.TWO, FormatLevel.THREE)));
         }
         for (int erasures = choices.pick(0, 1, 3); erasures > 0; erasures--) {
             steps.add(steps.size() - 1 - choices.below(STEPS), AuditedErasures.Erase.draw(choices));

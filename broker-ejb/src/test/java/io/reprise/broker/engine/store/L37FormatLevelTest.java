@@ -29,7 +29,8 @@ import org.mariadb.jdbc.MariaDbDataSource;
 @NullMarked
 class L37FormatLevelTest {
 
-    private static final Map<FormatLevel, Long> RELEASED_VERSIONS = Map.of(FormatLevel.ONE, 18L, FormatLevel.TWO, 22L);
+    private static final Map<FormatLevel, Long> RELEASED_VERSIONS =
+            Map.of(FormatLevel.ONE, 18L, FormatLevel.TWO, 22L, FormatLevel.THREE, 24L);
 
     private final MariaDbServer server = MariaDbServer.shared();
     private final String schema = server.newDatabase();
@@ -99,9 +100,9 @@ class L37FormatLevelTest {
         try (Database held = connect(UpgradePolicy.HOLD)) {
             assertThat(held.levels().level()).isEqualTo(FormatLevel.ONE);
 
-            createAt(FormatLevel.TWO);
+            createAt(FormatLevel.THREE);
 
-            assertThat(held.levels().refresh()).isEqualTo(FormatLevel.TWO);
+            assertThat(held.levels().refresh()).isEqualTo(FormatLevel.THREE);
             assertThat(held.levels().excludesOlderBrokers()).isFalse();
         }
     }

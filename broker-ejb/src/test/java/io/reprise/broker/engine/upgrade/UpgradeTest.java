@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Release 1.0.0 can hold its database at either level. */
+/** Release 1.1.0 can hold its database at any of these levels. */
 @ParameterizedClass
-@EnumSource(names = {"ONE", "TWO"})
+@EnumSource(names = {"ONE", "TWO", "THREE"})
 class UpgradeTest {
 
-    private static final UpgradeSpi.Release OLD = new UpgradeSpi.Release(new BuildInfo("1.0.0", "unknown"), 2);
+    private static final UpgradeSpi.Release OLD = new UpgradeSpi.Release(new BuildInfo("1.1.0", "unknown"), 3);
 
     private final FormatLevel before;
     private final InMemoryCluster cluster;
@@ -66,7 +66,7 @@ class UpgradeTest {
         assertThat(upgrade.releases()).containsEntry("old", OLD).containsEntry("node0", UpgradeSpi.Release.CURRENT);
         assertThatThrownBy(upgrade::finalizeUpgrade)
                 .hasMessage(
-                        "Cannot finalize the upgrade: node 'old' runs version 1.0.0, which supports at most format level 2");
+                        "Cannot finalize the upgrade: node 'old' runs version 1.1.0, which supports at most format level 3");
         assertThat(cluster.catalog().levels().excludesOlderBrokers()).isFalse();
     }
 
@@ -97,20 +97,20 @@ class UpgradeTest {
 
         soon().untilAsserted(() -> assertThat(old.broker().health())
                 .anyMatch(check -> !check.up()
-                        && check.detail().contains("has been finalized, but node 'old' runs version 1.0.0")));
+                        && check.detail().contains("has been finalized, but node 'old' runs version 1.1.0")));
         assertThat(upgrade.releases()).containsOnlyKeys("node0", "node1");
     }
 
     @Test
     void theCommitterRefusesARowOfTheNewLevelAndGoesOn() {
-        @SinceLevel(3)
+        @SinceLevel(4)
         record NewRow() {}
         VpnCore core =
                 Objects.requireNonNull(EngineInternals.core(cluster.node(0).engine(), Broker.DEFAULT_VPN));
         ConfigurationPlan plan = new ConfigurationPlan(List.of(), writes -> writes.insert(new NewRow()), () -> {});
 
         assertThatThrownBy(() -> core.configure(state -> plan).await().orThrow())
-                .hasMessageContainingAll("NewRow needs format level 3", "reprise upgrade finalize");
+                .hasMessageContainingAll("NewRow needs format level 4", "reprise upgrade finalize");
         core.configure(state -> ConfigurationPlan.NOTHING).await().orThrow();
     }
 

@@ -36,7 +36,10 @@ enum Baseline {
     /** Release 1.0.0, with schema V22. */
     static final String V22 = "cf9b8501";
 
-    static final List<String> RELEASES = List.of(V9, V12, V18, V22);
+    /** Release 1.1.0, with schema V24. */
+    static final String V24 = "4dcf27c8";
+
+    static final List<String> RELEASES = List.of(V9, V12, V18, V22, V24);
 
     private static final Path FOLDER = Path.of("src", "test", "release");
 

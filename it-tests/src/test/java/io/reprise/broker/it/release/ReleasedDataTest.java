@@ -24,6 +24,7 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
@@ -70,6 +71,10 @@ abstract class ReleasedDataTest {
         DatabaseDump.load(server, schema, Files.write(folder.resolve("dump.sql"), dump));
         broker = new SampleBroker(server, schema, policy);
         assertThat(broker.level()).isEqualTo(expected);
+    }
+
+    static BrokerSpi spi() {
+        return Objects.requireNonNull(broker).broker().broker();
     }
 
     @AfterAll

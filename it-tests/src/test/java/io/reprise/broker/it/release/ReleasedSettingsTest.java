@@ -2,6 +2,7 @@ package io.reprise.broker.it.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.reprise.broker.engine.configuration.Configuration;
 import io.reprise.broker.engine.configuration.UpgradeKeys;
@@ -13,6 +14,8 @@ import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.ra.environment.DeliveryThreads;
+import io.reprise.broker.ra.environment.XaOverlap;
 import io.reprise.broker.ra.inbound.ActivationProperty;
 import io.reprise.broker.ra.inbound.ActivationSettings;
 import io.reprise.broker.ra.inbound.RepriseActivationSpec;
@@ -34,6 +37,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.ThrowingConsumer;
+import org.junit.jupiter.api.function.ThrowingSupplier;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.FieldSource;
 
@@ -68,6 +72,7 @@ class ReleasedSettingsTest {
     void systemPropertiesKeepTheirValuesAndDefaults() throws IOException, ReflectiveOperationException {
         AttributeList wire = declarations("io.reprise.broker.ra.wire.WireKeys");
         AttributeList web = declarations("io.reprise.broker.web.settings.WebSettings");
+        AttributeList login = declarations("io.reprise.broker.web.security.LoginSettings");
 
         forEach(Setting.SYSTEM::equals, setting -> {
             switch (setting.name().split("\\.")[1]) {
@@ -75,6 +80,12 @@ class ReleasedSettingsTest {
                 case "upgrade" -> check(setting, UpgradeKeys::holdsLevel);
                 case "wire" -> check(setting, values -> wire.readProperties("reprise.wire.", values));
                 case "web" -> check(setting, values -> web.readProperties("reprise.web.", values));
+                case "login" -> check(setting, values -> login.readProperties("reprise.login.", values));
+                case "maxDeliveryThreads" ->
+                    check(setting, fromSystem(() -> DeliveryThreads.readCeiling(System.getProperties())));
+                case "overlapXa" -> check(setting, fromSystem(XaOverlap.ENABLED::read));
+                case "outageExceptions", "maxSequentialDeliveryFailures", "failurePauseInterval" ->
+                    check(setting, fromSystem(() -> activate(ActivationProperty.VPN, Map.of())));
                 case "sharedDataSourceRequired" ->
                     assertThat(SharingSettings.ofBean(Optional.of("shop"), Optional.empty()))
                             .contains(new SharingSettings("shop", Boolean.parseBoolean(setting.defaultValue())));
@@ -135,6 +146,18 @@ class ReleasedSettingsTest {
                         .isNotEqualTo(defaults);
             }
         }
+    }
+
+    /** Returns a reader that runs with the given values as system properties. */
+    private static Function<Map<String, ?>, Object> fromSystem(ThrowingSupplier<Object> reader) {
+        return values -> {
+            values.forEach((name, value) -> System.setProperty(name, value.toString()));
+            try {
+                return assertDoesNotThrow(reader);
+            } finally {
+                values.keySet().forEach(System::clearProperty);
+            }
+        };
     }
 
     private static Object json(String text) {

@@ -83,7 +83,7 @@ class SchemaV22DataTest extends SchemaV18DataTest {
                 .hasHours(1);
     }
 
-    private Caller caller() {
+    Caller caller() {
         return Caller.management(vpn.name());
     }
 }

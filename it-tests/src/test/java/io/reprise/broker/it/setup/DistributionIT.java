@@ -65,7 +65,7 @@ class DistributionIT {
                     .doesNotContain("Artemis");
             assertThat(cli.run("upgrade finalize").failed(2)).contains("Add --yes");
             assertThat(cli.run("upgrade finalize --yes").ok()).contains("The upgrade is finalized");
-            assertThat(cli.run("upgrade finalize").ok()).contains("already at format level 3");
+            assertThat(cli.run("upgrade finalize").ok()).contains("already at format level 4");
             cli.run("log create all").ok();
             assertThat(succeeded(archive.install(server, missing))).contains("a message was stored");
             assertThat(cli.run("log export").ok()).isEmpty();

@@ -26,7 +26,7 @@ class UpgradeActionTest {
         cluster.awaitReady();
 
         assertThat(nodes("version")).containsExactly(BuildInfo.current().version(), "0.9");
-        assertThat(nodes("maxFormatLevel")).containsExactly("3", "1");
+        assertThat(nodes("maxFormatLevel")).containsExactly("4", "1");
         assertThat(nodes("formatLevel")).containsOnly("1");
         assertThat(finalizeAs("admin").text()).contains("node 'old' runs version 0.9");
 
@@ -34,8 +34,8 @@ class UpgradeActionTest {
         cluster.awaitReady();
 
         assertThat(finalizeAs("operator").status()).isEqualTo(403);
-        assertThat(finalizeAs("admin").text()).contains("{\"previousFormatLevel\":1,\"formatLevel\":3}");
-        assertThat(nodes("formatLevel")).containsExactly("3");
+        assertThat(finalizeAs("admin").text()).contains("{\"previousFormatLevel\":1,\"formatLevel\":4}");
+        assertThat(nodes("formatLevel")).containsExactly("4");
     }
 
     private TestResponse finalizeAs(String user) {
