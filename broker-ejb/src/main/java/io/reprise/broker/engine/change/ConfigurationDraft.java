@@ -16,6 +16,7 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.management.RetryDefaults;
 import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.store.Vpn;
 import java.time.InstantSource;
@@ -201,6 +202,10 @@ public final class ConfigurationDraft {
 
     VpnConfig vpnConfig() {
         return Objects.requireNonNullElse(changedVpn, directory.vpn());
+    }
+
+    RetryDefaults retryDefaults() {
+        return RetryDefaults.of(vpnConfig().settings());
     }
 
     void put(VpnConfig after) {

@@ -33,9 +33,22 @@ record DeclarationSteps(ConfigurationDraft draft, Declarations declarations) {
         DeclaredEndpoint declared = declarations.queues().get(name);
         if (declared != null && draft.endpoint(EndpointKind.QUEUE, name) == null) {
             SettingSources sources = SettingSources.NONE.following(declared.sources());
-            new EndpointSteps(draft).create(EndpointKind.QUEUE, name, declared.settings(), List.of(), sources);
+            new EndpointSteps(draft)
+                    .create(
+                            EndpointKind.QUEUE,
+                            name,
+                            withVpnDefaults(name, declared).settings(),
+                            List.of(),
+                            sources);
             createTargets(declared.settings());
         }
+    }
+
+    /** The VPN's defaults apply to the attributes that the server's configuration does not give. */
+    private DeclaredEndpoint withVpnDefaults(String name, DeclaredEndpoint declared) {
+        Map<String, Object> defaults = draft.retryDefaults().endpointAttributes(name);
+        defaults.keySet().removeAll(declared.sources().keySet());
+        return new DeclaredEndpoint(declared.settings().with(defaults), declared.sources());
     }
 
     void createTargets(EndpointSettings settings) {
@@ -49,7 +62,7 @@ record DeclarationSteps(ConfigurationDraft draft, Declarations declarations) {
         if (before == null || !before.sources().declared()) {
             return;
         }
-        EndpointSettings settings = follow(before.settings(), before.sources(), declared);
+        EndpointSettings settings = follow(before.settings(), before.sources(), withVpnDefaults(name, declared));
         SettingSources sources = before.sources().following(declared.sources());
         if (!settings.equals(before.settings()) || !sources.equals(before.sources())) {
             EndpointSteps.requireValid(kind, name, settings);

@@ -66,8 +66,8 @@ record EndpointImport(
         ChangeTarget target = changeTarget(kind, endpoint.name());
         if (existing == null) {
             planBuilder.addChange(target, PlannedAction.CREATE);
-            planBuilder.tryStep(() -> steps().createAsAdministrator(
-                            kind, endpoint.name(), endpoint.settings(), endpoint.subscriptions()));
+            planBuilder.tryStep(
+                    () -> steps().createAsGiven(kind, endpoint.name(), endpoint.settings(), endpoint.subscriptions()));
             planSubscriptions(endpoint, Set.of());
             return;
         }

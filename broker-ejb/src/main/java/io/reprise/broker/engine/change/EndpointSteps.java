@@ -56,24 +56,31 @@ public record EndpointSteps(ConfigurationDraft draft) {
         return endpoint;
     }
 
-    /** Creates an endpoint for an administrator, whose values are overrides. */
+    /** Creates an endpoint for an administrator, with the VPN's defaults in place of built-in values. */
     public EndpointConfig createAsAdministrator(
             EndpointKind kind, String name, EndpointSettings settings, Collection<TopicFilter> subscriptions) {
-        Set<String> chosen = SettingSources.differences(EndpointSettings.defaults(kind), settings);
+        return createAsGiven(kind, name, draft.retryDefaults().applyTo(name, settings), subscriptions);
+    }
+
+    /** Creates an endpoint for an administrator. The values that differ from the VPN's defaults are overrides. */
+    public EndpointConfig createAsGiven(
+            EndpointKind kind, String name, EndpointSettings settings, Collection<TopicFilter> subscriptions) {
+        Set<String> chosen = SettingSources.differences(draft.retryDefaults().initialSettings(kind, name), settings);
         return create(
                 kind, name, settings, subscriptions, SettingSources.NONE.with(chosen, SettingSources.ADMINISTRATOR));
     }
 
-    /** Creates an endpoint for a client. A subscription on a declared topic follows that declaration. */
+    /** Creates an endpoint for a client, with the VPN's defaults. A subscription on a declared topic follows that declaration. */
     public EndpointConfig create(
             EndpointKind kind, String name, EndpointSettings settings, Collection<TopicFilter> subscriptions) {
         DeclaredEndpoint topic = draft.directory().declarations().of(kind, name, subscriptions);
         if (topic == null || kind == EndpointKind.QUEUE) {
-            return create(kind, name, settings, subscriptions, SettingSources.NONE);
+            return create(
+                    kind, name, draft.retryDefaults().applyTo(name, settings), subscriptions, SettingSources.NONE);
         }
         new DeclarationSteps(draft, draft.directory().declarations()).createTargets(topic.settings());
-        EndpointSettings declared =
-                DeclarationSteps.follow(settings.withStandardDelivery(), SettingSources.NONE, topic);
+        EndpointSettings declared = DeclarationSteps.follow(
+                draft.retryDefaults().applyTo(name, settings.withStandardDelivery()), SettingSources.NONE, topic);
         return create(kind, name, declared, subscriptions, SettingSources.NONE.following(topic.sources()));
     }
 

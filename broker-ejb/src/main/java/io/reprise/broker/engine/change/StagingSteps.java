@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.change;
 
 import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.endpoint.SettingSources;
 import io.reprise.broker.model.endpoint.EndpointAttribute;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -37,7 +38,8 @@ public record StagingSteps(ConfigurationDraft draft) {
         EndpointSettings settings = withLimitsOf(
                 endpoint == null ? EndpointSettings.standard(key.kind()) : endpoint.settings(), CLOSED_TO_CONSUMERS);
         EndpointSteps.requireValid(EndpointKind.QUEUE, key.stagingQueue(), settings);
-        new EndpointSteps(draft).create(EndpointKind.QUEUE, key.stagingQueue(), settings, List.of());
+        new EndpointSteps(draft)
+                .create(EndpointKind.QUEUE, key.stagingQueue(), settings, List.of(), SettingSources.NONE);
     }
 
     /** Passes on the limits of an endpoint that has been created or changed. */

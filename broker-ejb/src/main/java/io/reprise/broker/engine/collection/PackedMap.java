@@ -35,6 +35,10 @@ public final class PackedMap {
         return Optional.ofNullable(table.first()).map(row -> row[0]);
     }
 
+    public boolean isEmpty() {
+        return table.isEmpty();
+    }
+
     public void clear() {
         table.clear();
     }

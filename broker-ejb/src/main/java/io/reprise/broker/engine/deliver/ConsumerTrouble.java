@@ -50,8 +50,10 @@ public record ConsumerTrouble(
     /**
      * @param failsAlone whether its latest attempts were the only ones that ended
      * @param holdsUpKey whether a message with the same group or partition key waits for it
+     * @param keepsPlace whether the consumer waits for its redelivery delay
      */
-    public record Suspect(long msgId, int attempts, MessageState state, boolean failsAlone, boolean holdsUpKey) {}
+    public record Suspect(
+            long msgId, int attempts, MessageState state, boolean failsAlone, boolean holdsUpKey, boolean keepsPlace) {}
 
     /**
      * @param node the consumer's node; empty if it is the VPN's owner
@@ -73,7 +75,7 @@ public record ConsumerTrouble(
                 flows.stream().flatMap(flow -> flow.webhookOutage().stream()).toList();
         boolean onlyWebhooks = !flows.isEmpty() && outages.size() == flows.size();
         return new ConsumerTrouble(
-                suspect(monitor.messages(), streak),
+                awaited(monitor).or(() -> suspect(monitor.messages(), streak)),
                 streak.failuresOfSeveral(),
                 streak.lastMillis(),
                 monitor.messages().remoteHistory().oldestOverAlarmThreshold().orElse(0L),
@@ -98,6 +100,16 @@ public record ConsumerTrouble(
                 });
     }
 
+    private static Optional<Suspect> awaited(DispatchMonitor monitor) {
+        MessageStateTable messages = monitor.messages();
+        boolean waits =
+                monitor.flows().all().stream().anyMatch(flow -> monitor.awaitsRetry(flow) && monitor.isActive(flow));
+        return messages.retries()
+                .oldest()
+                .filter(msgId -> waits && messages.attempts(msgId) >= MIN_FAILURES)
+                .map(msgId -> new Suspect(msgId, messages.attempts(msgId), MessageState.DELAYED, true, false, true));
+    }
+
     private static Optional<Suspect> suspect(MessageStateTable messages, FailureStreak streak) {
         long last = streak.lastMsgId();
         boolean repeats = streak.failuresOf(last) >= MIN_FAILURES && messages.attempts(last) > 0;
@@ -108,7 +120,8 @@ public record ConsumerTrouble(
                         messages.status(msgId).state(),
                         repeats,
                         messages.groups().holdsUpOthers(msgId)
-                                || messages.blockedKeys().holdsUpOthers(msgId)))
+                                || messages.blockedKeys().holdsUpOthers(msgId),
+                        false))
                 .filter(suspect -> suspect.state() != MessageState.HELD);
     }
 }

@@ -249,12 +249,19 @@ final class DispatchMonitor {
         if (inactive != null) {
             return inactive;
         }
-        if (pauses.isPaused(flow)) {
+        if (pauses.isPaused(flow) || awaitsRetry(flow)) {
             return WaitReason.FAILURE_BACKOFF;
         }
         return flow.hasCapacity(config.settings().maxDeliveredUnackedMsgsPerFlow())
                 ? null
                 : WaitReason.UNACKNOWLEDGED_LIMIT;
+    }
+
+    /** Whether the flow waits for a delayed message in order to keep its order. Several sessions have no order to keep. */
+    boolean awaitsRetry(EngineFlow flow) {
+        return !messages.retries().isEmpty()
+                && config.keepsOrderDuringDelays()
+                && flow.sessions().size() == 1;
     }
 
     private @Nullable WaitReason sessionWaitReason(EngineSession session) {

@@ -5,6 +5,7 @@ import io.reprise.broker.engine.deliver.failure.DeadLetterCapacity;
 import io.reprise.broker.engine.deliver.failure.UndeliverableMessages;
 import io.reprise.broker.engine.deliver.order.BlockedKeys;
 import io.reprise.broker.engine.deliver.order.DelaySchedule;
+import io.reprise.broker.engine.deliver.order.DelayedRetries;
 import io.reprise.broker.engine.deliver.order.FreeMessages;
 import io.reprise.broker.engine.deliver.order.GroupOrder;
 import io.reprise.broker.engine.deliver.order.Partitions;
@@ -46,6 +47,7 @@ final class MessageStateTable {
     private final SoloAttempts soloAttempts = new SoloAttempts(claims);
     private final RemoteDeliveryHistory remoteHistory = new RemoteDeliveryHistory();
     private final DelaySchedule delays = new DelaySchedule();
+    private final DelayedRetries retries = new DelayedRetries(claims::wakeAll);
     private final UndeliverableMessages undeliverable = new UndeliverableMessages(claims::wakeAll);
     private final PackedMap attempts = new PackedMap();
     private final PackedMap oftenFailed = new PackedMap();
@@ -115,6 +117,7 @@ final class MessageStateTable {
             delays.add(msgId, untilMillis);
             if (countedAttempts > 0) {
                 blockRecovered(msgId);
+                retries.add(msgId);
             }
         } else {
             free.add(effectiveLane(lane), msgId);
@@ -134,6 +137,7 @@ final class MessageStateTable {
         boolean taken = dropClaim(msgId) || undeliverable.forget(msgId) || buffers.take(msgId) || delays.remove(msgId);
         blockedKeys.remove(msgId);
         groups.forget(msgId);
+        retries.remove(msgId);
         free.forget(msgId, taken);
         if (attempts.remove(msgId)) {
             oftenFailed.remove(msgId);
@@ -157,6 +161,7 @@ final class MessageStateTable {
             raiseAttempts(msgId, newAttempts);
             if (notBeforeMillis > nowMillis) {
                 block(msgId);
+                retries.add(msgId);
             }
             offer(msgId, notBeforeMillis, nowMillis);
         } else if (free.contains(msgId) || buffers.contains(msgId)) {
@@ -199,7 +204,7 @@ final class MessageStateTable {
     void delay(long msgId, long untilMillis) {
         if (!undeliverable.delayReserved(msgId, untilMillis)) {
             if (untilMillis == 0 && delays.remove(msgId)) {
-                free.putBack(msgId);
+                putBack(msgId);
             } else if (untilMillis != 0 && takeUnpresented(msgId)) {
                 delays.add(msgId, untilMillis);
             }
@@ -215,6 +220,7 @@ final class MessageStateTable {
         }
         undeliverable.markInDoubt(msgId);
         block(msgId);
+        retries.remove(msgId);
         assert transitions.check(msgId, deliveryState(msgId));
     }
 
@@ -463,6 +469,7 @@ final class MessageStateTable {
         return undeliverable.dead(reason).release(capacity, maxDeliveries, (msgId, dueMillis) -> {
             if (dueMillis > nowMillis && attempts(msgId) > 0) {
                 block(msgId);
+                retries.add(msgId);
             }
             offer(msgId, dueMillis, nowMillis);
             assert transitions.check(msgId, deliveryState(msgId));
@@ -475,6 +482,7 @@ final class MessageStateTable {
     }
 
     private void putBack(long msgId) {
+        retries.remove(msgId);
         free.putBack(msgId);
         assert transitions.check(msgId, deliveryState(msgId));
     }
@@ -539,6 +547,10 @@ final class MessageStateTable {
         return soloAttempts;
     }
 
+    DelayedRetries retries() {
+        return retries;
+    }
+
     DelaySchedule delays() {
         return delays;
     }
@@ -567,6 +579,7 @@ final class MessageStateTable {
         if (notBeforeMillis > nowMillis) {
             delays.add(msgId, notBeforeMillis);
         } else {
+            retries.remove(msgId);
             free.putBack(msgId);
         }
     }
@@ -583,6 +596,7 @@ final class MessageStateTable {
     }
 
     private void unblock(long msgId) {
+        retries.remove(msgId);
         blockedKeys.remove(msgId);
         groups.unblock(msgId);
     }

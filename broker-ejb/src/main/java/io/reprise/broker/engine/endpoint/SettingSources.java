@@ -92,14 +92,15 @@ public record SettingSources(boolean declared, Map<String, String> byAttribute) 
         return new SettingSources(true, changed);
     }
 
-    /** Returns a source for every attribute. */
-    public Map<String, String> describe(EndpointSettings settings) {
+    /** Returns a source for every attribute, given the values that the VPN has as defaults. */
+    public Map<String, String> describe(EndpointSettings settings, Map<String, Object> vpnDefaults) {
         Set<String> special = differences(EndpointSettings.defaults(settings.kind()), settings);
-        String initial = declared ? DECLARATION : "creation";
         Map<String, String> all = new LinkedHashMap<>();
-        for (String attribute : settings.values().toMap().keySet()) {
+        settings.values().toMap().forEach((attribute, value) -> {
+            String initial =
+                    value.equals(vpnDefaults.get(attribute)) ? "VPN default" : declared ? DECLARATION : "creation";
             all.put(attribute, byAttribute.getOrDefault(attribute, special.contains(attribute) ? initial : "default"));
-        }
+        });
         return all;
     }
 

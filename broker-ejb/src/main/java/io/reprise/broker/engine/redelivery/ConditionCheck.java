@@ -206,11 +206,11 @@ public final class ConditionCheck {
                 : describe(suspect) + " and holds up later messages with its key.";
     }
 
-    /** A message holds up the whole endpoint if nothing else is being delivered. A delay lets others overtake it. */
+    /** A message holds up the whole endpoint if nothing else is being delivered. A delay usually lets others overtake it. */
     private boolean holdsUpEndpoint(Suspect suspect) {
         return waitingBehind(suspect) > 0
                 && suspect.failsAlone()
-                && suspect.state() != MessageState.DELAYED
+                && (suspect.state() != MessageState.DELAYED || suspect.keepsPlace())
                 && metrics.inFlight() <= 1;
     }
 

@@ -28,6 +28,7 @@ import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.state.VpnSummary;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -35,9 +36,11 @@ import io.reprise.broker.model.history.MessageHistoryPage;
 import io.reprise.broker.model.history.MessageHistoryQuery;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.management.ClientView;
+import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.management.LogDamage;
 import io.reprise.broker.model.management.ReplayLogAdministration;
+import io.reprise.broker.model.management.RetryDefaults;
 import io.reprise.broker.model.management.RouteView;
 import io.reprise.broker.model.management.Transactions;
 import io.reprise.broker.model.management.VpnSettings;
@@ -158,13 +161,24 @@ final class EngineAdministration implements AdministrationSpi {
     @Override
     public Map<String, String> settingSources(EndpointKind kind, String name) {
         EndpointConfig endpoint = core().endpoint(kind, name);
-        return endpoint.sources().describe(endpoint.settings());
+        return endpoint.sources()
+                .describe(
+                        endpoint.settings(), RetryDefaults.of(vpn().settings()).endpointAttributes(endpoint.name()));
     }
 
     @Override
     public Map<String, EffectiveSetting> overriddenSettings(EndpointKind kind, String name) {
         VpnCore core = core();
         return EffectiveSettings.overridden(core.dispatchOf(core.endpoint(kind, name)));
+    }
+
+    @Override
+    public EndpointView createEndpointAsGiven(String name, EndpointSettings settings) {
+        EndpointSteps.requireValid(settings.kind(), name, settings);
+        return ConfigurationDraft.commitAndGet(
+                        core(),
+                        draft -> new EndpointSteps(draft).createAsGiven(settings.kind(), name, settings, List.of()))
+                .view();
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.model.definition.VpnDefinition;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.RetryDefaults;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.vpn.VpnName;
 import java.time.InstantSource;
@@ -80,7 +81,8 @@ record EngineDefinitions(Vpns vpns, InstantSource clock) implements BrokerDefini
                 ? options
                 : new ImportOptions(options.dryRun(), false, false, options.onConflict(), options.expected());
         List<PlannedVpnImport> planned = new ArrayList<>();
-        for (VpnDefinition vpn : document.readable().vpns()) {
+        for (VpnDefinition read : document.readable().vpns()) {
+            VpnDefinition vpn = options.onConflict() == OnConflict.KEEP ? withKeptDefaults(read, document) : read;
             problems.addAll(VpnImport.validate(vpn));
             planned.add(plan(vpn, planOptions, problems));
         }
@@ -97,6 +99,17 @@ record EngineDefinitions(Vpns vpns, InstantSource clock) implements BrokerDefini
                 List.copyOf(problems),
                 consequences.losses(),
                 consequences.warnings());
+    }
+
+    /** If the VPN keeps its own retry defaults, the document's endpoints get those. */
+    private VpnDefinition withKeptDefaults(VpnDefinition vpn, DefinitionsDocument document) {
+        if (vpns.find(vpn.name()) == null) {
+            return vpn;
+        }
+        VpnSettings kept = vpns.atOwner(vpn.name()).export().settings();
+        return RetryDefaults.of(kept).equals(RetryDefaults.NONE)
+                ? vpn
+                : document.named().withDefaultsOf(kept, vpn);
     }
 
     /** Completes the document from the current settings, and imports it only if they are still current. */

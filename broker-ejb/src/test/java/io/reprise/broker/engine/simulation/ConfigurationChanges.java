@@ -81,6 +81,8 @@ public record ConfigurationChanges(
             case "prefetch" -> List.of("none", 1, 3);
             case "maxRedelivery", "partitionCount", "maxDuplicateIds", "rejectLowPriorityMsgLimit" -> List.of(1, 2, 3);
             case "redeliveryDelayInitialInterval", "redeliveryDelayMaxInterval", "defaultTtl" -> List.of(250, 1_500);
+            case "defaultMaxRedelivery" -> List.of(2, 3);
+            case "defaultRedeliveryDelayInitialInterval", "defaultRedeliveryDelayMaxInterval" -> List.of(250, 1_500);
             case "redeliveryDelayMultiplier" -> List.of(100, 300);
             case "deliveryDelay", "outgoingConnectionCount", "maxPostWaitTime", "retryDelay" -> List.of(1);
             case "maxTtl", "maxMsgAge", "snapshotExpireTime", "duplicateIdWindow", "msgHistoryExpireTime" ->

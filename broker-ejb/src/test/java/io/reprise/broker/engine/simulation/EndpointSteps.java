@@ -2,6 +2,7 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.ArrayList;
@@ -13,10 +14,12 @@ import java.util.function.Function;
 /** Steps that administrators perform on endpoints and their messages. */
 final class EndpointSteps {
     private static final String PRIORITY = "respectMsgPriorityEnabled";
+    private static final String DELAY_ORDER = "redeliveryDelayOrderEnabled";
 
     private static final List<Function<RandomChoices, Map<String, ?>>> SETTINGS = List.of(
             choices -> Map.of("maxRedelivery", choices.pick(0, 1, 2, 2, 3)),
             choices -> Map.of("redeliveryDelayEnabled", choices.percent(80)),
+            choices -> Map.of(DELAY_ORDER, choices.percent(80)),
             choices -> Map.of("maxDeliveredUnackedMsgsPerFlow", choices.pick(1, 2, 4, 6)),
             choices -> Map.of("prefetch", choices.<Object>pick("none", 1, 3)),
             choices -> Map.of("respectTtlEnabled", choices.percent(50)),
@@ -99,6 +102,10 @@ final class EndpointSteps {
 
         @Override
         public void apply(World world) {
+            if (change.containsKey(DELAY_ORDER)
+                    && !world.deployment.store().formatLevel().allows(FormatLevel.FOUR)) {
+                return;
+            }
             world.ledger.endpoint(name).ifPresent(endpoint -> {
                 endpoint.configure(endpoint.settings.with(change));
                 world.administration().changeEndpoint(endpoint.kind(), name, endpoint.settings, -1);

@@ -1,6 +1,8 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.management.MessageState;
 
 /**
  * Checks that an exclusive endpoint serves one flow at a time, and that a flow with one session gets the messages in
@@ -15,6 +17,13 @@ final class ExclusiveOrder implements Invariant {
         for (ExpectedCopy other : copy.endpoint.copies) {
             Violation.check(
                     !other.inLockedSlot, "slot overtaken", "%s got %s while %s may return", client, copy, other);
+            Violation.check(
+                    client.binding.sessionsOpened > 1 || !keepsPlace(other),
+                    "delay overtaken",
+                    "%s got %s during the delay of %s",
+                    client,
+                    copy,
+                    other);
             Violation.check(
                     (other.voided && other.holder == null)
                             || other.deliveringSessions()
@@ -35,6 +44,18 @@ final class ExclusiveOrder implements Invariant {
                     copy,
                     other);
         }
+    }
+
+    static boolean coversDelays(EndpointLedger endpoint) {
+        return endpoint.isExclusive() && endpoint.settings.get(EndpointAttributes.REDELIVERY_DELAY_ORDER_ENABLED);
+    }
+
+    private static boolean keepsPlace(ExpectedCopy copy) {
+        return coversDelays(copy.endpoint)
+                && copy.minAttempts > 0
+                && copy.isListedAs(MessageState.DELAYED)
+                && !copy.mayBeDeadLettered()
+                && copy.endpoint.ledger.nowMillis() < copy.notBeforeMillis;
     }
 
     /** A message of higher priority must come first only if it was there before this step. */

@@ -67,6 +67,8 @@ final class Progress implements Invariant {
                 && binding.remainingCapacity() > 0
                 && !mayBePausedAfterFailure(client, endpoint.pausedUntilMillis)
                 && !predecessorIsBusy
+                && !(ExclusiveOrder.coversDelays(endpoint)
+                        && endpoint.copies.stream().anyMatch(ExpectedCopy::isBackingOff))
                 && !(endpoint.isExclusive() && endpoint.copies.stream().anyMatch(copy -> copy.inLockedSlot))
                 && !lastAttemptMayRunAlone(client);
     }

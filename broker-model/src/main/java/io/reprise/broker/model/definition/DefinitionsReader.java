@@ -76,8 +76,9 @@ public final class DefinitionsReader {
         }
         root.rejectUnknownAttributes();
         vpns.sort(Comparator.comparing(VpnDefinition::name));
-        return new DefinitionsDocument(
-                new Definitions(List.copyOf(vpns)), List.copyOf(problems), new NamedSettings(named));
+        NamedSettings settings = new NamedSettings(named);
+        vpns.replaceAll(vpn -> settings.withDefaultsOf(vpn.settings(), vpn));
+        return new DefinitionsDocument(new Definitions(List.copyOf(vpns)), List.copyOf(problems), settings);
     }
 
     private static <T> void addIfPresent(List<T> to, @Nullable T item) {

@@ -1,8 +1,8 @@
 package io.reprise.broker.model.definition;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.ReplayLogSettings;
+import io.reprise.broker.model.management.RetryDefaults;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.settings.AttributeValues;
@@ -37,7 +37,7 @@ public final class DefinitionsWriter {
         for (EndpointKind kind : EndpointKind.values()) {
             List<Map<String, Object>> ofKind = vpn.endpoints().stream()
                     .filter(endpoint -> endpoint.kind() == kind)
-                    .map(DefinitionsWriter::endpoint)
+                    .map(endpoint -> endpoint(endpoint, RetryDefaults.of(vpn.settings())))
                     .toList();
             putIfNotEmpty(json, DefinitionNames.collection(kind), ofKind);
         }
@@ -76,13 +76,13 @@ public final class DefinitionsWriter {
         return list;
     }
 
-    private static Map<String, Object> endpoint(EndpointDefinition endpoint) {
+    private static Map<String, Object> endpoint(EndpointDefinition endpoint, RetryDefaults defaults) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put(DefinitionNames.nameAttribute(endpoint.kind()), endpoint.name());
         putNonDefaults(
                 json,
                 endpoint.settings().values(),
-                EndpointSettings.defaults(endpoint.kind()).values());
+                defaults.initialSettings(endpoint.kind(), endpoint.name()).values());
         putIfNotEmpty(
                 json, DefinitionNames.SUBSCRIPTIONS, filters(endpoint.subscriptions(), DefinitionNames.SUBSCRIPTION));
         return json;

@@ -1,5 +1,7 @@
 package io.reprise.broker.model.definition;
 
+import io.reprise.broker.model.management.RetryDefaults;
+import io.reprise.broker.model.management.VpnSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +29,13 @@ public final class NamedSettings {
     public VpnDefinition merge(VpnDefinition wanted, VpnDefinition current) {
         String vpn = wanted.name();
         Map<String, @Nullable Object> own = byObject.get(vpn);
+        VpnSettings settings =
+                own == null ? wanted.settings() : current.settings().with(own);
         return new VpnDefinition(
                 vpn,
-                own == null ? wanted.settings() : current.settings().with(own),
+                settings,
                 merge(
-                        wanted.endpoints(),
+                        withDefaultsOf(settings, wanted).endpoints(),
                         current.endpoints(),
                         each -> key(vpn, each.kind(), each.name()),
                         (each, old, named) -> new EndpointDefinition(
@@ -48,6 +52,26 @@ public final class NamedSettings {
                         each -> key(vpn, each.name().kind(), each.name()),
                         (each, old, named) ->
                                 new ObjectDefinition(each.name(), old.values().with(named))));
+    }
+
+    /** Returns the document's VPN, in which each endpoint has the retry defaults of the given settings where it names no value. */
+    public VpnDefinition withDefaultsOf(VpnSettings settings, VpnDefinition wanted) {
+        RetryDefaults defaults = RetryDefaults.of(settings);
+        List<EndpointDefinition> endpoints = new ArrayList<>();
+        for (EndpointDefinition each : wanted.endpoints()) {
+            Map<String, @Nullable Object> named = byObject.get(key(wanted.name(), each.kind(), each.name()));
+            endpoints.add(
+                    named == null
+                            ? each
+                            : new EndpointDefinition(
+                                    each.kind(),
+                                    each.name(),
+                                    defaults.initialSettings(each.kind(), each.name())
+                                            .with(named),
+                                    each.subscriptions()));
+        }
+        return new VpnDefinition(
+                wanted.name(), wanted.settings(), List.copyOf(endpoints), wanted.replayLogs(), wanted.objects());
     }
 
     private interface Merger<T> {

@@ -220,6 +220,12 @@ public final class EndpointAttributes {
             .since(FormatLevel.TWO)
             .unlimitedAtZero();
 
+    public static final EndpointAttribute<Boolean> REDELIVERY_DELAY_ORDER_ENABLED = declare(flag(
+                    "redeliveryDelayOrderEnabled",
+                    "Whether later messages wait for one whose redelivery is delayed. "
+                            + "It applies to an exclusive endpoint whose consumer has one session."))
+            .since(FormatLevel.FOUR);
+
     /** All endpoint attributes, in the order in which the management API writes them. */
     public static final List<EndpointAttribute<?>> ALL = List.copyOf(DECLARED);
 

@@ -111,5 +111,30 @@ public final class VpnAttributes {
                     "Whether messages expire while the VPN is disabled. A move back to Artemis turns it off, and the next move to Reprise turns it on.")
             .since(FormatLevel.TWO);
 
+    public static final Attribute<Long> DEFAULT_MAX_REDELIVERY = ALL.declare(
+                    "defaultMaxRedelivery",
+                    new AttributeType.Whole(0, 256),
+                    "deliveries",
+                    0L,
+                    "The maxRedelivery of new endpoints that do not set their own; 0 gives them no default.")
+            .since(FormatLevel.FOUR);
+
+    public static final Attribute<Long> DEFAULT_REDELIVERY_DELAY_INITIAL_INTERVAL = ALL.declare(
+                    "defaultRedeliveryDelayInitialInterval",
+                    new AttributeType.Whole(0, 3_600_000),
+                    "ms",
+                    0L,
+                    "The first redelivery delay of new endpoints; 0 gives them no default. "
+                            + "They also get redeliveryDelayEnabled and redeliveryDelayOrderEnabled.")
+            .since(FormatLevel.FOUR);
+
+    public static final Attribute<Long> DEFAULT_REDELIVERY_DELAY_MAX_INTERVAL = ALL.declare(
+                    "defaultRedeliveryDelayMaxInterval",
+                    new AttributeType.Whole(0, 10_800_000),
+                    "ms",
+                    0L,
+                    "The maximum redelivery delay of new endpoints; 0 gives them no default.")
+            .since(FormatLevel.FOUR);
+
     private VpnAttributes() {}
 }

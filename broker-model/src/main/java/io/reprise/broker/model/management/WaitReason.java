@@ -19,7 +19,7 @@ public enum WaitReason {
     NO_PARTITION,
     /** The bean has paused after failures, and this session does not get a probe now. */
     CONSUMER_PAUSED,
-    /** The consumer is slowed down, because one message keeps failing. */
+    /** The consumer is slowed down, because one message keeps failing, or waits for a delayed message to keep the order. */
     FAILURE_BACKOFF,
     /** A message that may have crashed the server gets its last attempt alone. */
     SOLO_ATTEMPT,

@@ -66,6 +66,7 @@ class EndpointSettingsTest {
         expected.put("lastValueKey", "");
         expected.put("selector", "");
         expected.put("maxMsgAge", 0L);
+        expected.put("redeliveryDelayOrderEnabled", false);
 
         assertThat(QUEUE.toMap()).containsExactlyEntriesOf(expected);
     }

@@ -120,13 +120,19 @@ final class EndpointBinding {
             temporaryEndpoint = current;
         }
         try {
+            boolean limited = destination.declared()
+                    || broker.routing()
+                            .endpoints(caller)
+                            .endpoint(current.kind(), current.name())
+                            .filter(view -> view.settings().maxRedelivery() > 0)
+                            .isPresent();
             BindRequest request = new BindRequest(
                     current.kind(),
                     current.name(),
                     clientName,
                     "",
                     flowSettings.prefetch(),
-                    settings.redelivery(destination.declared()));
+                    settings.redelivery(limited));
             return broker.redelivery().bindFlow(caller, request);
         } catch (BrokerException e) {
             if (e.code() == ErrorCode.NOT_FOUND) {

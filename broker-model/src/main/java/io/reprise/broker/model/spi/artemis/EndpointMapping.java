@@ -157,6 +157,9 @@ final class EndpointMapping {
                 : DEFAULT_MAX_DELAY_FACTOR * Math.min(delay.number(), Integer.MAX_VALUE);
         long firstMillis = Math.min(delay.number(), maxMillis);
         if (firstMillis <= 0) {
+            if (delay.isSet()) {
+                set(REDELIVERY_DELAY_ENABLED, false, delay.element());
+            }
             return;
         }
         long percent = Math.round(Double.parseDouble(multiplier.text()) * 100);

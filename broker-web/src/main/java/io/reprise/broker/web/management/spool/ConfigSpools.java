@@ -47,7 +47,8 @@ public final class ConfigSpools extends EngineResource {
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam SpoolCall call) {
-        return ListQuery.respond(call.semp(), call.spool(routing, replay).list());
+        return ListQuery.respond(
+                call.semp(), call.spool(routing, replay, broker()).list());
     }
 
     @GET
@@ -55,7 +56,7 @@ public final class ConfigSpools extends EngineResource {
     @Conditional
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam SpoolCall call) {
-        Spool<?> spool = call.spool(routing, replay);
+        Spool<?> spool = call.spool(routing, replay, broker());
         ObjectQuery query = ObjectQuery.read(call.semp(), spool.list().columns());
         Spool.Stored<?> stored = call.requireStored(spool);
         Response unchanged = call.preconditions().notModifiedResponse(stored.version());
@@ -126,7 +127,7 @@ public final class ConfigSpools extends EngineResource {
     @Conditional
     @RolesAllowed(Roles.ADMIN)
     public Response delete(@BeanParam SpoolCall call) {
-        Spool<?> spool = call.spool(routing, replay);
+        Spool<?> spool = call.spool(routing, replay, broker());
         call.semp().requireNoParameters();
         return OptimisticRetry.run(() -> {
             long version = call.requireStored(spool).version();
@@ -139,7 +140,7 @@ public final class ConfigSpools extends EngineResource {
     /** A queue that was declared a moment ago must exist before a request changes it, or creates another of its name. */
     private Spool<?> writable(SpoolCall call) {
         DeclarationRefresh.of(broker()).run(call.vpn());
-        return call.spool(routing, replay);
+        return call.spool(routing, replay, broker());
     }
 
     /** Records the attributes of a request as the administrator's, so that no declaration changes even those that it left equal. */

@@ -4,7 +4,9 @@ import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.management.RetryDefaults;
 import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.management.endpoint.EndpointListing;
@@ -12,11 +14,12 @@ import io.reprise.broker.web.semp.Listing;
 import io.reprise.broker.web.semp.Row;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-record EndpointSpool(EndpointCall call, VpnEndpoints vpn) implements Spool<EndpointSettings> {
+record EndpointSpool(EndpointCall call, VpnEndpoints vpn, BrokerSpi broker) implements Spool<EndpointSettings> {
     @Override
     public Listing list() {
         return new EndpointListing(vpn, call.kind(), call.collection().columns().andTypesOf(sempDefaults()), this::row);
@@ -29,7 +32,11 @@ record EndpointSpool(EndpointCall call, VpnEndpoints vpn) implements Spool<Endpo
 
     @Override
     public EndpointSettings defaults() {
-        return EndpointSettings.defaults(call.kind());
+        return retryDefaults().initialSettings(call.kind(), Objects.requireNonNullElse(call.name(), ""));
+    }
+
+    private RetryDefaults retryDefaults() {
+        return RetryDefaults.of(broker.administration(call.vpn()).vpn().settings());
     }
 
     @Override
@@ -52,7 +59,11 @@ record EndpointSpool(EndpointCall call, VpnEndpoints vpn) implements Spool<Endpo
 
     @Override
     public Stored<EndpointSettings> create(String name, EndpointSettings settings) {
-        return stored(vpn.createEndpoint(call.kind(), name, settings, List.of()));
+        boolean namesBuiltInValue = !retryDefaults().applyTo(name, settings).equals(settings);
+        return stored(
+                namesBuiltInValue
+                        ? broker.administration(call.vpn()).createEndpointAsGiven(name, settings)
+                        : vpn.createEndpoint(call.kind(), name, settings, List.of()));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.reprise.broker.web.management.spool;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.web.condition.Preconditions;
@@ -35,10 +36,10 @@ public class SpoolCall extends VpnCall {
         return collection.equals(ReplayLogCall.SEGMENT);
     }
 
-    Spool<?> spool(RoutingSpi routing, Replay replay) {
+    Spool<?> spool(RoutingSpi routing, Replay replay, BrokerSpi broker) {
         return isLog()
                 ? new ReplayLogSpool(log, replay.logs(managementCaller()))
-                : new EndpointSpool(endpoint, routing.endpoints(managementCaller()));
+                : new EndpointSpool(endpoint, routing.endpoints(managementCaller()), broker);
     }
 
     <S> Spool.Stored<S> requireStored(Spool<S> spool) {

@@ -2,6 +2,7 @@ package io.reprise.broker.web.management.spool;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Replay;
@@ -24,11 +25,11 @@ public final class SubscriptionCall extends SpoolCall {
     String filter = "";
 
     @Override
-    Spool<?> spool(RoutingSpi routing, Replay replay) {
+    Spool<?> spool(RoutingSpi routing, Replay replay, BrokerSpi broker) {
         if (isLog() != segment.equals(ReplayLogCall.FILTERS)) {
             throw new NotFoundException();
         }
-        return super.spool(routing, replay);
+        return super.spool(routing, replay, broker);
     }
 
     String filterKind() {

@@ -46,7 +46,7 @@ public final class Subscriptions extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam SubscriptionCall call, @PathParam("api") String api) {
         List<TopicFilter> filters =
-                call.requireStored(call.spool(routing, replay)).filters();
+                call.requireStored(call.spool(routing, replay, broker())).filters();
         return ListQuery.respond(
                 call.semp(),
                 new SortedListing<>(filters, TopicFilter::text, call.columns(api), filter -> call.row(api, filter)));
@@ -58,7 +58,7 @@ public final class Subscriptions extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam SubscriptionCall call, @PathParam("api") String api) {
         ObjectQuery query = ObjectQuery.read(call.semp(), call.columns(api));
-        TopicFilter filter = call.requireFilter(call.spool(routing, replay));
+        TopicFilter filter = call.requireFilter(call.spool(routing, replay, broker()));
         Response unchanged = call.preconditions().notModifiedResponseUnversioned();
         return unchanged == null ? query.respond(call.row(api, filter)).build() : unchanged;
     }
@@ -67,7 +67,7 @@ public final class Subscriptions extends EngineResource {
     @Path(WRITE)
     @RolesAllowed(Roles.ADMIN)
     public Response create(@BeanParam SubscriptionCall call, InputStream json) {
-        Spool<?> spool = call.spool(routing, replay);
+        Spool<?> spool = call.spool(routing, replay, broker());
         Problems problems = new Problems();
         ObjectQuery query = ObjectQuery.read(call.semp(), call.columns("config"), problems);
         JsonFields body = call.body(JsonFields.readObject(json), problems);
@@ -86,7 +86,7 @@ public final class Subscriptions extends EngineResource {
     @Conditional
     @RolesAllowed(Roles.ADMIN)
     public Response createIfAbsent(@BeanParam SubscriptionCall call, InputStream json) {
-        Spool<?> spool = call.spool(routing, replay);
+        Spool<?> spool = call.spool(routing, replay, broker());
         Problems problems = new Problems();
         ObjectQuery query = ObjectQuery.read(call.semp(), call.columns("config"), problems);
         call.body(JsonFields.readObject(json), problems)
@@ -116,7 +116,7 @@ public final class Subscriptions extends EngineResource {
     public Response change(@BeanParam SubscriptionCall call) {
         throw new BrokerException(
                 ErrorCode.NOT_ALLOWED,
-                call.filterKind() + " '" + call.requireFilter(call.spool(routing, replay))
+                call.filterKind() + " '" + call.requireFilter(call.spool(routing, replay, broker()))
                         + "': has no attribute to change; allowed: DELETE it and POST another");
     }
 
@@ -125,7 +125,7 @@ public final class Subscriptions extends EngineResource {
     @Conditional
     @RolesAllowed(Roles.ADMIN)
     public Response delete(@BeanParam SubscriptionCall call) {
-        Spool<?> spool = call.spool(routing, replay);
+        Spool<?> spool = call.spool(routing, replay, broker());
         call.semp().requireNoParameters();
         TopicFilter filter = call.requireFilter(spool);
         call.preconditions().requireUnversioned();

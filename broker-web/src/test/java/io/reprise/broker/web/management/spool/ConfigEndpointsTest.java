@@ -374,4 +374,19 @@ class ConfigEndpointsTest {
     private EndpointSettings settings(String queue) {
         return server.vpn().endpoint(EndpointKind.QUEUE, queue).orElseThrow().settings();
     }
+
+    @ParameterizedTest
+    @CsvSource({"POST,'',,40", "POST,'',0,0", "PUT,/orders,,40", "PUT,/orders,0,0", "PUT,/orders,3,3"})
+    void theVpnsDefaultsApplyUnlessTheRequestNamesAValue(
+            String method, String path, @Nullable Integer named, int expected) {
+        server.as("admin").json("PATCH", "SEMP/v2/config/msgVpns/default", "{'defaultMaxRedelivery':40}");
+        String body = "{'queueName':'orders'" + (named == null ? "" : ",'maxRedelivery':" + named) + "}";
+
+        JsonObject created =
+                server.as("admin").json(method, QUEUES + path, body).data();
+
+        assertThat(created.getInt("maxRedelivery")).isEqualTo(expected);
+        assertThat(server.as("admin").json("PUT", QUEUES + "/orders", body).data())
+                .isEqualTo(created);
+    }
 }
