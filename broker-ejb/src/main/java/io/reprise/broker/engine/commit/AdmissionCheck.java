@@ -128,10 +128,17 @@ public final class AdmissionCheck {
                     endpoint,
                     ErrorCode.QUEUE_QUOTA_EXCEEDED,
                     "message of " + sizeBytes + " B on top of " + usedBytes + " B",
-                    (settings.get(EndpointAttributes.MAX_SPOOL_BYTES) > 0 ? "maxMsgSpoolBytes=" : "maxMsgSpoolUsage=")
-                            + settings.maxSpoolBytes() + " B");
+                    quotaSetting(settings) + "=" + settings.maxSpoolBytes() + " B");
         }
         return null;
+    }
+
+    /** Returns the name of the attribute that sets the endpoint's quota. */
+    public static String quotaSetting(EndpointSettings settings) {
+        boolean exact = settings.get(EndpointAttributes.MAX_SPOOL_BYTES) > 0;
+        return (exact ? EndpointAttributes.MAX_SPOOL_BYTES : EndpointAttributes.MAX_SPOOL_USAGE)
+                .required(settings.kind())
+                .name();
     }
 
     private static Rejection rejection(EndpointConfig endpoint, ErrorCode code, String actual, String allowed) {

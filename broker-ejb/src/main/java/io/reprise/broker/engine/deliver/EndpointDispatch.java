@@ -50,6 +50,7 @@ public final class EndpointDispatch {
     private volatile boolean receivesDeadLetters;
     private final OverlongDelays overlongDelays = new OverlongDelays(this);
     private volatile Optional<Discard> lastDiscard = Optional.empty();
+    private volatile Optional<Discard> lastLoss = Optional.empty();
     private volatile @Nullable Refusals refusals;
     private volatile EndpointSummary storedSummary = EndpointSummary.NONE;
     private volatile boolean canDiscard = true;
@@ -383,11 +384,14 @@ public final class EndpointDispatch {
     }
 
     /** Counts a message that this endpoint dropped without telling its sender. */
-    public void countDiscard(ErrorCode cause, int messageBytes) {
+    public void countDiscard(ErrorCode cause, int messageBytes, boolean guaranteed) {
         traffic().refused(cause);
         synchronized (monitor) {
             monitor.counters().discarded++;
             lastDiscard = Optional.of(new Discard(cause, moment(messageBytes)));
+            if (guaranteed && Discard.LIMITS.contains(cause)) {
+                lastLoss = lastDiscard;
+            }
         }
     }
 
@@ -405,7 +409,15 @@ public final class EndpointDispatch {
     }
 
     /** A published message that the endpoint dropped without telling its sender. */
-    public record Discard(ErrorCode cause, Refusals.Moment moment) {}
+    public record Discard(ErrorCode cause, Refusals.Moment moment) {
+        private static final Set<ErrorCode> LIMITS =
+                Set.of(ErrorCode.MESSAGE_TOO_BIG, ErrorCode.QUEUE_QUOTA_EXCEEDED, ErrorCode.VPN_QUOTA_EXCEEDED);
+    }
+
+    /** Returns the last discard of a guaranteed message because of its size or a quota. */
+    public Optional<Discard> lastLoss() {
+        return lastLoss;
+    }
 
     public Optional<Discard> lastDiscard() {
         return lastDiscard;

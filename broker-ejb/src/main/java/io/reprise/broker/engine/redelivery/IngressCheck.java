@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import io.reprise.broker.engine.commit.AdmissionCheck;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.statistics.DispatchCounters;
@@ -12,8 +13,8 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Describes how an endpoint turns published messages away, as long as the cause lasts. Used for one {@link ConditionCheck}. */
-record IngressCheck(VpnCore core, EndpointDispatch endpoint, EndpointSummary stored, DispatchCounters counters) {
+/** Describes how an endpoint turns published messages away, as long as the cause lasts. Used for one check. */
+public record IngressCheck(VpnCore core, EndpointDispatch endpoint, EndpointSummary stored, DispatchCounters counters) {
     static final int FULL_PERCENT = 90;
 
     private static final long RECENT_MILLIS = Duration.ofMinutes(5).toMillis();
@@ -33,9 +34,36 @@ record IngressCheck(VpnCore core, EndpointDispatch endpoint, EndpointSummary sto
     Optional<String> describeDiscards() {
         return endpoint.lastDiscard()
                 .filter(last -> lasts(last.cause(), last.moment()))
-                .map(last -> "Published messages are discarded (" + explain(last.cause(), last.moment()) + "); "
-                        + counters.discarded() + " so far.")
+                .map(this::describe)
                 .or(() -> endpoint.overlongDelays().describe(core.clock().millis()));
+    }
+
+    /** Describes the confirmed messages that an endpoint has skipped because of their size or a quota. */
+    public static Optional<String> describeLoss(VpnCore core, EndpointDispatch endpoint) {
+        return endpoint.lastLoss().isEmpty()
+                ? Optional.empty()
+                : new IngressCheck(
+                                core,
+                                endpoint,
+                                endpoint.storedSummary(),
+                                endpoint.metrics().counters())
+                        .describeLoss();
+    }
+
+    /** A loss stays visible for some minutes, because a consumer can make room before anyone has looked. */
+    private Optional<String> describeLoss() {
+        return endpoint.lastLoss()
+                .filter(last -> lasts(last.cause(), last.moment()) || isRecent(last.moment()))
+                .map(this::describe);
+    }
+
+    private String describe(EndpointDispatch.Discard last) {
+        return "Published messages are discarded (" + explain(last.cause(), last.moment()) + "); "
+                + counters.discarded() + " so far.";
+    }
+
+    private boolean isRecent(Refusals.Moment last) {
+        return last.settings().equals(settings()) && ageMillis(last) < RECENT_MILLIS;
     }
 
     private boolean lasts(Refusals refusals) {
@@ -57,7 +85,7 @@ record IngressCheck(VpnCore core, EndpointDispatch endpoint, EndpointSummary sto
                         && isFull(stored.usedBytes(), settings().maxSpoolBytes(), last);
             case VPN_QUOTA_EXCEEDED -> isFull(vpnUsedBytes(), vpnQuotaBytes(), last);
             case INGRESS_DISABLED -> last.settings().equals(settings());
-            default -> last.settings().equals(settings()) && ageMillis(last) < RECENT_MILLIS;
+            default -> isRecent(last);
         };
     }
 
@@ -77,16 +105,29 @@ record IngressCheck(VpnCore core, EndpointDispatch endpoint, EndpointSummary sto
 
     private String explain(ErrorCode cause, Refusals.Moment last) {
         return switch (cause) {
-            case QUEUE_QUOTA_EXCEEDED -> noRoom("the", settings().maxSpoolBytes(), last);
-            case VPN_QUOTA_EXCEEDED -> noRoom("the VPN's", vpnQuotaBytes(), last);
+            case QUEUE_QUOTA_EXCEEDED ->
+                String.format(
+                        Locale.ROOT,
+                        "the quota of %,d B has no room for %,d B; see %s",
+                        settings().maxSpoolBytes(),
+                        last.messageBytes(),
+                        AdmissionCheck.quotaSetting(settings()));
+            case VPN_QUOTA_EXCEEDED ->
+                String.format(
+                        Locale.ROOT,
+                        "the VPN's quota had no room for %,d B; its maxMsgSpoolUsage allows %,d B",
+                        last.messageBytes(),
+                        vpnQuotaBytes());
+            case MESSAGE_TOO_BIG ->
+                String.format(
+                        Locale.ROOT,
+                        "%s: %,d B, and maxMsgSize is %,d B",
+                        cause.slug(),
+                        last.messageBytes(),
+                        settings().maxMsgSizeBytes());
             case INGRESS_DISABLED -> "ingressEnabled is false";
             default -> cause.slug();
         };
-    }
-
-    private static String noRoom(String owner, long quotaBytes, Refusals.Moment last) {
-        return String.format(
-                Locale.ROOT, "%s quota of %,d B has no room for %,d B", owner, quotaBytes, last.messageBytes());
     }
 
     private long ageMillis(Refusals.Moment last) {

@@ -327,7 +327,7 @@ final class PublishPlanner {
             }
             totals.noteSkip(target, refusal.text().replace(endpoint.label() + " refused", "it refused"), draft);
             boolean isDirect = !encoded.message().deliveryMode().isGuaranteed();
-            return recordRejection(target, isDirect ? refusal.silent() : refusal, encoded.sizeBytes(), totals);
+            return recordRejection(target, isDirect ? refusal.silent() : refusal, encoded, totals);
         }
         if (lastValue != null) {
             lastValues.put(target, lastValue);
@@ -356,12 +356,14 @@ final class PublishPlanner {
     }
 
     private @Nullable RoutingDecision recordRejection(
-            long target, Rejection refusal, int sizeBytes, UnitTotals totals) {
+            long target, Rejection refusal, EncodedMessage encoded, UnitTotals totals) {
+        int sizeBytes = encoded.sizeBytes();
+        boolean guaranteed = encoded.message().deliveryMode().isGuaranteed();
         EndpointDispatch endpointDispatch = dispatch.endpoint(target);
         if (endpointDispatch != null && refusal.toSender()) {
             endpointDispatch.countRefusal(refusal.code(), sizeBytes, totals.sender);
         } else if (endpointDispatch != null) {
-            totals.skipped.add(() -> endpointDispatch.countDiscard(refusal.code(), sizeBytes));
+            totals.skipped.add(() -> endpointDispatch.countDiscard(refusal.code(), sizeBytes, guaranteed));
         }
         return refusal.toSender() ? new RoutingDecision.Refused(refusal.rejected()) : null;
     }

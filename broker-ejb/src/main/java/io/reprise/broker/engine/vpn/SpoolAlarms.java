@@ -6,6 +6,7 @@ import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.redelivery.ConsumerPolicy;
+import io.reprise.broker.engine.redelivery.IngressCheck;
 import io.reprise.broker.engine.retention.LogReaches;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -33,6 +34,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
         Map<String, String> consumersLost = new TreeMap<>();
         Map<String, String> skipped = new TreeMap<>();
         Map<String, String> overlong = new TreeMap<>();
+        Map<String, String> discarded = new TreeMap<>();
         Map<String, String> atLimit = new TreeMap<>();
         Map<String, String> stalled = new TreeMap<>();
         long nowMillis = core.clock().millis();
@@ -51,6 +53,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
             }
             dispatch.describeStrikeAlarm().ifPresent(detail -> consumersLost.put(endpoint.label(), detail));
             dispatch.overlongDelays().describe(nowMillis).ifPresent(detail -> overlong.put(endpoint.label(), detail));
+            IngressCheck.describeLoss(core, dispatch).ifPresent(detail -> discarded.put(endpoint.label(), detail));
             ConsumerAlarms consumers = new ConsumerAlarms(dispatch);
             consumers.describeSkipped().ifPresent(detail -> skipped.put(endpoint.label(), detail));
             consumers.describeStalledFlow(nowMillis).ifPresent(detail -> atLimit.put(endpoint.label(), detail));
@@ -78,6 +81,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
         setAlarms(AlarmCode.CONSUMERS_LOST, consumersLost);
         setAlarms(AlarmCode.MESSAGE_SKIPPED, skipped);
         setAlarms(AlarmCode.DELAY_TOO_LONG, overlong);
+        setAlarms(AlarmCode.MESSAGES_DISCARDED, discarded);
         setAlarms(AlarmCode.CONSUMER_AT_LIMIT, atLimit);
         setAlarms(AlarmCode.REPLAY_STALLED, stalled);
         setAlarms(AlarmCode.ENDPOINT_FILLING, filling);

@@ -354,7 +354,7 @@ class ConditionCheckTest {
         broker.publish("u", "x".repeat(990_000)).orThrow();
 
         send("shop", 20_000);
-        assertThat(describe("q")).contains("refusing-sends", "the VPN's quota of 1,000,000 B");
+        assertThat(describe("q")).contains("refusing-sends", "the VPN's quota", "maxMsgSpoolUsage allows 1,000,000 B");
         messages("large").delete("");
         assertThat(describe("q")).isEqualTo("ok");
     }

@@ -30,10 +30,10 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
 
     /**
      * Returns the settings for an endpoint that a bean, a client or an embedding program creates. Ingress, egress and
-     * expiry are enabled.
+     * expiry are enabled. A subscription accepts large messages, because it would skip them without telling their publisher.
      */
     public static EndpointSettings clientCreated(EndpointKind kind) {
-        return defaults(kind)
+        return (kind == EndpointKind.QUEUE ? defaults(kind) : defaults(kind).withLargeMessages())
                 .with(EndpointAttributes.INGRESS_ENABLED, true)
                 .with(EndpointAttributes.EGRESS_ENABLED, true)
                 .with(EndpointAttributes.RESPECT_TTL_ENABLED, true);
@@ -49,8 +49,12 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
         return kind == EndpointKind.QUEUE
                 ? settings.shared()
                         .with(EndpointAttributes.GROUP_ORDER_ENABLED, true)
-                        .with(EndpointAttributes.MAX_MSG_SIZE, (long) LargeBody.MAX_BYTES)
+                        .withLargeMessages()
                 : settings;
+    }
+
+    private EndpointSettings withLargeMessages() {
+        return with(EndpointAttributes.MAX_MSG_SIZE, (long) LargeBody.MAX_BYTES);
     }
 
     /** Returns these settings with time to live and priority respected, and a limit of {@value #STANDARD_DELIVERIES} deliveries. */
@@ -68,7 +72,7 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
 
     /**
      * Returns the settings for a temporary endpoint: those of {@link #clientCreated}, with a quota of 500 MB. A queue
-     * is non-exclusive. Only the owner may use the endpoint, unless it is shared.
+     * is non-exclusive and accepts large messages. Only the owner may use the endpoint, unless it is shared.
      *
      * @param shared whether a topic endpoint is non-exclusive and open to up to 1000 consumers
      * @param selector selects the messages that a topic endpoint stores; empty for all
@@ -76,7 +80,7 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
     public static EndpointSettings temporary(EndpointKind kind, boolean shared, String selector) {
         EndpointSettings settings = clientCreated(kind).with(EndpointAttributes.MAX_SPOOL_USAGE, TEMPORARY_MB);
         if (kind == EndpointKind.QUEUE) {
-            return settings.with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE);
+            return settings.withLargeMessages().with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE);
         }
         EndpointSettings withSelector = settings.with(EndpointAttributes.SELECTOR, selector);
         return shared ? withSelector.shared().with(EndpointAttributes.PERMISSION, Permission.CONSUME) : withSelector;

@@ -212,7 +212,12 @@ public enum AlarmCode {
     SERVER_HOOK_FAILED(
             "server",
             "An internal part of WildFly that the broker uses is missing or has changed. The detail says what depends on it.",
-            "If you need what the detail names, run a supported version of WildFly. Report the failure with `reprise support-bundle`.");
+            "If you need what the detail names, run a supported version of WildFly. Report the failure with `reprise support-bundle`."),
+    @SinceLevel(4)
+    MESSAGES_DISCARDED(
+            "endpoint",
+            "An endpoint did not take a confirmed message, because of its size or a quota. The publisher was not told.",
+            "Raise the setting that the detail names, or consume faster. If a replay log has recorded the messages, replay them. Once there is room, the alarm clears within five minutes.");
 
     private final String scope;
     private final String text;

@@ -20,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jboss.as.controller.client.helpers.Operations;
@@ -149,12 +147,7 @@ class MoveLedgerIT {
     }
 
     private void drainTheOversizedMessage() throws InterruptedException {
-        Matcher advice = Pattern.compile("reprise topic-endpoint update shop.audit --set maxMsgSize=\\d+")
-                .matcher(follow("drain --dry-run"));
-        assertThat(advice.find()).as("The dry run names the limit").isTrue();
-        assertThat(shell.run("reprise migrate drain || echo exit $?")).contains(advice.group(), "exit 1");
-
-        assertThat(shell.run(advice.group())).contains("maxMsgSize: 10000000 -> 12");
+        assertThat(follow("drain --dry-run")).doesNotContain("maxMsgSize");
 
         assertThat(follow(DRAIN)).contains("Left in Artemis: 0.");
         assertThat(shop.receive("audit", 1)).singleElement().asString().contains("intact");

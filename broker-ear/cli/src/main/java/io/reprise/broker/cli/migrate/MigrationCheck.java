@@ -85,10 +85,7 @@ final class MigrationCheck {
             report.note(
                     configurationFile.toString(),
                     new Finding(
-                            "topics",
-                            "",
-                            "A subscription takes messages of up to 10 MB by default, and a topic none above 30 MB.",
-                            "Raise the subscription's maxMsgSize, or send large messages to queues."));
+                            "topics", "", "A topic takes no message above 30 MB.", "Send larger messages to queues."));
         }
     }
 

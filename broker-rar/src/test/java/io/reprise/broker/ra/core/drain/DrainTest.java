@@ -265,6 +265,8 @@ class DrainTest {
     @Test
     void aMessageAboveTheSizeLimitIsNamedAndKeepsItsPlaceUntilTheLimitIsRaised() {
         artemis.create("shop.audit", "jms.topic.news", "");
+        run(Mode.FORWARD);
+        limitAudit(10_000_000);
         Stream.of("a", "x".repeat(12_000_000), "b").forEach(text -> add("shop.audit", text));
         String[] advice = {
             "Message " + artemis.in("shop.audit").get(1).id(),
@@ -278,19 +280,21 @@ class DrainTest {
         assertThat(left.reason()).contains(advice);
         assertThat(left.movedMsgs()).isOne();
 
+        limitAudit(12_000_014);
+        run(Mode.FORWARD);
+        assertThat(vpn.messages(new EndpointKey(EndpointKind.TOPIC_ENDPOINT, "shop.audit"))
+                        .after(0, 10))
+                .extracting(message -> message.sizeBytes() > 100)
+                .containsExactly(false, true, false);
+    }
+
+    private void limitAudit(long maxBytes) {
         EndpointView view = vpn.endpoints()
                 .endpoint(EndpointKind.TOPIC_ENDPOINT, "shop.audit")
                 .orElseThrow();
         vpn.endpoints()
                 .changeEndpoint(
-                        view.kind(),
-                        view.name(),
-                        view.settings().with(EndpointAttributes.MAX_MSG_SIZE, 12_000_014L),
-                        -1);
-        run(Mode.FORWARD);
-        assertThat(vpn.messages(new EndpointKey(view.kind(), view.name())).after(0, 10))
-                .extracting(message -> message.sizeBytes() > 100)
-                .containsExactly(false, true, false);
+                        view.kind(), view.name(), view.settings().with(EndpointAttributes.MAX_MSG_SIZE, maxBytes), -1);
     }
 
     @Test

@@ -74,8 +74,11 @@ class SizeLimitsDocumentTest {
         EndpointSettings created = EndpointSettings.defaults(EndpointKind.QUEUE);
         return new MarkdownTable("Endpoint", "Default limit")
                 .row("A queue that is declared in WildFly", size(EndpointSettings.standard(EndpointKind.QUEUE)))
-                .row("A subscription on a declared topic", size(EndpointSettings.standard(EndpointKind.TOPIC_ENDPOINT)))
-                .row("A queue from the management API or a definitions file", size(created))
+                .row(
+                        "A subscription that a client or a bean creates",
+                        size(EndpointSettings.clientCreated(EndpointKind.TOPIC_ENDPOINT)))
+                .row("A temporary queue", size(EndpointSettings.temporary(EndpointKind.QUEUE, false, "")))
+                .row("An endpoint from the management API or a definitions file", size(created))
                 .row("A queue from a bean's `autoCreate`", size(EndpointSettings.clientCreated(EndpointKind.QUEUE)))
                 .row("A dead message queue, for dead letters", megabytes(created.maxDeadLetterBytes()));
     }
