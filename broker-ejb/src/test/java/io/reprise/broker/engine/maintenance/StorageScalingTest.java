@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Measures storage operations at one size and at ten times that size; see docs/benchmarks.md. */
+/** Measures storage operations at one size and at ten times that size; see docs/design/BENCHMARK.md. */
 @Tag("bench")
 @ParameterizedClass
 @EnumSource(ScalingBroker.Data.class)

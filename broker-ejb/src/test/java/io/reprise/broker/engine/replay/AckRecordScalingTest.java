@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the record of acknowledgements costs; see docs/benchmarks.md. */
+/** What the record of acknowledgements costs; see docs/design/BENCHMARK.md. */
 @Tag("bench")
 class AckRecordScalingTest {
     private static final int ACKS = Integer.getInteger("bench.acks", 1_000_000);

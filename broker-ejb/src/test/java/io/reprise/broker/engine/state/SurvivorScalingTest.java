@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Measures the heap for messages that remain among many consumed ones; see docs/benchmarks.md. */
+/** Measures the heap for messages that remain among many consumed ones; see docs/design/BENCHMARK.md. */
 @Tag("bench")
 @Timeout(1_200)
 class SurvivorScalingTest {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A seeded sequence of faults against an active and a standby broker under load; see docs/campaigns.md. */
+/** A seeded sequence of faults against an active and a standby broker under load; see docs/design/FAULT-TESTS.md. */
 @NullMarked
 @Tag("campaign")
 class FaultCampaignTest {

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Measures delivery at two sizes through Jakarta Messaging; see "Scaling" in docs/benchmarks.md. */
+/** Measures delivery at two sizes through Jakarta Messaging; see "Scaling" in docs/design/BENCHMARK.md. */
 @Tag("bench")
 @ParameterizedClass(name = "{0} other queues")
 @ValueSource(ints = {0, 1_000})

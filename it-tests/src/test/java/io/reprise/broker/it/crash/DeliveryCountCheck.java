@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 
 /**
  * Checks that each {@code JMSXDeliveryCount} equals the number of times that beans have received the message. A kill
- * allows two exceptions (see docs/campaigns.md):
+ * allows two exceptions (see docs/design/FAULT-TESTS.md):
  * <ul>
  *   <li>The last delivery on each thread of the killed process may go uncounted if it had only just begun.
  *   <li>A delivery that the broker stored before it called the bean may be counted although no bean received it. This can

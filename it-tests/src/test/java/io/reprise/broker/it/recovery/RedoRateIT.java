@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Compares an ordered redo by a bean with 15 sessions with the normal work of a bean with one; see docs/benchmarks.md. */
+/** Compares an ordered redo by a bean with 15 sessions with the normal work of a bean with one; see docs/design/BENCHMARK.md. */
 @Tag("bench")
 @Timeout(1_800)
 class RedoRateIT {
