@@ -10,6 +10,7 @@ import io.reprise.broker.ra.artemis.ArtemisServer;
 import io.reprise.broker.ra.artemis.DeclarationWatch;
 import io.reprise.broker.ra.artemis.EmbeddedArtemis;
 import io.reprise.broker.ra.core.drain.DrainWatch;
+import io.reprise.broker.ra.decision.DecisionWatch;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterEnvironmentProvider;
 import io.reprise.broker.ra.environment.CachedThreads;
@@ -80,10 +81,12 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         WireSettings wire = readSettings(() -> WireSettings.read(System.getProperties()));
         Optional<SharingSettings> sharing = readSettings(SharingSettings::ofSenders);
         readSettings(XaOverlap.ENABLED::read);
+        boolean hooksConnections = readSettings(ServerTransactions.HOOK_CONNECTIONS::read);
         readSettings(ServerApplications.REDEPLOY::read);
         int ceiling = readSettings(() -> DeliveryThreads.readCeiling(System.getProperties()));
         try {
             WorkManagerExecutor executor = new WorkManagerExecutor(context);
+            ServerTransactions transactions = ServerTransactions.of(context.getTransactionSynchronizationRegistry());
             EngineAccess engine = new EngineAccess(executor, () -> {
                 EngineLocator locator = locator();
                 // Before any client gets the engine, or its first queue would miss the server's settings.
@@ -92,9 +95,9 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
                 AdapterHooks.start(locator.engine(), executor::schedule, EmbeddedArtemis::probe);
                 BeanAdvice.register(locator.engine());
                 ServerApplications.register(locator.engine(), executor::execute);
+                DecisionWatch.start(locator.engine(), transactions, executor);
                 return locator;
             });
-            ServerTransactions transactions = ServerTransactions.of(context.getTransactionSynchronizationRegistry());
             CachedThreads threads = new CachedThreads(executor);
             DeliveryThreads deliveries =
                     new DeliveryThreads(ceiling, threads, executor, reached -> reportCeiling(engine, reached));
@@ -105,8 +108,10 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             SharedDataSource forSenders = sharing.map(settings -> SharedDataSource.ofSenders(
                             settings, () -> ServerNaming.lookup(settings.jndiName()), environment))
                     .orElse(null);
-            ApplicationDataSources dataSources = new ApplicationDataSources(transactions.manager(), executor::execute);
-            engine.whenAvailable(shared -> shared.branches().setEndListenerIfAbsent(dataSources::inspect));
+            ApplicationDataSources dataSources =
+                    new ApplicationDataSources(transactions.manager(), executor::execute, hooksConnections);
+            engine.whenAvailable(shared ->
+                    shared.branches().setEndListenerIfAbsent(() -> dataSources.inspect(shared.branches()::protects)));
             running = new Running(
                     executor,
                     threads,

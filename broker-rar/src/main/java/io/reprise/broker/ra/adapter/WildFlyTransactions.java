@@ -5,21 +5,18 @@ import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.ra.environment.AdapterExecutor;
+import io.reprise.broker.ra.server.LoggedTransaction;
 import io.reprise.broker.ra.server.NarayanaLog;
 import io.reprise.broker.ra.server.ServerController;
 import io.reprise.broker.ra.xa.TransactionHost;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 
 /** Keeps an alarm raised for each heuristic record that a one-phase commit has left in WildFly's transaction log. Thread-safe. */
 final class WildFlyTransactions implements TransactionHost {
     private static final System.Logger LOG = SafeLogger.of(WildFlyTransactions.class);
-    private static final String LOG_STORE = "/subsystem=transactions/log-store=log-store";
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
     private static final int MAX_ALARMS = 1_000;
 
@@ -59,10 +56,9 @@ final class WildFlyTransactions implements TransactionHost {
             // A local transaction leaves no record.
             return;
         }
-        String record = recordOf(branch);
+        String record = LoggedTransaction.idOf(branch);
         String detail = "A one-phase commit was stored whole or not at all (" + cause + "). Delete its record with: "
-                + "jboss-cli.sh --connect --commands='" + LOG_STORE + ":probe," + LOG_STORE + "/transactions="
-                + record.replace(":", "\\:") + ":delete'";
+                + NarayanaLog.deleteCommand(record);
         if (byRecord.size() >= MAX_ALARMS) {
             LOG.log(System.Logger.Level.WARNING, detail);
             return;
@@ -72,14 +68,6 @@ final class WildFlyTransactions implements TransactionHost {
             executor.schedule(CHECK_INTERVAL, this::check);
         }
         byRecord.put(record, new Raised(vpnName, false));
-    }
-
-    /** Returns the id of the branch's record in the transaction log, whose five numbers begin the global transaction id. */
-    private static String recordOf(BranchId branch) {
-        ByteBuffer id = ByteBuffer.wrap(branch.getGlobalTransactionId());
-        return LongStream.of(id.getLong(), id.getLong(), id.getInt(), id.getInt(), id.getInt())
-                .mapToObj(part -> Long.toString(part, 16))
-                .collect(Collectors.joining(":"));
     }
 
     private synchronized void check() {

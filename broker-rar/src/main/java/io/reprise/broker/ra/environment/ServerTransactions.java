@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public record ServerTransactions(
         @Nullable TransactionSynchronizationRegistry registry,
         @Nullable TransactionManager manager) {
+    /** Whether the adapter may put its wrappers, listeners and statements into an application's database connections. */
+    public static final BooleanProperty HOOK_CONNECTIONS = new BooleanProperty("reprise.hookConnections", true);
+
     private static final Logger LOG = SafeLogger.of(ServerTransactions.class);
 
     /**
@@ -26,7 +29,7 @@ public record ServerTransactions(
      * Its scan lists the branches of all VPNs or fails. The server therefore cannot forget its decision on one VPN's
      * branch merely because it reached another VPN.
      */
-    private static final String RECOVERY_JNDI_NAME = "java:/jms/RepriseConnectionFactory";
+    public static final String RECOVERY_JNDI_NAME = "java:/jms/RepriseConnectionFactory";
 
     /** The interface is an optional dependency. A server without it does not identify XA resources by name. */
     static final boolean SUPPORTS_RESOURCE_NAMES = ServerServices.provides("org.jboss.tm.XAResourceWrapper");

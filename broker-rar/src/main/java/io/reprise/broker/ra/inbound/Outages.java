@@ -1,20 +1,15 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.ra.server.LostConnection;
 import io.reprise.broker.ra.server.ReadOnlyServer;
 import io.reprise.broker.ra.shared.SharedDataSource;
-import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Recognises the failures of one bean that mean an outage. Thread-safe. */
 record Outages(OutageExceptions exceptions, Optional<SharedDataSource> sharedDataSource) {
-    /** The SQL standard's class "connection exception", and PostgreSQL's states for a shutdown, a crash and a start. */
-    private static final Pattern LOST_CONNECTION = Pattern.compile("08[0-9A-Z]{0,3}|57P0[123]");
-
     boolean canOccur() {
         return !exceptions.names().isEmpty() || sharedDataSource.isPresent();
     }
@@ -49,9 +44,8 @@ record Outages(OutageExceptions exceptions, Optional<SharedDataSource> sharedDat
                 ? exceptions.names().contains(SQLNonTransientConnectionException.class.getName())
                 : canOccur();
         return causes.stream()
-                .flatMap(cause ->
-                        Stream.ofNullable(wanted && cause instanceof SQLException error ? error.getSQLState() : null))
-                .filter(LOST_CONNECTION.asMatchPredicate())
+                .filter(cause -> wanted)
+                .flatMap(cause -> LostConnection.stateOf(cause).stream())
                 .findFirst()
                 .map(state -> "a database connection failed with SQL state " + state);
     }

@@ -38,7 +38,7 @@ public final class AdapterHooks {
         unproven.put(ServerHook.TRANSACTION_LOG, NarayanaLog.OF_SERVER::probe);
         unproven.put(ServerHook.DATASOURCE_POOL, () -> new ServerPool(brokerDataSource()).probe());
         unproven.put(ServerHook.CONNECTION_LISTENER, AdapterHooks::probeListeners);
-        unproven.put(ServerHook.XA_CONNECTION, MariaDbXaHook::probe);
+        unproven.put(ServerHook.XA_CONNECTION, XaConnectionHook::probe);
         unproven.put(ServerHook.MARIADB_DRIVER, () -> MariaDbDriver.probe(brokerDataSource()));
         unproven.put(ServerHook.AGROAL, AdapterHooks::probeAgroal);
         unproven.put(ServerHook.ADAPTER_REGISTRY, ArtemisAdapter::probe);

@@ -7,6 +7,8 @@ import jakarta.transaction.TransactionManager;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares the datasources that take part in transactions with the broker for a restart of their database. Thread-safe. */
@@ -14,21 +16,29 @@ public final class ApplicationDataSources {
     private static final System.Logger LOG = SafeLogger.of(ApplicationDataSources.class);
 
     private final @Nullable TransactionManager manager;
+    private final boolean hooksConnections;
     private final ValidationWarnings validation;
-    private final MariaDbXaHook xaHook = new MariaDbXaHook();
+    private final XaConnectionHook xaHook = new XaConnectionHook();
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    public ApplicationDataSources(@Nullable TransactionManager manager, Executor executor) {
+    public ApplicationDataSources(@Nullable TransactionManager manager, Executor executor, boolean hooksConnections) {
+        this.hooksConnections = hooksConnections;
         this.manager = manager;
         this.validation = new ValidationWarnings(executor);
     }
 
-    /** Inspects this thread's transaction, if it has one. A failure does not affect the transaction. */
-    public void inspect() {
+    /**
+     * Inspects this thread's transaction, if it has one. A failure does not affect the transaction.
+     *
+     * @param isProtected whether the decision to commit a branch is kept until its database no longer lists it
+     */
+    public void inspect(Predicate<Xid> isProtected) {
         try {
             Transaction transaction = manager == null ? null : manager.getTransaction();
             if (transaction != null) {
-                xaHook.install(transaction);
+                if (hooksConnections) {
+                    xaHook.install(transaction, isProtected);
+                }
                 List<String> names = EnlistedResources.names(transaction);
                 UsedResources.record(names);
                 validation.check(names);
@@ -37,7 +47,7 @@ public final class ApplicationDataSources {
             if (!warned.getAndSet(true)) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "Cannot inspect a transaction's datasources. A lost connection to MariaDB may leave an XA branch prepared",
+                        "Cannot inspect a transaction's datasources. A lost connection may leave an XA branch prepared",
                         e);
             }
         }

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.server;
 
+import io.reprise.broker.model.publish.BranchId;
 import jakarta.transaction.Transaction;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -8,8 +9,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,9 @@ public final class EnlistedResources {
     private static final ClassValue<Optional<Method>> RESOURCES = method("getResources");
     private static final ClassValue<Optional<Method>> JNDI_NAME = method("getJndiName");
     private static final ClassValue<Optional<Method>> FAILURES = method("getDeferredThrowables");
+    private static final ClassValue<Optional<Method>> PRODUCT = method("getProductName");
+    private static final ClassValue<Optional<Method>> XID = method("xid");
+    private static final String AGROAL_XA = "io.agroal.narayana.BaseXAResource";
 
     private EnlistedResources() {}
 
@@ -40,6 +46,36 @@ public final class EnlistedResources {
             }
         }
         return names;
+    }
+
+    /** Returns the XA branches of the named resources besides the broker. */
+    public static List<ForeignBranch> foreignBranches(Transaction transaction) {
+        List<ForeignBranch> branches = new ArrayList<>();
+        if (call(RESOURCES, provided(transaction)) instanceof Map<?, ?> resources && resources.size() > 1) {
+            resources.forEach((resource, info) -> {
+                if (call(JNDI_NAME, resource) instanceof String name
+                        && !NamedResource.isNonXa(resource)
+                        && !String.valueOf(call(PRODUCT, resource)).startsWith(NamedResource.PRODUCT)
+                        && call(XID, info) instanceof Xid xid) {
+                    branches.add(new ForeignBranch(BranchId.of(xid), name, isDataSource((XAResource) resource)));
+                }
+            });
+        }
+        return branches;
+    }
+
+    private static boolean isDataSource(XAResource resource) {
+        return resource.getClass().getName().equals(AGROAL_XA) || XaConnectionHook.pooledConnection(resource) != null;
+    }
+
+    public static boolean hasNonXa(Transaction transaction) {
+        return Stream.of(of(transaction)).anyMatch(NamedResource::isNonXa);
+    }
+
+    /** Returns a count of the resources that have failed so far while the transaction completes. */
+    public static IntSupplier failures(Transaction transaction) {
+        Object provided = provided(transaction);
+        return () -> call(FAILURES, provided) instanceof List<?> failures ? failures.size() : 0;
     }
 
     /** Resources that joined the branch of another do not count. */

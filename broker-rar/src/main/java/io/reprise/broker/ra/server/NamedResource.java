@@ -19,12 +19,22 @@ import org.jspecify.annotations.Nullable;
  * thread-safe as the wrapped resource.
  */
 public final class NamedResource implements XAResourceWrapper {
-    private static final String PRODUCT = "Reprise";
+    /** The product names of all of the broker's resources begin with this. */
+    public static final String PRODUCT = "Reprise";
 
     private final XAResource resource;
     private final String jndiName;
+    private final String product;
+    private final String productVersion;
 
     public NamedResource(XAResource resource, String jndiName) {
+        this(resource, jndiName, PRODUCT, "");
+    }
+
+    /** The transaction manager logs the product and its version too. */
+    public NamedResource(XAResource resource, String jndiName, String product, String productVersion) {
+        this.product = product;
+        this.productVersion = productVersion;
         this.resource = resource;
         this.jndiName = jndiName;
     }
@@ -41,12 +51,12 @@ public final class NamedResource implements XAResourceWrapper {
 
     @Override
     public String getProductName() {
-        return PRODUCT;
+        return product;
     }
 
     @Override
     public String getProductVersion() {
-        return "";
+        return productVersion;
     }
 
     @Override

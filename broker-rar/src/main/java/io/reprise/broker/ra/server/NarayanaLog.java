@@ -1,7 +1,12 @@
 package io.reprise.broker.ra.server;
 
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.spi.management.ServerHooks;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
@@ -13,6 +18,8 @@ public record NarayanaLog(Callable<ClassLoader> narayana) {
 
     private static final System.Logger LOG = SafeLogger.of(NarayanaLog.class);
     private static final String PACKAGE = "com.arjuna.ats.arjuna.";
+    private static final String LOG_STORE = "/subsystem=transactions/log-store=log-store";
+    private static final String END_OF_LIST = "0:0:0:0:0";
     private static final String RECORD_TYPE = "/StateManager/BasicAction/TwoPhaseCoordinator/AtomicAction";
 
     /** {@code StateStatus.OS_UNKNOWN} */
@@ -29,11 +36,66 @@ public record NarayanaLog(Callable<ClassLoader> narayana) {
     }
 
     private boolean lookUp(String record) throws Exception {
-        Object uid = load("common.Uid").type().getConstructor(String.class).newInstance(record);
-        return !ABSENT.equals(load("objectstore.StoreManager")
-                .call("getRecoveryStore")
-                .call("currentState", uid, RECORD_TYPE)
-                .value());
+        return !ABSENT.equals(
+                store().call("currentState", uid(record), RECORD_TYPE).value());
+    }
+
+    /** Returns the ids of the records whose transactions are left to recovery. */
+    public List<String> leftToRecovery() throws Exception {
+        Object uids = load("state.InputObjectState").type().getConstructor().newInstance();
+        if (!store().call("allObjUids", RECORD_TYPE, uids).isTrue()) {
+            throw new IOException("Cannot list the transaction log");
+        }
+        ServerClass reader = uidReader();
+        List<String> records = new ArrayList<>();
+        while (true) {
+            String record = reader.call("unpackFrom", uids).text();
+            if (record.equals(END_OF_LIST)) {
+                return records;
+            }
+            if (!isRunning(record) && lookUp(record)) {
+                records.add(record);
+            }
+        }
+    }
+
+    /** Returns empty if the record is gone, damaged or just being rewritten. */
+    public Optional<LoggedTransaction> read(String record) {
+        try {
+            ServerObject state = store().call("read_committed", uid(record), RECORD_TYPE);
+            return Optional.of(
+                    LoggedTransaction.decode(record, state.call("buffer").as(byte[].class)));
+        } catch (Exception e) {
+            LOG.log(System.Logger.Level.DEBUG, "Cannot read the transaction record " + record, e);
+            return Optional.empty();
+        }
+    }
+
+    public void delete(String record) throws Exception {
+        store().call("remove_committed", uid(record), RECORD_TYPE);
+    }
+
+    /** Returns how an operator deletes a record. */
+    public static String deleteCommand(String record) {
+        return "jboss-cli.sh --connect --commands='" + LOG_STORE + ":probe," + LOG_STORE + "/transactions="
+                + record.replace(":", "\\:") + ":delete'";
+    }
+
+    /** Returns whether a thread of this server has yet to complete the transaction, which need not have a record. */
+    public boolean isRunning(String record) throws Exception {
+        return load("coordinator.ActionManager")
+                        .call("manager")
+                        .call("get", uid(record))
+                        .value()
+                != null;
+    }
+
+    private ServerObject store() throws Exception {
+        return load("objectstore.StoreManager").call("getRecoveryStore");
+    }
+
+    private Object uid(String record) throws Exception {
+        return load("common.Uid").type().getConstructor(String.class).newInstance(record);
     }
 
     /** Returns the time between two recovery scans. */
@@ -49,8 +111,26 @@ public record NarayanaLog(Callable<ClassLoader> narayana) {
         return load("coordinator.TxControl").call("getAsyncPrepare").as(Boolean.class);
     }
 
+    /** Does not touch the store, which may be a database that is down. */
+    public boolean isSupported() {
+        return ServerHooks.failureOf(this::probeClasses).isEmpty();
+    }
+
+    private void probeClasses() throws Exception {
+        isRunning(END_OF_LIST);
+        uidReader().requireMethods("unpackFrom");
+        load("objectstore.RecoveryStore").requireMethods("allObjUids", "read_committed", "remove_committed");
+        new NarayanaRecovery(narayana).probe();
+    }
+
+    private ServerClass uidReader() throws Exception {
+        return new ServerClass(narayana.call().loadClass("com.arjuna.ats.internal.arjuna.common.UidHelper"));
+    }
+
     void probe() throws Exception {
         lookUp("0:0:0:0:1");
+        probeClasses();
+        leftToRecovery();
         recoveryPeriod();
         preparesAsynchronously();
     }

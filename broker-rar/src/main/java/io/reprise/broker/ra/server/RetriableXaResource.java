@@ -1,14 +1,20 @@
 package io.reprise.broker.ra.server;
 
+import java.util.function.Predicate;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reports a driver's failure that has no error code as {@code XAER_RMFAIL}, so that recovery completes the branch. Narayana would otherwise
- * record a heuristic outcome, and leave the branch's rows locked [WILDFLY.md 59].
+ * Reports a lost connection as {@code XAER_RMFAIL}, so that recovery completes the branch. With the drivers' own codes, Narayana would record a
+ * heuristic outcome, and leave the branch's rows locked [WILDFLY.md 59].
+ *
+ * @param guard null for PostgreSQL
+ * @param isProtected whether recovery can retry a branch's commit without losing the decision [WILDFLY.md 68]
  */
-record RetriableXaResource(XAResource driver, SwitchoverGuard guard) implements XAResource {
+record RetriableXaResource(XAResource driver, @Nullable SwitchoverGuard guard, Predicate<Xid> isProtected)
+        implements XAResource {
     @Override
     public void end(Xid xid, int flags) throws XAException {
         try {
@@ -21,7 +27,7 @@ record RetriableXaResource(XAResource driver, SwitchoverGuard guard) implements 
     @Override
     public int prepare(Xid xid) throws XAException {
         try {
-            return guard.prepare(xid);
+            return guard == null ? driver.prepare(xid) : guard.prepare(xid);
         } catch (XAException e) {
             throw withCode(e);
         }
@@ -31,14 +37,19 @@ record RetriableXaResource(XAResource driver, SwitchoverGuard guard) implements 
     @Override
     public void commit(Xid xid, boolean onePhase) throws XAException {
         try {
-            guard.commit(xid, onePhase);
+            if (guard == null) {
+                driver.commit(xid, onePhase);
+            } else {
+                guard.commit(xid, onePhase);
+            }
         } catch (XAException e) {
-            throw onePhase ? e : withCode(e);
+            throw onePhase || !isProtected.test(xid) ? e : withCode(e);
         }
     }
 
     private static XAException withCode(XAException failure) {
-        if (failure.errorCode == XA_OK) {
+        if (failure.errorCode == XA_OK
+                || LostConnection.stateOf(failure.getCause()).isPresent()) {
             failure.errorCode = XAException.XAER_RMFAIL;
         }
         return failure;
@@ -49,9 +60,21 @@ record RetriableXaResource(XAResource driver, SwitchoverGuard guard) implements 
         driver.start(xid, flags);
     }
 
+    /** Recovery rolls back any branch that has no record, so a failed rollback needs none. */
     @Override
     public void rollback(Xid xid) throws XAException {
-        guard.rollback(xid);
+        try {
+            if (guard == null) {
+                driver.rollback(xid);
+            } else {
+                guard.rollback(xid);
+            }
+        } catch (XAException e) {
+            if (e.errorCode == XAException.XAER_RMERR) {
+                e.errorCode = XAException.XAER_RMFAIL;
+            }
+            throw e;
+        }
     }
 
     @Override

@@ -32,6 +32,7 @@ final class TransactionGuard implements ConnectionHook.Subscriber {
 
     private final ServerTransactions transactions;
     private final boolean guardsAll;
+    private final boolean mayHook = ServerTransactions.HOOK_CONNECTIONS.read();
     private final BooleanSupplier isEnlisted;
     private volatile @Nullable ConnectionHook hook;
     private @Nullable UserTransactionHook userTransactions;
@@ -49,6 +50,9 @@ final class TransactionGuard implements ConnectionHook.Subscriber {
 
     /** Follows the connections of this datasource from now on. Does nothing if it already does. */
     synchronized void watch(DataSource dataSource) throws UnusableException {
+        if (!mayHook) {
+            throw new UnusableException(ServerTransactions.HOOK_CONNECTIONS.name() + " is false", null);
+        }
         try {
             ConnectionHook current = closed ? hook : ConnectionHook.subscribe(dataSource, this);
             if (current != hook) {

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.xa;
 
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnEndListeners;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import javax.transaction.xa.Xid;
@@ -16,6 +17,7 @@ public final class BranchRegistry {
     private final ConcurrentMap<BranchName, Branch> branches = new ConcurrentHashMap<>();
     private final OnePhaseCommits onePhaseCommits;
     private volatile @Nullable Runnable endListener;
+    private volatile Optional<DecisionHost> decisions = Optional.empty();
 
     /** Creates a registry that no other user of the broker shares. */
     public BranchRegistry() {
@@ -46,6 +48,25 @@ public final class BranchRegistry {
         if (endListener == null) {
             endListener = listener;
         }
+    }
+
+    /** Must be called before recovery first reaches the broker. Returns false if another adapter came first. */
+    public synchronized boolean setDecisionsIfAbsent(DecisionHost host) {
+        if (decisions.isPresent()) {
+            return false;
+        }
+        decisions = Optional.of(host);
+        return true;
+    }
+
+    /** Returns empty outside a server. */
+    Optional<DecisionHost> decisions() {
+        return decisions;
+    }
+
+    /** See {@link DecisionHost#protects}. */
+    public boolean protects(Xid xid) {
+        return decisions.filter(host -> host.protects(xid)).isPresent();
     }
 
     void associationEnded() {

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  * Commits a branch through a slot if its transaction has used the application's datasource [LOG.md L34]. The branch then votes read-only.
  * Otherwise this does nothing, and the branch completes through XA. The transaction reaper may call it from another thread.
  */
-final class SharedCommit implements Synchronization {
+public final class SharedCommit implements Synchronization {
     /**
      * Each registration during {@code beforeCompletion} moves this behind those made so far [WILDFLY.md 46]: Hibernate's flush, and then
      * whatever the flush has registered, such as a CDI observer that sends a message.
      */
-    static final int DEFERRALS = 3;
+    public static final int DEFERRALS = 3;
 
     private static final System.Logger LOG = SafeLogger.of(SharedCommit.class);
 

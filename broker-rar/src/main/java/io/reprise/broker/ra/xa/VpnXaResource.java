@@ -1,7 +1,11 @@
 package io.reprise.broker.ra.xa;
 
+import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.ra.server.WrappedResources;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -120,7 +124,7 @@ public final class VpnXaResource implements XAResource {
         }
         Branch branch = onePhase ? require(xid) : find(xid);
         if (branch == null) {
-            recoveredBranches().commit(xid);
+            commitRecovered(xid);
         } else if (onePhase) {
             completer.commitOnePhase(branch, timeout);
         } else {
@@ -153,7 +157,19 @@ public final class VpnXaResource implements XAResource {
             return new Xid[0];
         }
         recovering = true;
-        return scannedBranches.list();
+        List<Xid> listed = new ArrayList<>(List.of(scannedBranches.list()));
+        Optional<DecisionHost> decisions = registry().decisions();
+        if (participant != null && decisions.isPresent()) {
+            listed.addAll(decisions.get().recover());
+        }
+        return listed.toArray(Xid[]::new);
+    }
+
+    private void commitRecovered(Xid xid) throws XAException {
+        Optional<DecisionHost> decisions = registry().decisions();
+        if (decisions.isEmpty() || !decisions.get().commit(BranchId.of(xid))) {
+            recoveredBranches().commit(xid);
+        }
     }
 
     private @Nullable OverlappedCommit successorOf(Xid xid) {
@@ -245,6 +261,9 @@ public final class VpnXaResource implements XAResource {
         if (overlapHost != null) {
             OverlappedCommit next = new OverlappedCommit(branch, access, overlapHost);
             overlapped = overlapHost.register(next) ? next : null;
+        }
+        if (!(xid instanceof LocalXid)) {
+            registry().decisions().ifPresent(host -> host.branchBegan(branch, access.name()));
         }
     }
 

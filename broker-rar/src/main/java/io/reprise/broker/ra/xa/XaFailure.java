@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Creates XAExceptions with a descriptive message and cause. An XAResource must throw nothing else, because Narayana
  * treats a RuntimeException from a one-phase commit as a successful commit [LOG.md L25].
  */
-final class XaFailure {
+public final class XaFailure {
     private XaFailure() {}
 
     static XAException of(int code, String text) {
@@ -46,8 +46,12 @@ final class XaFailure {
     }
 
     /** Creates an exception without a stack trace, for failures that repeat at every recovery scan. */
-    static XAException withoutStackTrace(int code, String text, RuntimeException cause) {
-        XAException result = new WithoutTrace(text + ": " + cause.getMessage());
+    public static XAException withoutStackTrace(int code, String text, Exception cause) {
+        return withoutStackTrace(code, text + ": " + cause.getMessage());
+    }
+
+    public static XAException withoutStackTrace(int code, String text) {
+        XAException result = new WithoutTrace(text);
         result.errorCode = code;
         return result;
     }

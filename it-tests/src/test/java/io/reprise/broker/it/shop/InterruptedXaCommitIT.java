@@ -1,48 +1,160 @@
 package io.reprise.broker.it.shop;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.it.database.EmbeddedMariaDb;
-import io.reprise.broker.it.process.FaultyProxy;
 import io.reprise.broker.it.process.FaultyProxy.Fault;
-import io.reprise.broker.it.shop.Shop.Transactions;
+import io.reprise.broker.it.shop.FaultyShop.Driver;
+import io.reprise.broker.it.shop.FaultyShop.Step;
+import io.reprise.broker.it.shop.app.OrderBean;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
-/** The shop's datasource loses its connection before and after each step of a two-phase commit. */
+/** The shop's database fails during two-phase commits, and its tables become exact without an operator. */
 @Tag("system")
+@Timeout(600)
 class InterruptedXaCommitIT {
-    private static final int ORDERS = 30;
+    private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(3);
 
     @Test
-    void recoveryCompletesEveryBranchWithoutAnOperator() throws Exception {
-        try (EmbeddedMariaDb database = EmbeddedMariaDb.startTemporary();
-                FaultyProxy commits = new FaultyProxy(database.port(), "XA COMMIT");
-                FaultyProxy prepares = new FaultyProxy(commits.port(), "XA PREPARE");
-                MailService mail = new MailService();
-                Shop shop = new Shop(database, mail, Transactions.XA, connectingThrough(prepares))) {
-            mail.start();
+    @Tag("smoke")
+    void aCommitWaitsForTheEndOfAHalfClosedMariaDbSession() throws Exception {
+        try (FaultyShop shop = new FaultyShop(Driver.MARIADB, SOCKET_TIMEOUT, Map.of())) {
             shop.start();
-            prepares.arm(Fault.CUT_BEFORE, Fault.CUT_AFTER);
-            commits.arm(Fault.CUT_BEFORE, Fault.CUT_AFTER);
 
-            shop.order(IntStream.rangeClosed(1, ORDERS).mapToObj(id -> id + "," + id + ",ann,PAID"));
-
-            await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
-                assertThat(shop.ordersWhere("reservations = 1 AND timeouts = 1 AND mails = 1"))
-                        .hasSize(ORDERS);
-                assertThat(shop.transactionRecords()).isEmpty();
-            });
-            assertThat(commits.markedCount()).isGreaterThan(ORDERS);
-            assertThat(shop.deadLetters()).isEmpty();
+            halfCloseCommit(shop);
         }
     }
 
-    private static Map<String, String> connectingThrough(FaultyProxy proxy) {
-        return Map.of("reprise.datasource.shop.url", "jdbc:mariadb://127.0.0.1:" + proxy.port() + "/shop");
+    @Test
+    @Tag("smoke")
+    void aCommitSurvivesARestartOfPostgreSql() throws Exception {
+        try (FaultyShop shop = new FaultyShop(Driver.POSTGRESQL, Duration.ZERO, Map.of())) {
+            shop.start();
+
+            restartDatabaseDuring(Step.COMMIT, shop);
+        }
+    }
+
+    @Test
+    void everyFaultOnMariaDbLeavesExactTables() throws Exception {
+        try (FaultyShop shop = new FaultyShop(Driver.MARIADB, SOCKET_TIMEOUT, Map.of())) {
+            shop.start();
+
+            interruptEachStep(shop);
+            restartDatabaseUnderLoad(shop, 1);
+
+            shop.orderWith(Step.COMMIT, Fault.CUT_DELIVER_LATE);
+            shop.assertDecisionIsKept();
+            killServerWhileSessionStaysOpen(shop);
+
+            shop.orderWith(Step.COMMIT, Fault.HOLD_REQUEST);
+            killServerWhileSessionStaysOpen(shop);
+        }
+    }
+
+    @Test
+    void everyFaultOnPostgreSqlLeavesExactTables() throws Exception {
+        try (FaultyShop shop = new FaultyShop(Driver.POSTGRESQL, SOCKET_TIMEOUT, Map.of())) {
+            shop.start();
+
+            interruptEachStep(shop);
+            restartDatabaseDuring(Step.PREPARE, shop);
+            restartDatabaseUnderLoad(shop, 5);
+            stopDatabaseForManyAttempts(shop);
+
+            shop.orderWith(Step.COMMIT, Fault.HOLD_REQUEST);
+            shop.shop.server().kill();
+            shop.startServer();
+            shop.awaitExactTables();
+        }
+    }
+
+    @Test
+    void mySqlsDriverKeepsItsCommitsToo() throws Exception {
+        try (FaultyShop shop = new FaultyShop(Driver.MYSQL, SOCKET_TIMEOUT, Map.of())) {
+            shop.start();
+
+            halfCloseCommit(shop);
+            shop.orderWith(Step.PREPARE, Fault.CUT_AFTER);
+            shop.orderWith(Step.COMMIT, Fault.CUT_AFTER);
+            shop.awaitExactTables();
+        }
+    }
+
+    private static void halfCloseCommit(FaultyShop shop) throws Exception {
+        shop.orderWith(Step.COMMIT, Fault.CUT_DELIVER_LATE);
+        shop.assertDecisionIsKept();
+        shop.at(Step.COMMIT).dropDelayed();
+        shop.awaitExactTables();
+    }
+
+    /** The faults of a round overlap. Each lasts until the driver has given up, and recovery has run. */
+    private static void interruptEachStep(FaultyShop shop) throws Exception {
+        // A retry that waits for the lock of its own first attempt fails again.
+        shop.shop.broker().changeQueue(OrderBean.QUEUE, Map.of("maxRedelivery", 0));
+        for (Fault fault : List.of(
+                Fault.CUT_BEFORE, Fault.CUT_AFTER, Fault.CUT_DELIVER_LATE, Fault.HOLD_REQUEST, Fault.HOLD_ANSWER)) {
+            for (Step step : List.of(Step.COMMIT, Step.PREPARE, Step.END, Step.START, Step.ROLLBACK)) {
+                shop.orderWith(step, fault);
+            }
+            assertNoDeadLettersForSomeScans(shop);
+            for (Step step : Step.values()) {
+                shop.at(step).dropDelayed();
+                shop.at(step).resume();
+            }
+            shop.awaitExactTables();
+        }
+    }
+
+    private static void restartDatabaseDuring(Step step, FaultyShop shop) throws Exception {
+        shop.orderWith(step, Fault.HOLD_REQUEST);
+        shop.database.stop().run();
+        shop.at(step).resume();
+        shop.database.start().run();
+        shop.awaitExactTables();
+    }
+
+    private static void restartDatabaseUnderLoad(FaultyShop shop, int restarts) throws Exception {
+        for (int i = 0; i < restarts; i++) {
+            int commits = shop.at(Step.COMMIT).markedCount();
+            shop.order(40);
+            await().atMost(FaultyShop.TIMEOUT)
+                    .pollInterval(Duration.ofMillis(5))
+                    .until(() -> shop.at(Step.COMMIT).markedCount() > commits + 20);
+            shop.database.stop().run();
+            shop.database.start().run();
+            shop.awaitExactTables();
+        }
+    }
+
+    private static void stopDatabaseForManyAttempts(FaultyShop shop) throws Exception {
+        shop.shop.broker().changeQueue(OrderBean.QUEUE, Map.of("maxRedelivery", 1));
+        shop.database.stop().run();
+        shop.order(8);
+        assertNoDeadLettersForSomeScans(shop);
+        shop.database.start().run();
+        shop.awaitExactTables();
+    }
+
+    private static void assertNoDeadLettersForSomeScans(FaultyShop shop) {
+        await().during(SOCKET_TIMEOUT.multipliedBy(2))
+                .atMost(FaultyShop.TIMEOUT)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(shop.shop::deadLetters, List::isEmpty);
+    }
+
+    /** As when the server's host loses its power. */
+    private static void killServerWhileSessionStaysOpen(FaultyShop shop) {
+        shop.shop.server().kill();
+        shop.startServer();
+        shop.assertDecisionIsKept();
+
+        shop.database.stop().run();
+        shop.database.start().run();
+        shop.awaitExactTables();
     }
 }

@@ -6,18 +6,22 @@ import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.function.Predicate;
 import javax.sql.XAConnection;
 import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Puts a {@link RetriableXaResource} into each pooled MariaDB connection that takes part in a transaction with the broker [WILDFLY.md 59].
+ * Puts a {@link RetriableXaResource} into each pooled MariaDB or PostgreSQL connection that takes part in a transaction with the broker [WILDFLY.md 59].
  * Thread-safe.
  */
-final class MariaDbXaHook {
-    private static final System.Logger LOG = SafeLogger.of(MariaDbXaHook.class);
+final class XaConnectionHook {
+    private static final System.Logger LOG = SafeLogger.of(XaConnectionHook.class);
     private static final String POOLED_CONNECTION = "org.jboss.jca.adapters.jdbc.xa.XAManagedConnection";
     private static final String DRIVER_FIELD = "xaResource";
-    private static final String DRIVER_PACKAGE = "org.mariadb.jdbc";
+    private static final String MARIADB_PACKAGE = "org.mariadb.jdbc";
+    private static final String POSTGRESQL_PACKAGE = "org.postgresql.xa";
     private static final Duration PRIMARY_TIMEOUT = Duration.ofSeconds(30);
 
     /** The connections seen so far, each with the field that holds its driver's resource. The sizes of the pools bound it. */
@@ -25,27 +29,37 @@ final class MariaDbXaHook {
 
     private boolean removed;
 
-    void install(Transaction transaction) throws ReflectiveOperationException {
+    void install(Transaction transaction, Predicate<Xid> isProtected) throws ReflectiveOperationException {
         for (XAResource enlisted : EnlistedResources.of(transaction)) {
-            XAResource connection = WrappedResources.innermost(enlisted);
-            if (connection != null && connection.getClass().getName().equals(POOLED_CONNECTION)) {
-                installIn(connection);
+            XAResource connection = pooledConnection(enlisted);
+            if (connection != null) {
+                installIn(connection, isProtected);
             }
         }
     }
 
-    private synchronized void installIn(XAResource connection) throws ReflectiveOperationException {
+    /** Returns null unless the resource belongs to an XA datasource of the datasources subsystem. */
+    static @Nullable XAResource pooledConnection(XAResource enlisted) {
+        XAResource connection = WrappedResources.innermost(enlisted);
+        return connection != null && connection.getClass().getName().equals(POOLED_CONNECTION) ? connection : null;
+    }
+
+    private synchronized void installIn(XAResource connection, Predicate<Xid> isProtected)
+            throws ReflectiveOperationException {
         if (removed || connections.containsKey(connection)) {
             return;
         }
         Field field = connection.getClass().getDeclaredField(DRIVER_FIELD);
         field.setAccessible(true);
-        if (field.get(connection) instanceof XAResource driver
-                && driver.getClass().getPackageName().equals(DRIVER_PACKAGE)) {
+        XAResource driver = (XAResource) field.get(connection);
+        String driverPackage = driver.getClass().getPackageName();
+        if (driverPackage.equals(POSTGRESQL_PACKAGE)) {
+            field.set(connection, new RetriableXaResource(driver, null, isProtected));
+        } else if (driverPackage.equals(MARIADB_PACKAGE)) {
             Field source = connection.getClass().getDeclaredField("xaConnection");
             source.setAccessible(true);
             SwitchoverGuard guard = new SwitchoverGuard((XAConnection) source.get(connection), driver, PRIMARY_TIMEOUT);
-            field.set(connection, new RetriableXaResource(driver, guard));
+            field.set(connection, new RetriableXaResource(driver, guard, isProtected));
         }
         connections.put(connection, field);
     }

@@ -1,0 +1,152 @@
+package io.reprise.broker.ra.decision;
+
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.ra.environment.ServerTransactions;
+import io.reprise.broker.ra.server.ForeignBranch;
+import io.reprise.broker.ra.server.LoggedTransaction;
+import io.reprise.broker.ra.server.NarayanaLog;
+import io.reprise.broker.ra.server.NarayanaRecovery;
+import io.reprise.broker.ra.xa.Branch;
+import io.reprise.broker.ra.xa.DecisionHost;
+import io.reprise.broker.ra.xa.XaFailure;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.Xid;
+
+/**
+ * Keeps a decision to commit for as long as a database lists one of the transaction's branches [WILDFLY.md 68]. Thread-safe.
+ *
+ * <p>Suppose that a connection breaks during {@code XA COMMIT}, and MariaDB has not noticed. It then tells recovery that it does not know the
+ * branch, because the old session owns it. Narayana would delete its record, and later roll the branch back. Instead:
+ *
+ * <ol>
+ *   <li>A {@link DecisionKeeper} stays in the record, after a failed commit as after a crash.
+ *   <li>Each recovery scan asks the broker to commit that keeper.
+ *   <li>The broker commits the branches that the databases still list, and refuses until none is left.
+ *   <li>If Narayana had given such a branch up as heuristic, the broker deletes the record.
+ * </ol>
+ */
+public final class KeptDecisions implements DecisionHost {
+    private static final System.Logger LOG = SafeLogger.of(KeptDecisions.class);
+
+    private final ServerTransactions transactions;
+    private final NarayanaLog log;
+    private final LeftRecords records;
+    private final Set<DecisionKeeper> running = ConcurrentHashMap.newKeySet();
+
+    /** The branches that the broker has committed in recovery's place, for as long as their transactions have a record. */
+    private final Set<BranchId> committed = ConcurrentHashMap.newKeySet();
+
+    public KeptDecisions(ServerTransactions transactions, NarayanaLog log) {
+        this.transactions = transactions;
+        this.log = log;
+        this.records = new LeftRecords(log);
+    }
+
+    @Override
+    public void branchBegan(Branch branch, String vpnName) {
+        transactions.register(new KeeperEnlistment(branch, vpnName, transactions, running));
+    }
+
+    @Override
+    public boolean protects(Xid xid) {
+        return running.stream()
+                .filter(keeper -> keeper.prepared().isPresent())
+                .flatMap(keeper -> keeper.note().branches().stream())
+                .anyMatch(branch -> branch.xid().equals(BranchId.of(xid)));
+    }
+
+    /** The running transactions come first, so that one that ends meanwhile is found in the log. */
+    @Override
+    public List<BranchId> recover() throws XAException {
+        Set<BranchId> keepers = refusing();
+        readLog().forEach(record -> keepers.addAll(CommitNote.allIn(record).keySet()));
+        return List.copyOf(keepers);
+    }
+
+    private Set<BranchId> refusing() {
+        return running.stream()
+                .filter(DecisionKeeper::hasRefused)
+                .flatMap(keeper -> keeper.prepared().stream())
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private List<LoggedTransaction> readLog() throws XAException {
+        try {
+            return records.readAll();
+        } catch (Exception e) {
+            throw XaFailure.withoutStackTrace(XAException.XAER_RMFAIL, "Cannot read the transaction log", e);
+        }
+    }
+
+    @Override
+    public boolean commit(BranchId xid) throws XAException {
+        if (refusing().contains(xid)) {
+            throw DecisionKeeper.refusal("a running transaction");
+        }
+        for (LoggedTransaction record : readLog()) {
+            CommitNote note = CommitNote.allIn(record).get(xid);
+            if (note != null) {
+                finish(record, note);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void finish(LoggedTransaction record, CommitNote note) throws XAException {
+        String awaited = note.branches().stream()
+                .flatMap(branch -> finish(record, branch).map(cause -> branch.jndiName() + " (" + cause + ")").stream())
+                .collect(Collectors.joining(", "));
+        if (!awaited.isEmpty()) {
+            throw DecisionKeeper.refusal(awaited);
+        }
+    }
+
+    /** Returns why the branch is still unfinished. */
+    private Optional<String> finish(LoggedTransaction record, ForeignBranch branch) {
+        if (!branch.isDataSource()) {
+            return Optional.of("XA recovery has not completed it")
+                    .filter(cause -> record.jndiNames().anyMatch(branch.jndiName()::equals));
+        }
+        try {
+            if (new NarayanaRecovery(log.narayana()).commitIfListed(branch.xid(), branch.jndiName())) {
+                committed.add(branch.xid());
+                LOG.log(System.Logger.Level.INFO, "Committed transaction " + record.id() + " in " + branch.jndiName());
+            }
+            return Optional.empty();
+        } catch (Exception e) {
+            return Optional.of(describe(e));
+        }
+    }
+
+    private static String describe(Exception failure) {
+        if (failure instanceof XAException error && error.errorCode == XAException.XAER_NOTA) {
+            return "an old database session still owns the branch; end that session";
+        }
+        Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+        return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+    }
+
+    /**
+     * Deletes the heuristic records all of whose branches the broker has committed. A recovery scan can write such a record back, so
+     * the branches are remembered until a later call misses the record.
+     */
+    void deleteFinishedRecords() throws Exception {
+        committed.removeIf(xid -> !log.contains(LoggedTransaction.idOf(xid)));
+        for (LoggedTransaction record : records.read()) {
+            if (record.heuristic()
+                    && !record.participants().isEmpty()
+                    && record.participants().stream().allMatch(each -> committed.contains(each.xid()))) {
+                log.delete(record.id());
+            }
+        }
+    }
+}
