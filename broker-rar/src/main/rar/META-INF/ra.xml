@@ -66,7 +66,7 @@
           <config-property-value>local-transactions</config-property-value>
         </config-property>
         <config-property>
-          <description>How long connections wait for a starting broker, ISO 8601</description>
+          <description>How long connections wait for a starting broker that makes no progress, ISO 8601</description>
           <config-property-name>startupTimeout</config-property-name>
           <config-property-type>java.lang.String</config-property-type>
           <config-property-value>PT60S</config-property-value>

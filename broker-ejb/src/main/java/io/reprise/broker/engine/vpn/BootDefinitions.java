@@ -50,6 +50,8 @@ final class BootDefinitions implements Runnable {
     private @Nullable DefinitionsDocument document;
 
     private volatile boolean pending = true;
+    private volatile boolean inFirstImport;
+    private boolean attempted;
     private boolean done;
     private String lastLoggedFailure = "";
 
@@ -77,6 +79,11 @@ final class BootDefinitions implements Runnable {
         return pending;
     }
 
+    /** May be called from any thread. */
+    boolean isInFirstImport() {
+        return inFirstImport;
+    }
+
     @Override
     public void run() {
         if (done) {
@@ -97,6 +104,8 @@ final class BootDefinitions implements Runnable {
             // An unreadable file is a permanent failure. Other failures are retried at the next run.
             done = document == null;
             onFailure(String.valueOf(refusal.getMessage()));
+        } finally {
+            inFirstImport = false;
         }
     }
 
@@ -135,6 +144,8 @@ final class BootDefinitions implements Runnable {
     }
 
     private void apply(List<VpnDefinition> ready, DefinitionsDocument parsed) {
+        inFirstImport = !attempted;
+        attempted = true;
         ImportPlan plan = definitions.importDocument(
                 new DefinitionsDocument(new Definitions(ready), parsed.problems(), parsed.named()),
                 ImportOptions.of(onConflict));

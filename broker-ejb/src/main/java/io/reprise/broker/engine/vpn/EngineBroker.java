@@ -39,6 +39,7 @@ import io.reprise.broker.model.spi.ClusterSpi;
 import io.reprise.broker.model.spi.CoordinationSpi;
 import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.spi.RoutingSpi;
+import io.reprise.broker.model.spi.StartProgress;
 import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.VpnEndListeners;
@@ -124,6 +125,7 @@ public final class EngineBroker implements BrokerSpi {
         this.upgrade = new Upgrade(new SingleServerNodes(cluster()), alarms, clock);
         this.tasks = new BrokerTasks(context, this::databaseFault);
         shared.put(UpgradeSpi.class, upgrade);
+        shared.put(StartProgress.class, (StartProgress) this::isStartAdvancing);
         shared.put(FeatureHost.class, features);
         shared.put(ApplicationServer.Registry.class, features.applications());
         shared.put(MemoryBudget.class, context.memory());
@@ -432,6 +434,13 @@ public final class EngineBroker implements BrokerSpi {
 
     private <T> T singleton(Class<T> type) {
         return routes == null ? features.reference(type) : features.instance(type);
+    }
+
+    private boolean isStartAdvancing() {
+        BootDefinitions boot = definitionsFile;
+        return databaseDetail.equals(NOT_CONNECTED_YET)
+                || vpns.supervisors().stream().anyMatch(VpnSupervisor::isInFirstAttempt)
+                || (boot != null && boot.isInFirstImport());
     }
 
     void requireDefinitions() {

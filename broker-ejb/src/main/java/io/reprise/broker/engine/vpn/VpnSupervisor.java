@@ -67,6 +67,7 @@ final class VpnSupervisor implements LocalVpn {
     /** Identifies the scheduled attempt to open the VPN. The thread that clears it makes the attempt. */
     private final AtomicReference<@Nullable Object> nextAttempt = new AtomicReference<>();
 
+    private volatile boolean attempted;
     private final CountDownLatch firstAttemptDone = new CountDownLatch(1);
     private volatile CountDownLatch epochEnded = new CountDownLatch(0);
 
@@ -365,6 +366,7 @@ final class VpnSupervisor implements LocalVpn {
             scheduleOpen(RETRY_MILLIS);
             return;
         }
+        attempted = true;
         try {
             openNow();
         } catch (RuntimeException e) {
@@ -392,6 +394,10 @@ final class VpnSupervisor implements LocalVpn {
             recordOpenFailure(e);
             scheduleOpen(RETRY_MILLIS);
         }
+    }
+
+    boolean isInFirstAttempt() {
+        return attempted && firstAttemptDone.getCount() > 0;
     }
 
     /** Waits until any thread has finished one attempt to open the VPN, or the timeout has passed. */

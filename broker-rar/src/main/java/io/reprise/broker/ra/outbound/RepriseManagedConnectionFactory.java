@@ -2,6 +2,7 @@ package io.reprise.broker.ra.outbound;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.StartProgress;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironmentProvider;
 import io.reprise.broker.ra.environment.Login;
@@ -53,9 +54,17 @@ public class RepriseManagedConnectionFactory
 
     @Override
     public Object createConnectionFactory(ConnectionManager manager) throws ResourceException {
-        StartupWait startup = new StartupWait(parseStartupTimeout(), InstantSource.system());
+        StartupWait startup = new StartupWait(parseStartupTimeout(), InstantSource.system(), this::isStartAdvancing);
         return new ManagedJmsConnectionFactory(
                 this, new ConnectionSource(this, manager, ConnectionMode.parse(connectionMode), startup));
+    }
+
+    private boolean isStartAdvancing() {
+        try {
+            return StartProgress.of(adapter().environment().engine().broker()).isAdvancing();
+        } catch (BrokerException noEngineYet) {
+            return false;
+        }
     }
 
     private Duration parseStartupTimeout() throws InvalidPropertyException {

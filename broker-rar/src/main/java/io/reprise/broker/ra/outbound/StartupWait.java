@@ -2,6 +2,7 @@ package io.reprise.broker.ra.outbound;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.StartProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -9,17 +10,19 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Blocks callers while the broker starts. All callers share one deadline, which the first wait sets, so a broker that
- * cannot start does not block every later request as well. Thread-safe.
+ * Blocks callers while the broker starts. All callers share one deadline, so a broker that cannot start does not block every
+ * later request as well. The first wait sets it, and it moves on while the start makes progress. Thread-safe.
  */
 final class StartupWait {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final Duration timeout;
     private final InstantSource clock;
+    private final StartProgress progress;
     private @Nullable Instant deadline;
 
-    StartupWait(Duration timeout, InstantSource clock) {
+    StartupWait(Duration timeout, InstantSource clock, StartProgress progress) {
+        this.progress = progress;
         this.timeout = timeout;
         this.clock = clock;
     }
@@ -34,11 +37,12 @@ final class StartupWait {
                 if (e.code() != ErrorCode.VPN_STARTING || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
-                startClock();
+                updateDeadline(progress.isAdvancing());
                 if (hasExpired()) {
                     throw new BrokerException(
                             e.code(),
-                            "The broker did not start within startupTimeout " + timeout + ": " + e.getMessage(),
+                            "The broker's start made no progress within startupTimeout " + timeout + ": "
+                                    + e.getMessage(),
                             e);
                 }
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
@@ -50,8 +54,8 @@ final class StartupWait {
         return deadline != null && !clock.instant().isBefore(deadline);
     }
 
-    private synchronized void startClock() {
-        if (deadline == null) {
+    private synchronized void updateDeadline(boolean advancing) {
+        if (deadline == null || advancing) {
             deadline = clock.instant().plus(timeout);
         }
     }

@@ -12,10 +12,13 @@ import org.junit.jupiter.api.Test;
 
 class StartupWaitTest {
     private final AtomicInteger attempts = new AtomicInteger();
+    private int advancingAttempts;
 
     /** Each attempt takes one second. */
-    private final StartupWait startup =
-            new StartupWait(Duration.ofSeconds(3), () -> Instant.ofEpochSecond(attempts.get()));
+    private final StartupWait startup = new StartupWait(
+            Duration.ofSeconds(3),
+            () -> Instant.ofEpochSecond(attempts.get()),
+            () -> attempts.get() <= advancingAttempts);
 
     @Test
     void returnsOnceTheBrokerHasStarted() {
@@ -32,6 +35,23 @@ class StartupWaitTest {
         assertThat(attempts).hasValue(4);
         assertThatThrownBy(() -> startup.retry(neverStarts)).isInstanceOf(BrokerException.class);
         assertThat(attempts).hasValue(5);
+    }
+
+    @Test
+    void theTimeoutCountsFromTheLastProgress() {
+        advancingAttempts = 10;
+
+        assertThatThrownBy(() -> startup.retry(failing(100, ErrorCode.VPN_STARTING)))
+                .hasMessageContaining("no progress");
+        assertThat(attempts).hasValue(13);
+    }
+
+    @Test
+    void aTimeoutOfZeroNeverWaits() {
+        StartupWait never = new StartupWait(Duration.ZERO, () -> Instant.EPOCH, () -> true);
+
+        assertThatThrownBy(() -> never.retry(failing(1, ErrorCode.VPN_STARTING)))
+                .hasMessageContaining("the cause");
     }
 
     @Test
