@@ -77,7 +77,7 @@ class StateMachineTest {
                         ## The replay of an endpoint: `ReplayState`
 
                         Each transition is stored in the log, so a [replay](../replay.md) resumes after a restart. Live
-                        messages are held back during `INITIALIZING` and `ACTIVE`, and follow the replayed ones from
+                        messages are postponed during `INITIALIZING` and `ACTIVE`, and follow the replayed ones from
                         `PENDING_COMPLETE` on.
 
                         """

@@ -96,7 +96,7 @@ public enum AlarmCode {
             "The alarm gives the cause. Repair the table `message_history`, or raise `maxMsgHistoryUsage` or `max_allowed_packet`."),
     SLOT_LOCKED(
             "VPN",
-            "An application's database transaction has written a slot and not ended, so the messages that it sends or acknowledges are held.",
+            "An application's database transaction has written a slot and not ended, so the messages that it sends or acknowledges are in doubt.",
             "Resume or stop the frozen server, or end its transaction with `KILL`; `information_schema.innodb_trx` lists it. If `XA RECOVER` lists it, let its transaction manager recover."),
     SHARED_DATASOURCE_UNUSABLE(
             "activation or senders",
@@ -185,7 +185,7 @@ public enum AlarmCode {
     @SinceLevel(2)
     MESSAGES_LEFT_BEHIND(
             "queue or subscription",
-            "Messages wait in Artemis without a consumer, are held for a drain, or are still in Reprise during a move back.",
+            "Messages wait in Artemis without a consumer, are staged for a drain, or are still in Reprise during a move back.",
             "Run `reprise migrate drain`, with `--back` if you are moving back. Its notes say what cannot move."),
     @SinceLevel(2)
     CONSUMER_AT_LIMIT(

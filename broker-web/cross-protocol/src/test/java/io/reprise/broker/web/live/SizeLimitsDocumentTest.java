@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Generates docs/reference/limits.md. */
+/** Generates the message sizes in docs/reference/limits.md. */
 class SizeLimitsDocumentTest {
     private static final String STREAMED = megabytes(LargeBody.MAX_BYTES);
     private static final String WHOLE = megabytes(LargeBody.MAX_WHOLE_BYTES);
@@ -20,15 +20,11 @@ class SizeLimitsDocumentTest {
 
     @Test
     void thePageIsCurrent() {
-        CheckedInDocument.named("reference/limits.md").assertContentEquals("""
-                # Message size limits
-
-                Generated from the limits in the code; do not edit.
-
+        CheckedInDocument.named("reference/limits.md").assertSectionEquals("Message sizes", """
                 A message must fit the sender's protocol, the endpoint and the receiver's protocol. The smallest limit decides. For example,
                 a declared queue takes %s, but an AMQP client can send it only %s by default. 1 MB is 1,000,000 bytes.
 
-                ## By protocol
+                ### By protocol
 
                 %s
                 ¹ The default of [`reprise.wire.maxMessageSize`](system-properties.md#listeners). Raising it allows bodies of up to %s.
@@ -36,7 +32,7 @@ class SizeLimitsDocumentTest {
                 A direct message has the limit of a topic. [Large messages](../large-messages.md) explains streaming, and what happens to a
                 message that is too large for its receiver.
 
-                ## By endpoint
+                ### By endpoint
 
                 An endpoint's [`maxMsgSize`](settings.md#queues-and-topic-endpoints) can be raised to %1$s. The message must also fit the quotas of
                 the endpoint, the VPN and the replay log.
