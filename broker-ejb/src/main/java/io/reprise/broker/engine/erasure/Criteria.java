@@ -9,6 +9,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.HashSet;
@@ -28,6 +29,7 @@ final class Criteria {
     private final @Nullable TopicFilter filter;
 
     Criteria(String selectorText, String filterText, Set<Long> msgIds) {
+        SelectorParser.requireStorableLength(selectorText);
         this.selectorText = selectorText;
         this.filterText = filterText;
         this.msgIds = msgIds;

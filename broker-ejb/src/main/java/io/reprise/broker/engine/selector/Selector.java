@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * multiplying a string, do not match.
  */
 public final class Selector {
+    private static final int MAX_QUOTED_LENGTH = 1_000;
+
     private final String text;
     private final Expression expression;
 
@@ -30,7 +32,8 @@ public final class Selector {
         try {
             return new Selector(text, SelectorParser.parse(text));
         } catch (BrokerException e) {
-            throw new BrokerException(e.code(), "selector \"" + text + "\": " + e.getMessage(), e);
+            String shown = text.length() > MAX_QUOTED_LENGTH ? text.substring(0, MAX_QUOTED_LENGTH) + "..." : text;
+            throw new BrokerException(e.code(), "selector \"" + shown + "\": " + e.getMessage(), e);
         }
     }
 

@@ -9,6 +9,9 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.topic.TopicName;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -290,12 +293,42 @@ class SelectorTest {
 
         assertThatThrownBy(() -> Selector.compile(text))
                 .isInstanceOf(BrokerException.class)
-                .hasMessageContaining("allowed 4000");
+                .hasMessageContaining("allowed 250000")
+                .message()
+                .hasSizeLessThan(2_000);
     }
 
     @Test
-    void sumNearTheLengthLimitIsEvaluated() {
-        String text = "1" + "+1".repeat(1_900) + " > n";
+    void chainsOfTheGreatestLengthAreEvaluated() {
+        int terms = SelectorParser.MAX_LENGTH / 10 - 1;
+
+        assertThat(Selector.compile("n = 77 OR ".repeat(terms) + "n = 5").matches(MESSAGE, 1))
+                .isTrue();
+        assertThat(Selector.compile("n = 5 AND ".repeat(terms) + "n = 5").matches(MESSAGE, 1))
+                .isTrue();
+    }
+
+    @Test
+    void aChainOfCorrelationIdsUsesTheIndex() {
+        Set<String> ids = IntStream.range(0, 4_000)
+                .mapToObj("Camel-0123456789ABCDE-%016X"::formatted)
+                .collect(Collectors.toSet());
+
+        Selector selector = Selector.compile("JMSCorrelationID='" + String.join("' OR JMSCorrelationID='", ids) + "'");
+
+        assertThat(selector.requiredIds()).isEqualTo(ids);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"+1", "*1", "=TRUE", " IS NULL"})
+    void aCalculationThatWouldOverflowTheStackIsRejected(String step) {
+        assertThatThrownBy(() -> Selector.compile("n" + step.repeat(20_000) + " = n"))
+                .hasMessageContaining("more than 4000 calculations");
+    }
+
+    @Test
+    void theLongestSumIsEvaluated() {
+        String text = "1" + "+1".repeat(4_000) + " > n";
 
         assertThat(Selector.compile(text).matches(MESSAGE, 1)).isTrue();
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A condition together with its {@link #requirements}, which are derived on demand. */
 record Indexable(Expression condition, Supplier<List<Set<Equality>>> required) implements Expression {
-    /** OR multiplies the requirements of its sides. Leaving some out only makes an index less selective. */
+    /** OR has a requirement for each field that its operands name. Leaving some out only makes an index less selective. */
     private static final int MAX_REQUIREMENTS = 16;
 
     /** Wraps a condition that is true only if the field has one of the values. */
@@ -21,33 +21,50 @@ record Indexable(Expression condition, Supplier<List<Set<Equality>>> required) i
                         values.stream().map(value -> new Equality(field, value)).collect(Collectors.toSet())));
     }
 
-    static Expression and(Expression left, Expression right) {
-        return new Indexable(Operators.and(left, right), () -> {
-            List<Set<Equality>> both = new ArrayList<>(left.requirements());
-            both.addAll(right.requirements());
-            return both;
-        });
+    static Expression and(List<Expression> operands) {
+        return new Indexable(
+                Operators.and(operands),
+                () -> requirementsOf(operands).stream().flatMap(List::stream).toList());
     }
 
-    static Expression or(Expression left, Expression right) {
-        return new Indexable(Operators.or(left, right), () -> unions(left.requirements(), right.requirements()));
+    static Expression or(List<Expression> operands) {
+        return new Indexable(Operators.or(operands), () -> unions(requirementsOf(operands)));
     }
 
-    /** Pairs the requirements on the same fields first, as in {@code (a = 1 AND b = 2) OR (a = 3 AND b = 4)}. */
-    private static List<Set<Equality>> unions(List<Set<Equality>> left, List<Set<Equality>> right) {
-        List<Set<Equality>> unions = new ArrayList<>();
-        for (boolean sameField : new boolean[] {true, false}) {
-            for (Set<Equality> one : left) {
-                for (Set<Equality> other : right) {
-                    if (unions.size() < MAX_REQUIREMENTS && anyField(one).equals(anyField(other)) == sameField) {
-                        Set<Equality> union = new HashSet<>(one);
-                        union.addAll(other);
-                        unions.add(union);
-                    }
-                }
-            }
+    /** A loop, because a stream would need more stack for each level of brackets than the parser did. */
+    private static List<List<Set<Equality>>> requirementsOf(List<Expression> operands) {
+        List<List<Set<Equality>>> all = new ArrayList<>(operands.size());
+        for (Expression operand : operands) {
+            all.add(operand.requirements());
         }
-        return unions;
+        return all;
+    }
+
+    /** For {@code (a = 1 AND b = 2) OR (a = 3 AND b = 4)}, returns that a is 1 or 3, and that b is 2 or 4. */
+    private static List<Set<Equality>> unions(List<List<Set<Equality>>> alternatives) {
+        if (alternatives.stream().anyMatch(List::isEmpty)) {
+            return List.of();
+        }
+        return alternatives.stream()
+                .flatMap(List::stream)
+                .map(Indexable::anyField)
+                .distinct()
+                .limit(MAX_REQUIREMENTS)
+                .map(field -> union(alternatives, field))
+                .distinct()
+                .toList();
+    }
+
+    /** Takes one requirement of each alternative, on this field if it has one. */
+    private static Set<Equality> union(List<List<Set<Equality>>> alternatives, String field) {
+        Set<Equality> union = new HashSet<>();
+        for (List<Set<Equality>> required : alternatives) {
+            union.addAll(required.stream()
+                    .filter(choices -> anyField(choices).equals(field))
+                    .findFirst()
+                    .orElse(required.get(0)));
+        }
+        return union;
     }
 
     private static String anyField(Set<Equality> choices) {

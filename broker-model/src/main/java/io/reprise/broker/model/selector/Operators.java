@@ -1,5 +1,6 @@
 package io.reprise.broker.model.selector;
 
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -14,23 +15,26 @@ final class Operators {
         return fields -> operand.evaluate(fields) instanceof Boolean value ? !value : null;
     }
 
-    static Expression and(Expression left, Expression right) {
-        return junction(false, left, right);
+    static Expression and(List<Expression> operands) {
+        return junction(false, operands);
     }
 
-    static Expression or(Expression left, Expression right) {
-        return junction(true, left, right);
+    static Expression or(List<Expression> operands) {
+        return junction(true, operands);
     }
 
-    private static Expression junction(Boolean decisive, Expression left, Expression right) {
+    private static Expression junction(boolean decisive, List<Expression> operands) {
+        Expression[] all = operands.toArray(Expression[]::new);
         return fields -> {
-            Object a = left.evaluate(fields);
-            if (decisive.equals(a)) {
-                return decisive;
+            boolean known = true;
+            for (Expression operand : all) {
+                if (!(operand.evaluate(fields) instanceof Boolean value)) {
+                    known = false;
+                } else if (value == decisive) {
+                    return decisive;
+                }
             }
-            Object b = right.evaluate(fields);
-            boolean known = decisive.equals(b) || (a instanceof Boolean && b instanceof Boolean);
-            return known ? b : null;
+            return known ? !decisive : null;
         };
     }
 

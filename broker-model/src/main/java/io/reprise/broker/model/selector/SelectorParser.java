@@ -5,9 +5,12 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.selector.Tokens.Kind;
 import io.reprise.broker.model.selector.Tokens.Token;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +19,14 @@ import org.jspecify.annotations.Nullable;
  * prefixes {@code hyphenated_props:} and {@code convert_string_expressions:}.
  */
 public final class SelectorParser {
-    /** The maximum length of a selector, in characters. It bounds the stack depth of evaluation. */
-    public static final int MAX_LENGTH = 4_000;
+    /** The maximum length of a selector, in characters. A requester may list the id of each of its open requests. */
+    public static final int MAX_LENGTH = 250_000;
+
+    /** The maximum length of a selector that is stored, such as that of a subscription. */
+    public static final int MAX_STORED_LENGTH = 4_000;
+
+    /** Each such operator adds to the stack depth of evaluation, although the parser reads it in a loop. */
+    private static final int MAX_CHAINED_OPERATORS = 4_000;
 
     /** Fields that a selector cannot read, and which would therefore always be null. */
     private static final Set<String> UNSELECTABLE = Set.of(
@@ -51,6 +60,7 @@ public final class SelectorParser {
     }
 
     private final Tokens tokens;
+    private int chainedOperators;
 
     private SelectorParser(String text) {
         this.tokens = new Tokens(text);
@@ -65,8 +75,18 @@ public final class SelectorParser {
         return parse(text, FormatLevel.LATEST);
     }
 
-    /** Throws {@code NOT_ALLOWED} if a node of this level could not read the selector, which may be blank. */
+    /** Throws {@code INVALID_SELECTOR} if a selector is too long to be stored. */
+    public static void requireStorableLength(String text) {
+        if (text.length() > MAX_STORED_LENGTH) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_SELECTOR,
+                    "A selector of " + text.length() + " characters cannot be stored; allowed " + MAX_STORED_LENGTH);
+        }
+    }
+
+    /** Like {@link #requireStorableLength}, and throws {@code NOT_ALLOWED} if a node of this level could not read the selector. */
     public static void requireStorable(String text, FormatLevel level) {
+        requireStorableLength(text);
         if (!level.allows(FormatLevel.TWO) && text.contains(":")) {
             parse(text, level);
         }
@@ -99,24 +119,30 @@ public final class SelectorParser {
     }
 
     private Operand or() {
-        Operand left = and();
-        while (tokens.accept("OR")) {
-            left = left.toCondition(Indexable.or(condition(left), condition(and())));
-        }
-        return left;
+        Operand first = and();
+        return tokens.nextIs("OR") ? first.toCondition(Indexable.or(chain(first, "OR", this::and))) : first;
     }
 
     private Operand and() {
-        Operand left = equality();
-        while (tokens.accept("AND")) {
-            left = left.toCondition(Indexable.and(condition(left), condition(equality())));
+        Operand first = equality();
+        return tokens.nextIs("AND") ? first.toCondition(Indexable.and(chain(first, "AND", this::equality))) : first;
+    }
+
+    /** Reads the operands into one list, so that their number does not add to the stack depth. */
+    private List<Expression> chain(Operand first, String operator, Supplier<Operand> next) {
+        List<Expression> operands = new ArrayList<>(List.of(condition(first)));
+        while (tokens.accept(operator)) {
+            operands.add(condition(next.get()));
         }
-        return left;
+        return operands;
     }
 
     private Operand equality() {
         Operand left = comparison();
         while (tokens.nextIs("=", "<>", "IS")) {
+            if (left.type() == Type.BOOLEAN) {
+                countChainedOperator();
+            }
             left = left.toCondition(
                     tokens.accept("IS") ? isNull(left.expression()) : equation(left, tokens.next(), comparison()));
         }
@@ -178,8 +204,8 @@ public final class SelectorParser {
         tokens.expect("AND");
         Expression high = ordered(sum());
         return negated
-                ? Operators.or(compare("<", value, low), compare(">", value, high))
-                : Operators.and(compare(">=", value, low), compare("<=", value, high));
+                ? Operators.or(List.of(compare("<", value, low), compare(">", value, high)))
+                : Operators.and(List.of(compare(">=", value, low), compare("<=", value, high)));
     }
 
     private Expression stringTest(Operand left, boolean negated) {
@@ -281,7 +307,7 @@ public final class SelectorParser {
         if (UNSELECTABLE.contains(token.text())) {
             throw tokens.error(token, "a selector may not name " + token.text());
         }
-        if (token.text().matches("(?i)XPATH|XQUERY") && tokens.peek().kind() == Kind.STRING) {
+        if (tokens.peek().kind() == Kind.STRING && token.text().matches("(?i)XPATH|XQUERY")) {
             throw tokens.error(token, token.text() + " is not part of Jakarta Messaging");
         }
         String name = token.unquoted();
@@ -292,7 +318,14 @@ public final class SelectorParser {
         return new Operand(token, type, new Literal(value));
     }
 
-    private static Operand arithmetic(Operand left, char operator, Operand right) {
+    private void countChainedOperator() {
+        if (++chainedOperators > MAX_CHAINED_OPERATORS) {
+            throw tokens.error(tokens.peek(), "more than " + MAX_CHAINED_OPERATORS + " calculations");
+        }
+    }
+
+    private Operand arithmetic(Operand left, char operator, Operand right) {
+        countChainedOperator();
         return new Operand(
                 left.start(), Type.NUMBER, Operators.arithmetic(operator, left.expression(), right.expression()));
     }

@@ -15,6 +15,7 @@ import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.selector.SelectorParser;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -131,6 +132,7 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
         }
         String selector = request.selector().strip();
         if (!selector.isEmpty()) {
+            SelectorParser.requireStorableLength(selector);
             Selector.compile(selector);
         }
         return new ReplayScope(selector, request.keepBacklog());
