@@ -91,6 +91,7 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
         String clientId = settings.clientId();
         info.setClientId(clientId == null ? id : clientId, clientId != null);
         info.setUseDaemonThread(true);
+        info.setValidatePropertyNames(false); // The library would also refuse to read them; see MessageProperties.
         info.setMessageIDPolicy(new MessageIds(info));
         JmsDefaultPrefetchPolicy pullOnly = new JmsDefaultPrefetchPolicy();
         pullOnly.setAll(0);

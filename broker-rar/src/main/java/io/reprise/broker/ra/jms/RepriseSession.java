@@ -99,7 +99,7 @@ class RepriseSession extends SendingSession {
 
     @Override
     public MessageProducer createProducer(@Nullable Destination destination) throws JMSException {
-        domain.require(destination);
+
         return super.createProducer(destination == null ? null : resolve(destination, true));
     }
 
@@ -141,7 +141,7 @@ class RepriseSession extends SendingSession {
     @Override
     public RepriseConsumer createConsumer(Destination destination, @Nullable String selector, boolean noLocal)
             throws JMSException {
-        domain.require(destination);
+
         return new RepriseConsumer(this, resolveForConsumer(destination), null, selector, noLocal);
     }
 

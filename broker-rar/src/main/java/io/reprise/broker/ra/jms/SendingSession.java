@@ -7,7 +7,9 @@ import jakarta.jms.CompletionListener;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.JmsMessageProducer;
 import org.apache.qpid.jms.JmsSession;
@@ -23,6 +25,7 @@ abstract class SendingSession extends JmsSession {
     private final AtomicReference<@Nullable Runnable> stopCompletionThread = new AtomicReference<>();
     private volatile boolean hadCompletionListener;
     private @Nullable BridgeGuard bridge;
+    private Map<String, byte[]> producerProperties = Map.of();
 
     SendingSession(RepriseConnection connection, JmsSessionId id, int acknowledgeMode) throws JMSException {
         super(connection, id, acknowledgeMode);
@@ -48,6 +51,9 @@ abstract class SendingSession extends JmsSession {
         if (listener != null) {
             hadCompletionListener = true;
         }
+        for (Map.Entry<String, byte[]> property : producerProperties.entrySet()) {
+            message.setObjectProperty(property.getKey(), property.getValue());
+        }
         guardBridge(message);
         JmsDestination target = resolve(destination, true);
         ensureReplyQueue(message);
@@ -69,6 +75,16 @@ abstract class SendingSession extends JmsSession {
                         disableTimestamp,
                         delayMillis,
                         tracked));
+    }
+
+    /** Runs a send of a {@link RepriseProducer}, whose message gets these properties. */
+    <T> T withProperties(Map<String, byte[]> properties, Supplier<T> send) {
+        producerProperties = properties;
+        try {
+            return send.get();
+        } finally {
+            producerProperties = Map.of();
+        }
     }
 
     private void guardBridge(@Nullable Message message) throws JMSException {

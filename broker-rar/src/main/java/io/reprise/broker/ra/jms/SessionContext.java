@@ -25,7 +25,6 @@ import org.apache.qpid.jms.JmsAcknowledgeCallback;
 import org.apache.qpid.jms.JmsConsumer;
 import org.apache.qpid.jms.JmsMessageConsumer;
 import org.apache.qpid.jms.JmsMessageProducer;
-import org.apache.qpid.jms.JmsProducer;
 import org.apache.qpid.jms.JmsSession;
 import org.apache.qpid.jms.exceptions.JmsExceptionSupport;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +49,7 @@ public abstract class SessionContext implements JMSContext {
     protected abstract JmsSession session() throws JMSException;
 
     protected JMSProducer wrap(JmsSession session, JmsMessageProducer producer) {
-        return new JmsProducer(session, producer);
+        return new RepriseProducer(session, producer);
     }
 
     protected JMSConsumer wrap(JmsSession session, JmsMessageConsumer consumer) {

@@ -253,4 +253,19 @@ final class CoreMessageTest extends CoreFixture {
         assertThat(consumer.receive(30_000).propertyExists("JMS_Reprise_Replay"))
                 .isFalse();
     }
+
+    @Test
+    void aBinaryPropertyPassesBetweenRemoteAndLocalClients() throws JMSException {
+        byte[] digest = {1, -2};
+        var replies = createQueue("replies", Map.of());
+        JMSContext remote = context();
+        JMSContext local = local();
+
+        remote.createProducer().setProperty("digest", digest).send(orders, "m");
+        Object arrived = local.createConsumer(orders).receive(WAIT_MILLIS).getObjectProperty("digest");
+        local.createProducer().setProperty("digest", arrived).send(replies, "m");
+
+        assertThat(remote.createConsumer(replies).receive(WAIT_MILLIS).getObjectProperty("digest"))
+                .isEqualTo(digest);
+    }
 }

@@ -6,6 +6,7 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.artemis.OriginProperties;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.ra.jms.message.CoreEnvelope;
 import io.reprise.broker.ra.jms.message.CorrelationId;
 import io.reprise.broker.ra.jms.message.ReceivedProperties;
 import io.reprise.broker.ra.jms.message.VendorProperty;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Every call of {@code acknowledge} acknowledges, not only the first on each message.
  *   <li>A bytes or stream message can be extended and sent again.
- *   <li>Those two also have the {@link StreamProperties}.
+ *   <li>Those two also have the {@link StreamProperties}, and all have {@link BinaryProperties}.
  *   <li>{@code isBodyAssignableTo} returns false for an object that cannot be deserialized.
  *   <li>Artemis's client gets an object's bytes; see {@link ArtemisObjects}.
  * </ul>
@@ -52,6 +52,13 @@ final class ClientMessages {
         public void acknowledge() throws JMSException {
             ClientMessages.acknowledge(this);
         }
+
+        @Override
+        public void setObjectProperty(String name, Object value) throws JMSException {
+            if (!BinaryProperties.set(this, name, value)) {
+                super.setObjectProperty(name, value);
+            }
+        }
     }
 
     public static final class OfText extends JmsTextMessage {
@@ -70,6 +77,13 @@ final class ClientMessages {
         public void acknowledge() throws JMSException {
             ClientMessages.acknowledge(this);
         }
+
+        @Override
+        public void setObjectProperty(String name, Object value) throws JMSException {
+            if (!BinaryProperties.set(this, name, value)) {
+                super.setObjectProperty(name, value);
+            }
+        }
     }
 
     public static final class OfMap extends JmsMapMessage {
@@ -87,6 +101,13 @@ final class ClientMessages {
         @Override
         public void acknowledge() throws JMSException {
             ClientMessages.acknowledge(this);
+        }
+
+        @Override
+        public void setObjectProperty(String name, Object value) throws JMSException {
+            if (!BinaryProperties.set(this, name, value)) {
+                super.setObjectProperty(name, value);
+            }
         }
     }
 
@@ -111,7 +132,7 @@ final class ClientMessages {
 
         @Override
         public void setObjectProperty(String name, Object value) throws JMSException {
-            if (!StreamProperties.apply(this, name, value)) {
+            if (!StreamProperties.apply(this, name, value) && !BinaryProperties.set(this, name, value)) {
                 super.setObjectProperty(name, value);
             }
         }
@@ -159,7 +180,7 @@ final class ClientMessages {
 
         @Override
         public void setObjectProperty(String name, Object value) throws JMSException {
-            if (!StreamProperties.apply(this, name, value)) {
+            if (!StreamProperties.apply(this, name, value) && !BinaryProperties.set(this, name, value)) {
                 super.setObjectProperty(name, value);
             }
         }
@@ -203,6 +224,13 @@ final class ClientMessages {
         @Override
         public void acknowledge() throws JMSException {
             ClientMessages.acknowledge(this);
+        }
+
+        @Override
+        public void setObjectProperty(String name, Object value) throws JMSException {
+            if (!BinaryProperties.set(this, name, value)) {
+                super.setObjectProperty(name, value);
+            }
         }
 
         @Override

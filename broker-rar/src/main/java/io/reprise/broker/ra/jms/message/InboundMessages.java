@@ -36,7 +36,8 @@ public final class InboundMessages {
     public static JmsMessage writable(StoredMessage delivery, MessageContext context) {
         Message stored = delivery.message();
         MessageHeaders headers = MessageHeaders.of(delivery, context);
-        MessageProperties properties = new MessageProperties(stored.properties(), new ReceivedProperties(delivery));
+        MessageProperties properties =
+                new MessageProperties(BinaryProperties.withOrdinary(stored), new ReceivedProperties(delivery));
         byte[] body = stored.largeBody() == null ? stored.body() : MessageFacade.NO_BYTES;
         JmsMessage message = switch (stored.bodyKind()) {
             case NONE -> new ClientMessages.Empty(new MessageFacade(headers, properties));
@@ -50,6 +51,7 @@ public final class InboundMessages {
             case OBJECT -> new ClientMessages.OfObject(new ObjectBody(headers, properties, body));
         };
         ((MessageFacade) message.getFacade()).largeBody = stored.largeBody();
+        message.setValidatePropertyNames(false); // See MessageProperties.
         return message;
     }
 

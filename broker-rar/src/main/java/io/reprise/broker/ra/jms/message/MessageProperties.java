@@ -5,11 +5,15 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import org.apache.qpid.jms.message.JmsMessagePropertySupport;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The properties of one message: the explicitly set ones and, for a received message, the computed ones. The map is
  * shared with stored messages and copies, and is copied on write. Not thread-safe.
+ *
+ * <p>Other protocols allow names that are not identifiers, such as {@code X-B3-TraceId}. Those can be read, but not set
+ * [JMS 3.1 §3.5.1]. They are not listed either, so that an application can copy all listed properties.
  */
 final class MessageProperties {
     private Map<String, Object> values;
@@ -34,6 +38,9 @@ final class MessageProperties {
     Object get(String name) {
         Object origin = received == null ? null : received.origin(name);
         Object value = origin == null ? values.get(name) : origin;
+        if (value instanceof byte[] bytes) {
+            return bytes.clone();
+        }
         return value != null || received == null ? value : received.value(name);
     }
 
@@ -49,14 +56,25 @@ final class MessageProperties {
 
     Set<String> names() {
         Set<String> names = new LinkedHashSet<>(values.keySet());
+        names.removeIf(name -> !isIdentifier(name));
         if (received != null) {
             received.addNamesTo(names);
         }
         return names;
     }
 
+    private static boolean isIdentifier(String name) {
+        try {
+            JmsMessagePropertySupport.checkPropertyNameIsValid(name, true);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
     /** Sets a property. A null value removes it, which readers cannot distinguish from a stored null. */
     void set(String name, @Nullable Object value) throws MessageFormatException {
+        JmsMessagePropertySupport.checkPropertyNameIsValid(name, true);
         if (value instanceof Character) {
             throw new MessageFormatException(
                     "property " + name + ": a Character; allowed: Boolean, Byte, Short, Integer,"

@@ -62,10 +62,10 @@ public final class OutboundMessages {
             builder.contentType(contentType);
         }
         builder.dmqEligible(SpecialProperties.isDmqEligible(properties.get(SpecialProperties.PRESERVE_UNDELIVERED)))
-                .retained(Boolean.TRUE.equals(properties.get(VendorProperty.RETAINED.propertyName())))
+                .retained(Boolean.parseBoolean(String.valueOf(properties.get(VendorProperty.RETAINED.propertyName()))))
                 .closure((String) properties.get(VendorProperty.CLOSURE.propertyName()))
-                .publisher(stamp(properties))
-                .properties(properties.toStore());
+                .publisher(stamp(properties));
+        BinaryProperties.store(properties.toStore(), builder);
     }
 
     /** Returns the delivery time: 0 if the message is not delayed, {@code Long.MAX_VALUE} after an overflow. */
@@ -110,6 +110,6 @@ public final class OutboundMessages {
                     id + " and " + sequence,
                     "both or none");
         }
-        return new PublisherStamp((String) id, ((Number) sequence).longValue());
+        return new PublisherStamp((String) id, Long.parseLong(sequence.toString()));
     }
 }

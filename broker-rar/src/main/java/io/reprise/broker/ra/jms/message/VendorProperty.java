@@ -107,14 +107,14 @@ public enum VendorProperty {
     }
 
     private void checkValue(Object value) {
-        if (type == Long.class ? !isWholeNumber(value) : !type.isInstance(value)) {
+        if (!isReadableAsType(value)) {
             throw invalidValue(value, "a " + type.getSimpleName());
         }
         if (this == DELIVERY_MODE) {
             checkMode((String) value);
         } else if (this == PUBLISHER_ID && (((String) value).isEmpty() || ((String) value).length() > 100)) {
             throw invalidValue(((String) value).length() + " characters", "1–100 characters");
-        } else if (this == PUBLISHER_SEQUENCE && ((Number) value).longValue() < 0) {
+        } else if (this == PUBLISHER_SEQUENCE && Long.parseLong(value.toString()) < 0) {
             throw invalidValue(value, "0 or more");
         }
     }
@@ -132,8 +132,24 @@ public enum VendorProperty {
         return BrokerException.refused(ErrorCode.INVALID_PARAMETER, "property " + propertyName, actual, allowed);
     }
 
-    private static boolean isWholeNumber(Object value) {
-        return value instanceof Long || value instanceof Integer || value instanceof Short || value instanceof Byte;
+    /** Accepts a value's text too, because applications copy the properties of a received message as strings. */
+    private boolean isReadableAsType(Object value) {
+        if (type == String.class) {
+            return value instanceof String;
+        }
+        String text = value.toString();
+        return type == Boolean.class
+                ? text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")
+                : isWholeNumber(text);
+    }
+
+    private static boolean isWholeNumber(String text) {
+        try {
+            Long.parseLong(text);
+            return true;
+        } catch (NumberFormatException e) {
+            return false;
+        }
     }
 
     private static @Nullable Object contentType(Message message) {

@@ -1,4 +1,4 @@
-package io.reprise.broker.ra.core.message;
+package io.reprise.broker.ra.jms.message;
 
 import io.reprise.broker.model.message.Envelope;
 import io.reprise.broker.model.message.MalformedWireException;
@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What is stored beside a message so that core consumers get exactly what was sent. The stored form is a version byte, the expiration
- * and the properties.
+ * and the properties. Clients in the server keep their {@link BinaryProperties} in it too.
  *
  * @param expirationMillis the sender's {@code JMSExpiration}; the engine counts the time to live from its own commit
  * @param properties those that the stored message cannot represent, such as nulls and bytes, and the reply address as it was written
  */
-record CoreEnvelope(long expirationMillis, Map<String, @Nullable Object> properties) {
+public record CoreEnvelope(long expirationMillis, Map<String, @Nullable Object> properties) {
     private static final int VERSION = 1;
     private static final CoreEnvelope EMPTY = new CoreEnvelope(0, Map.of());
 
-    static CoreEnvelope of(Message message) {
+    public static CoreEnvelope of(Message message) {
         Envelope envelope = message.envelope();
         if (envelope == null || envelope.protocol() != Envelope.Protocol.CORE) {
             return EMPTY;
@@ -35,8 +35,7 @@ record CoreEnvelope(long expirationMillis, Map<String, @Nullable Object> propert
     }
 
     /** Returns null if there is nothing to store. */
-    @Nullable
-    Envelope store() {
+    public @Nullable Envelope store() {
         if (equals(EMPTY)) {
             return null;
         }
