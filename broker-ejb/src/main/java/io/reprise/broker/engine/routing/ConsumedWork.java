@@ -72,6 +72,13 @@ final class ConsumedWork {
         return unit.withPublishes(List.of());
     }
 
+    /** Returns whether a recovery is running in the VPN. Visits every endpoint. */
+    boolean isBeingRedone() {
+        return core.directory().all().stream()
+                .map(endpoint -> core.dispatch().endpoint(endpoint.id()))
+                .anyMatch(endpoint -> endpoint != null && endpoint.redo().gate().isPresent());
+    }
+
     private boolean dropsSends(Delivery acknowledged) {
         EngineDelivery delivery = core.dispatch().tokens().find(acknowledged.token());
         Redo redo = delivery == null ? null : delivery.replayScope().redo();

@@ -14,7 +14,8 @@ record EncodedUnit(
         List<EngineDelivery> acknowledgements,
         List<Consumption> consumed,
         PublishRight right,
-        PublishRecorder recorder) {
+        PublishRecorder recorder,
+        boolean transacted) {
     Client publisher() {
         return new Client(recorder.clientName(), right.username());
     }

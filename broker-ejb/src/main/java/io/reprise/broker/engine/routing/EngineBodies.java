@@ -7,6 +7,7 @@ import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.state.OpenUploads;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.RejectToSender;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -49,7 +50,8 @@ record EngineBodies(CallScope scope, VpnCore core, InstantSource realTime) imple
         if (progress == null || scope.core().store().epoch() != id.epoch()) {
             throw uploadLost();
         }
-        requireRoom(progress, chunk.length);
+        requireAcceptedSize(progress, chunk.length);
+        requireRoom(chunk.length);
         try {
             core.store().appendUpload(id.upload(), progress.length() / LargeBody.CHUNK_BYTES, chunk);
         } catch (StoreUnavailableException e) {
@@ -60,10 +62,13 @@ record EngineBodies(CallScope scope, VpnCore core, InstantSource realTime) imple
         }
     }
 
-    private void requireRoom(OpenUploads.Progress progress, int addedBytes) {
+    private void requireAcceptedSize(OpenUploads.Progress progress, int addedBytes) {
         EndpointConfig queue = core.directory().resolve(EndpointKind.QUEUE, progress.queue());
+        if (queue == null && EndpointName.isTemporary(progress.queue())) {
+            return; // A transaction's commit drops the message, and any other refuses it.
+        }
         if (queue == null) {
-            throw new BrokerException(ErrorCode.NO_SUCH_QUEUE, "queue '" + progress.queue() + "' does not exist");
+            throw PublishPlanner.noSuchQueue(progress.queue());
         }
         long length = (long) progress.length() + addedBytes;
         int maxBytes = progress.deadLetter()
@@ -80,6 +85,9 @@ record EngineBodies(CallScope scope, VpnCore core, InstantSource realTime) imple
                     "at least " + length + " B",
                     "maxMsgSize=" + maxBytes + " B");
         }
+    }
+
+    private void requireRoom(int addedBytes) {
         long quotaBytes = core.directory().vpn().settings().maxSpoolBytes();
         long openBytes = open().openBytes() + addedBytes;
         if (quotaBytes != 0 && openBytes > quotaBytes) {

@@ -37,6 +37,7 @@ import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.memory.MessageMemory;
+import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -197,6 +198,7 @@ public final class EngineVpn implements VpnSpi {
         try {
             epoch = scope.epoch();
             unit = epoch.state(Publishing.class).consumedWork().withoutRepeatedSends(unit);
+            unit = TemporaryTopics.withoutDeleted(scope, unit);
             right = authorize(unit, epoch.core().directory());
             unit.publishes().forEach(KeyProperties::check);
             FormatLevel level = epoch.core().formatLevel();
@@ -231,9 +233,7 @@ public final class EngineVpn implements VpnSpi {
     }
 
     private PublishRight authorize(WorkUnit unit, EndpointDirectory directory) {
-        for (Message message : unit.publishes()) {
-            TemporaryTopics.requireExists(scope, message.topic());
-        }
+
         if (unit.publishes().isEmpty() || scope.caller().client() == null) {
             return PublishRight.UNRESTRICTED;
         }
@@ -279,7 +279,8 @@ public final class EngineVpn implements VpnSpi {
         PublishRecorder recorder =
                 new PublishRecorder(epoch.core().counters(), epoch.core().listener(), client, messages.size());
         return submitter.submit(
-                epoch.state(Publishing.class), new EncodedUnit(messages, settling, consumed, right, recorder));
+                epoch.state(Publishing.class),
+                new EncodedUnit(messages, settling, consumed, right, recorder, unit.isTransacted()));
     }
 
     @Override
@@ -353,6 +354,31 @@ public final class EngineVpn implements VpnSpi {
     @Override
     public Message requirePublish(Message message) {
         TemporaryTopics.requireExists(scope, message.topic());
+        return attribute(message);
+    }
+
+    @Override
+    public Message requireSend(Message message) {
+        Message attributed = attribute(message);
+        TopicName topic = message.topic();
+        try {
+            TemporaryTopics.requireExists(scope, topic);
+            if (topic.isQueueTopic() && scope.directory().resolve(EndpointKind.QUEUE, topic.queueName()) == null) {
+                throw PublishPlanner.noSuchQueue(topic.queueName());
+            }
+        } catch (BrokerException missing) {
+            // A recovery repeats replies whose requesters are long gone. That work succeeded once, and must not fail
+            // now.
+            if (!topic.isTemporaryDestination()
+                    || !scope.epoch().state(Publishing.class).consumedWork().isBeingRedone()) {
+                throw missing;
+            }
+        }
+        return attributed;
+    }
+
+    /** Checks the client's right to send the message, and marks it as that client's. */
+    private Message attribute(Message message) {
         if (scope.caller().client() == null) {
             return message;
         }

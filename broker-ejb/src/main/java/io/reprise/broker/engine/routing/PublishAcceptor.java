@@ -91,7 +91,7 @@ final class PublishAcceptor {
             parked.park(operation, messages);
             return Plan.HANDLED;
         }
-        List<RoutingDecision> planned = planner.plan(work.publisher(), messages, acks, draft);
+        List<RoutingDecision> planned = planner.plan(work.publisher(), messages, acks, work.transacted(), draft);
         if (planned.size() == 1 && planned.get(0) instanceof RoutingDecision.ReplayLogFull noRoom) {
             return handleFullLog(noRoom, operation, messages);
         }
@@ -115,7 +115,8 @@ final class PublishAcceptor {
 
     /** Plans where a direct message is stored. Full endpoints are skipped without notifying the publisher. */
     Plan planPromotion(PromoteOperation promote, Draft draft) {
-        List<RoutingDecision> planned = planner.plan(HistoryNote.Client.UNKNOWN, promote.message(), List.of(), draft);
+        List<RoutingDecision> planned =
+                planner.plan(HistoryNote.Client.UNKNOWN, promote.message(), List.of(), false, draft);
         RoutingDecision decision = planned.get(0);
         if (decision instanceof RoutingDecision.ReplayLogFull noRoom) {
             if (noRoom.verdict() == ReplayLogQuota.Verdict.IN_THE_NEXT_ENTRY) {

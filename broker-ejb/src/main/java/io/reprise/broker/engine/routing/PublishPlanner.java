@@ -27,6 +27,7 @@ import io.reprise.broker.engine.state.PublisherWindow;
 import io.reprise.broker.engine.state.StoredKeys;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
@@ -78,14 +79,19 @@ final class PublishPlanner {
      *
      * @param sender the client, whose user scopes the messages' publisher ids
      * @param acknowledged the messages that the unit removes, whose quota is available to its publishes
+     * @param transacted see {@link io.reprise.broker.model.publish.WorkUnit#transacted}
      */
     List<RoutingDecision> plan(
-            HistoryNote.Client sender, List<EncodedMessage> messages, List<AckRef> acknowledged, Draft draft) {
+            HistoryNote.Client sender,
+            List<EncodedMessage> messages,
+            List<AckRef> acknowledged,
+            boolean transacted,
+            Draft draft) {
         if (messages.isEmpty()) {
             return List.of();
         }
         List<RoutingDecision> planned = new ArrayList<>(messages.size());
-        UnitTotals totals = new UnitTotals(sender, new UnitKeys(draft, acknowledged));
+        UnitTotals totals = new UnitTotals(sender, new UnitKeys(draft, acknowledged), transacted);
         acknowledged.forEach(ack -> totals.add(ack.endpointId(), -1, -ack.sizeBytes()));
         for (EncodedMessage message : messages) {
             RoutingDecision next = plan(message, draft, totals);
@@ -110,6 +116,7 @@ final class PublishPlanner {
     private static final class UnitTotals {
         final HistoryNote.Client sender;
         final UnitKeys keys;
+        final boolean transacted;
         final Map<Long, long[]> messagesAndBytes = new HashMap<>(2);
         final Set<PublisherAccepted> publishers = new HashSet<>(2);
         final Map<String, Long> highestSequences = new HashMap<>(2);
@@ -127,9 +134,10 @@ final class PublishPlanner {
         /** The subscribers that the current message skips, for its history. */
         final List<Skip> skips = new ArrayList<>(0);
 
-        UnitTotals(HistoryNote.Client sender, UnitKeys keys) {
+        UnitTotals(HistoryNote.Client sender, UnitKeys keys, boolean transacted) {
             this.sender = sender;
             this.keys = keys;
+            this.transacted = transacted;
         }
 
         void noteSkip(long endpointId, String reason, Draft draft) {
@@ -186,6 +194,14 @@ final class PublishPlanner {
         return duplicate == null ? route(encoded, publisher, keys, draft, totals) : duplicate;
     }
 
+    static BrokerException noSuchQueue(String name) {
+        return new BrokerException(ErrorCode.NO_SUCH_QUEUE, describeMissing(name));
+    }
+
+    private static String describeMissing(String queue) {
+        return "queue '" + queue + "' does not exist";
+    }
+
     /** Returns 0 if the queue does not exist. */
     private long queueId(String name) {
         EndpointConfig queue = directory.resolve(EndpointKind.QUEUE, name);
@@ -200,10 +216,13 @@ final class PublishPlanner {
             UnitTotals totals) {
         Message message = encoded.message();
         long[] targets = directory.route(message, routing);
+        boolean mayVanish = totals.transacted && message.topic().isTemporaryDestination();
         if (targets == null) {
-            String queue = message.topic().queueName();
-            return new RoutingDecision.Refused(
-                    new Rejected(ErrorCode.NO_SUCH_QUEUE, "queue '" + queue + "' does not exist"));
+            return mayVanish
+                    ? new RoutingDecision.Accepted(encoded, List.of(), 0, null, false, MessageKeys.NONE, List.of())
+                    : new RoutingDecision.Refused(new Rejected(
+                            ErrorCode.NO_SUCH_QUEUE,
+                            describeMissing(message.topic().queueName())));
         }
         if (publisher != null) {
             totals.accept(publisher);
@@ -215,7 +234,10 @@ final class PublishPlanner {
             return new RoutingDecision.Accepted(encoded, List.of(), 0, publisher, false, keys, List.of());
         }
         boolean isGuaranteed = message.deliveryMode().isGuaranteed();
-        if (targets.length == 0 && isGuaranteed && directory.vpn().settings().rejectsUnmatched()) {
+        if (targets.length == 0
+                && isGuaranteed
+                && !mayVanish
+                && directory.vpn().settings().rejectsUnmatched()) {
             return new RoutingDecision.Refused(new Rejected(
                     ErrorCode.NO_SUBSCRIPTION_MATCH,
                     "no endpoint subscribes to topic '" + message.topic().text() + "'"));

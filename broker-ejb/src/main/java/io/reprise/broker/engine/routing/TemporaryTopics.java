@@ -6,12 +6,15 @@ import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /** A VPN's temporary topics, kept in memory. A topic exists while its creator holds it or has a subscription to it. Thread-safe. */
 final class TemporaryTopics {
@@ -54,10 +57,27 @@ final class TemporaryTopics {
 
     /** Throws {@code NOT_FOUND} for a temporary topic that does not exist. */
     static void requireExists(CallScope scope, TopicName topic) {
-        if (TopicName.isTemporary(topic.text())
-                && !scope.epoch().state(TemporaryEndpoints.class).topics.holds.containsKey(topic.text())) {
+        if (isDeleted(scope, topic)) {
             throw new BrokerException(ErrorCode.NOT_FOUND, "Temporary topic '" + topic + "' does not exist");
         }
+    }
+
+    /** Refuses the messages for deleted topics, or drops them from a transaction. {@link PublishPlanner} does the same for queues. */
+    static WorkUnit withoutDeleted(CallScope scope, WorkUnit unit) {
+        if (!unit.isTransacted()) {
+            unit.publishes().forEach(message -> requireExists(scope, message.topic()));
+            return unit;
+        }
+        Predicate<Message> deleted = message -> isDeleted(scope, message.topic());
+        return unit.publishes().stream().anyMatch(deleted)
+                ? unit.withPublishes(
+                        unit.publishes().stream().filter(deleted.negate()).toList())
+                : unit;
+    }
+
+    private static boolean isDeleted(CallScope scope, TopicName topic) {
+        return TopicName.isTemporary(topic.text())
+                && !scope.epoch().state(TemporaryEndpoints.class).topics.holds.containsKey(topic.text());
     }
 
     private record Hold(String name, Runnable release) implements TemporaryEndpoint {

@@ -189,6 +189,11 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
     }
 
     @Override
+    public Message requireSend(Message message) {
+        return vpn.requireSend(message);
+    }
+
+    @Override
     public void requirePermission(EndpointKind kind, String endpointName, Permission wanted) {
         vpn.requirePermission(kind, endpointName, wanted);
     }

@@ -19,6 +19,7 @@ public final class WorkUnit {
     private final List<SessionChange> sessionChanges = new ArrayList<>(0);
     private boolean answeredAtAdmission;
     private boolean unawaited;
+    private boolean transacted;
     private @Nullable CommitTicket ticket;
 
     /**
@@ -64,6 +65,19 @@ public final class WorkUnit {
     public WorkUnit unawaited() {
         unawaited = true;
         return this;
+    }
+
+    /**
+     * Declares that the unit is a client's transaction, whose sends have already returned. A message for a temporary destination
+     * that no longer exists is then dropped, and does not fail the unit: its deletion would have removed the message anyway.
+     */
+    public WorkUnit transacted() {
+        transacted = true;
+        return this;
+    }
+
+    public boolean isTransacted() {
+        return transacted;
     }
 
     public boolean isUnawaited() {
@@ -113,6 +127,7 @@ public final class WorkUnit {
         copy.sessionChanges.addAll(sessionChanges);
         copy.answeredAtAdmission = answeredAtAdmission;
         copy.unawaited = unawaited;
+        copy.transacted = transacted;
         copy.ticket = ticket;
         return copy;
     }

@@ -67,6 +67,9 @@ public interface VpnSpi extends DeliverySettler {
 
     Message requirePublish(Message message);
 
+    /** Like {@link #requirePublish}, for a send in a transaction: it also refuses a queue that does not exist. Reads no database. */
+    Message requireSend(Message message);
+
     void requirePermission(EndpointKind kind, String endpointName, Permission wanted);
 
     Predicate<Message> selector(String selector);

@@ -21,7 +21,7 @@ final class LocalTransaction {
             new ErrorCondition(TransactionErrors.UNKNOWN_ID, "The transaction is not declared on this connection");
 
     private final AmqpConnection connection;
-    private final WorkUnit unit = new WorkUnit();
+    private final WorkUnit unit = new WorkUnit().transacted();
     private final List<Consumer<Boolean>> completions = new ArrayList<>();
     private CommitOutcome.@Nullable Rejected refusal;
     private long reservedBytes;
@@ -47,7 +47,8 @@ final class LocalTransaction {
                     .broker()
                     .coordination()
                     .isPresent();
-            unit.publish(clustered ? message : connection.vpn().requirePublish(message));
+            boolean leftToCommit = clustered || message.topic().isTemporaryDestination();
+            unit.publish(leftToCommit ? message : connection.vpn().requirePublish(message));
         } catch (BrokerException e) {
             refusal = new CommitOutcome.Rejected(e.code(), String.valueOf(e.getMessage()));
             throw e;

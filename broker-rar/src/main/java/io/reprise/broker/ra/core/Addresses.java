@@ -101,6 +101,10 @@ final class Addresses {
         if (ManagementService.hasAddress(target.address())) {
             throw ManagementRequest.tooLarge();
         }
+        Optional<TopicName> temporary = temporaryTarget(target.address());
+        if (temporary.isPresent()) {
+            return temporary.get();
+        }
         boolean queue = target.routingType() == null
                 ? queue(target.address()).isPresent()
                 : target.routingType() == RoutingType.ANYCAST;
@@ -115,6 +119,17 @@ final class Addresses {
         return queue
                 ? TopicName.queueTopic(requireQueue(target.address()))
                 : TopicName.of(requireTopic(target.address()));
+    }
+
+    /** Also names a destination that was deleted, because the engine decides whether that fails the send. */
+    private Optional<TopicName> temporaryTarget(String address) {
+        boolean namedByClient = CoreNames.hasTemporaryPrefix(address)
+                && TEMPORARY_NAME.matcher(address).matches();
+        return Optional.ofNullable(names.temporary(address))
+                .or(() -> namedByClient
+                        ? Optional.of(TopicName.queueTopic(
+                                EndpointName.ofTemporary(address).text()))
+                        : Optional.empty());
     }
 
     /** Returns the topic of an address. That of a queue is refused, because a message published to it would vanish. */

@@ -31,7 +31,7 @@ final class Transaction {
     /** Adds a message, and takes over the bytes that the connection has reserved for it. */
     synchronized void publish(Message message, WireConnection wire, long bytes) {
         reservedBytes.merge(wire, bytes, Long::sum);
-        unit.publish(message);
+        unit.transacted().publish(message);
         if (ended) {
             rollBack();
         }

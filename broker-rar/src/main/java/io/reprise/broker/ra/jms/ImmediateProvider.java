@@ -32,21 +32,22 @@ abstract class ImmediateProvider implements Provider {
         this.messageFactory = messageFactory;
     }
 
-    /** Runs the step and completes the request, or fails it with the matching JMS exception. */
-    static void run(AsyncResult request, Step step) {
+    /** Runs the step and completes the request, or fails it with the matching JMS exception. Returns whether it succeeded. */
+    static boolean run(AsyncResult request, Step step) {
         try {
             step.run();
         } catch (BrokerException e) {
             request.onFailure(failure(JmsErrors.of(e)));
-            return;
+            return false;
         } catch (JMSException e) {
             request.onFailure(failure(e));
-            return;
+            return false;
         } catch (RuntimeException e) {
             request.onFailure(failure(JmsErrors.of(new BrokerException(ErrorCode.INTERNAL_ERROR, e.toString(), e))));
-            return;
+            return false;
         }
         request.onSuccess();
+        return true;
     }
 
     /** Wraps an exception for the library, which unwraps a JMSException cause and throws it to the application. */

@@ -202,8 +202,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
         if (work.isAutoCommit() || isDirect(envelope)) {
             sendWithCompletion(envelope, work, request);
         } else {
-            run(request, () -> work.send(message(envelope)));
-            if (isEncoded(envelope)) {
+            if (run(request, () -> work.send(message(envelope)))) {
                 listener().onCompletedMessageSend(envelope);
             }
         }

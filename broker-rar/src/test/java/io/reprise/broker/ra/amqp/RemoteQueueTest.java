@@ -25,6 +25,7 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.ResourceAllocationRuntimeException;
 import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
+import jakarta.jms.TemporaryTopic;
 import jakarta.jms.TransactionRolledBackException;
 import java.util.Collections;
 import java.util.Enumeration;
@@ -210,6 +211,27 @@ class RemoteQueueTest extends AmqpFixture {
 
         assertThat(text(consumer)).isEqualTo("a");
         context.commit();
+        awaitDepth("orders", 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplyToARequesterThatHasLeftDoesNotFailTheTransaction(boolean topic) throws JMSException {
+        JMSContext requester = context();
+        var replies = topic ? requester.createTemporaryTopic() : requester.createTemporaryQueue();
+        requester.createProducer().setJMSReplyTo(replies).send(orders, "request");
+        JMSContext responder = context("", JMSContext.SESSION_TRANSACTED);
+        var replyTo = responder.createConsumer(orders).receive(WAIT_MILLIS).getJMSReplyTo();
+
+        responder.createProducer().send(replyTo, "in time");
+        if (topic) {
+            ((TemporaryTopic) replies).delete();
+        } else {
+            ((TemporaryQueue) replies).delete();
+        }
+        responder.createProducer().send(replyTo, "late");
+        responder.commit();
+
         awaitDepth("orders", 0);
     }
 

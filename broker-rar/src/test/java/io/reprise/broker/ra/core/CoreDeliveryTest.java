@@ -26,6 +26,8 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
+import jakarta.jms.TemporaryQueue;
+import jakarta.jms.TemporaryTopic;
 import jakarta.jms.TextMessage;
 import java.util.ArrayList;
 import java.util.Enumeration;
@@ -327,6 +329,27 @@ final class CoreDeliveryTest extends CoreFixture {
 
         assertThat(attempts(consumer, 1)).isEqualTo("a2");
         assertThat(consumer.receiveNoWait()).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplyToARequesterThatHasLeftDoesNotFailTheTransaction(boolean topic) throws JMSException {
+        JMSContext requester = context();
+        var replies = topic ? requester.createTemporaryTopic() : requester.createTemporaryQueue();
+        requester.createProducer().setJMSReplyTo(replies).send(orders, "request");
+        JMSContext responder = context("", JMSContext.SESSION_TRANSACTED);
+        var replyTo = responder.createConsumer(orders).receive(WAIT_MILLIS).getJMSReplyTo();
+
+        responder.createProducer().send(replyTo, "in time");
+        if (topic) {
+            ((TemporaryTopic) replies).delete();
+        } else {
+            ((TemporaryQueue) replies).delete();
+        }
+        responder.createProducer().send(replyTo, "late");
+        responder.commit();
+
+        awaitDepth("orders", 0);
     }
 
     @Test

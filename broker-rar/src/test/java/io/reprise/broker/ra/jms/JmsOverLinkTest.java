@@ -32,6 +32,9 @@ class JmsOverLinkTest {
     class ListenerSuite extends ListenerTest {}
 
     @Nested
+    class MissingDestinationSuite extends MissingDestinationTest {}
+
+    @Nested
     class NonDurableConsumerSuite extends NonDurableConsumerTest {}
 
     @Nested

@@ -211,6 +211,21 @@ record RoutedVpn(
     }
 
     @Override
+    public Message requireSend(Message message) {
+        ClientIdentity client = caller.client();
+        return vpn.route().call(() -> local.requireSend(message), link -> {
+            String topic = message.topic().text();
+            VpnCalls.send(
+                    link,
+                    caller,
+                    link.formatLevel().allows(FormatLevel.FOUR)
+                            ? new VpnCall.RequireSend(topic)
+                            : new VpnCall.RequirePublish(topic));
+            return client == null ? message : message.of(client.username());
+        });
+    }
+
+    @Override
     public void requirePermission(EndpointKind kind, String endpointName, Permission wanted) {
         call(new VpnCall.RequirePermission(kind, endpointName, wanted));
     }

@@ -4,6 +4,7 @@ import io.reprise.broker.engine.cluster.ClusterEngine;
 import io.reprise.broker.engine.cluster.codec.ValueCodec;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
@@ -28,6 +29,16 @@ sealed interface VpnCall {
         public byte[] run(ClusterEngine engine, Caller caller) {
             engine.connection(caller)
                     .requirePublish(Message.to(TopicName.of(topic)).build());
+            return new byte[0];
+        }
+    }
+
+    @SinceLevel(4)
+    record RequireSend(String topic) implements VpnCall {
+        @Override
+        public byte[] run(ClusterEngine engine, Caller caller) {
+            engine.connection(caller)
+                    .requireSend(Message.to(TopicName.of(topic)).build());
             return new byte[0];
         }
     }

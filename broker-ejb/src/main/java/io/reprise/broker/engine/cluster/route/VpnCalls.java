@@ -29,7 +29,8 @@ record VpnCalls(ClusterEngine engine) implements LinkService {
         try {
             return link.call(
                     ServiceId.VPN,
-                    CALLS.write(CallerCodec.write(new WireWriter(96), caller, link), call)
+                    CALLS.at(link.formatLevel())
+                            .write(CallerCodec.write(new WireWriter(96), caller, link), call)
                             .toByteArray());
         } catch (BrokerException e) {
             // Only a deletion changes anything. The other calls can be repeated.

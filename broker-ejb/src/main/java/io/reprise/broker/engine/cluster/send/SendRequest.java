@@ -7,6 +7,8 @@ import io.reprise.broker.engine.cluster.codec.ValueCodec;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -47,6 +49,11 @@ public record SendRequest(
             ValueCodec.of(Message.class).list();
     private static final ValueCodec<List<SessionChange>> CHANGES =
             ValueCodec.of(SessionChange.class).list();
+    private static final int UNAWAITED = 1;
+
+    @SinceLevel(4)
+    private static final int TRANSACTED = 1 << 1;
+
     private static final int MESSAGE_OVERHEAD_BYTES = 256;
     private static final long MAX_BYTES = Integer.MAX_VALUE / 2;
 
@@ -109,8 +116,13 @@ public record SendRequest(
         CHANGES.write(out, unit.sessionChanges()).writeVarInt(acknowledged.size());
         acknowledged.forEach(delivery -> out.writeVarLong(delivery.handle()));
         TICKET.writeNullable(out, unit.ticket());
-        out.writeByte(unit.isUnawaited() ? 1 : 0);
+        out.writeByte(flags(link.formatLevel()));
         return out.toByteArray();
+    }
+
+    private int flags(FormatLevel level) {
+        return (unit.isUnawaited() ? UNAWAITED : 0)
+                | (unit.isTransacted() && level.allows(FormatLevel.FOUR) ? TRANSACTED : 0);
     }
 
     /** @param deliveries returns the delivery of a handle, or throws */
@@ -141,8 +153,12 @@ public record SendRequest(
         if (ticket != null) {
             unit.ticket(ticket);
         }
-        if (in.readByte() == 1) {
+        int flags = in.readByte();
+        if ((flags & UNAWAITED) != 0) {
             unit.unawaited();
+        }
+        if ((flags & TRANSACTED) != 0) {
+            unit.transacted();
         }
         in.requireEnd();
         return unit;

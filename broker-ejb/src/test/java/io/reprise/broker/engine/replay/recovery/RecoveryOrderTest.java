@@ -17,8 +17,10 @@ import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.spi.SlotLease;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Caller;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -231,6 +233,20 @@ class RecoveryOrderTest extends RecoveryFixture {
         }
 
         assertThat(backlog("r")).isEqualTo(drops ? List.of("new:0") : List.of("redone:0", "new:0"));
+    }
+
+    @Test
+    void aRedoneReplyToARequesterThatHasLeftIsNotRefused() {
+        VpnSpi vpn = broker.broker().routing().open(Caller.management(VPN));
+        Message reply = TestVpn.message("#P2P/QUE/#TEMP/gone", "reply");
+        process("request");
+        assertThatThrownBy(() -> vpn.requireSend(reply)).hasMessageContaining("does not exist");
+        long id = recover(RecoveryOptions.DEFAULT);
+
+        WorkUnit unit = WorkUnit.acknowledging(TestVpn.next(session("q")));
+        vpn.commit(unit.transacted().publish(vpn.requireSend(reply))).orThrow();
+
+        await(id, RecoveryState.COMPLETE);
     }
 
     @Test

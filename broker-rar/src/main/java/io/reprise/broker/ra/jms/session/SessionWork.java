@@ -74,8 +74,8 @@ public final class SessionWork {
         } else if (isAutoCommit()) {
             sendAndCommit(message);
         } else {
-            sendInTransaction(
-                    vpn.requirePublish(message)); // Check access now: the committing code does not know the sender.
+            // Checked now: the committing code does not know the sender, and the sender cannot catch its failure.
+            sendInTransaction(vpn.requireSend(message));
         }
     }
 
@@ -86,7 +86,7 @@ public final class SessionWork {
         if (mode == AcknowledgeMode.TRANSACTED) {
             requireNotRolledBack(null);
             synchronized (this) {
-                transaction.publish(message);
+                transaction.transacted().publish(message);
             }
             return;
         }

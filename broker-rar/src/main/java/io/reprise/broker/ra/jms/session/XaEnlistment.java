@@ -83,7 +83,7 @@ public final class XaEnlistment {
         }
         WorkUnit unit = joinedUnit;
         synchronized (unit) { // XA sessions on several threads may have joined one branch.
-            unit.publish(message);
+            unit.transacted().publish(message);
         }
         return true;
     }
