@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.feature;
 
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.management.ApplicationServer;
 import io.reprise.broker.model.spi.management.DeployedApplication;
@@ -33,6 +35,17 @@ public final class NodeApplications implements ApplicationServer.Registry {
     public record Answers(Map<String, List<DeployedApplication>> byNode, List<String> silentNodes) {
         public Stream<DeployedApplication> all() {
             return byNode.values().stream().flatMap(List::stream);
+        }
+
+        /** Throws {@code NOT_ALLOWED} if a node is silent. */
+        public Answers requireAll() {
+            if (!silentNodes.isEmpty()) {
+                throw new BrokerException(
+                        ErrorCode.NOT_ALLOWED,
+                        "The applications on " + String.join(", ", silentNodes)
+                                + " are unknown. Repeat this when each node has started or has left the cluster");
+            }
+            return this;
         }
     }
 

@@ -4,6 +4,7 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.live.LiveEngine;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.Executor;
 
 /** One ownership epoch of a VPN: the time from a takeover until this server stops serving it. Thread-safe. */
@@ -25,6 +26,9 @@ public interface VpnEpoch {
 
     /** Returns a feature's state that recovery created before the VPN accepted changes. */
     <T> T state(Class<T> type);
+
+    /** Begins to restart the applications that have these start ids, and lists those of all nodes; none below format level 4. Blocks. */
+    NodeApplications.Answers applications(List<String> restartIds);
 
     /** Returns the executor for work that may block on the database. An {@code Error} in it makes the VPN recover. */
     Executor background();

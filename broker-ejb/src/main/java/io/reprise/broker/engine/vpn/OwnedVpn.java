@@ -14,6 +14,7 @@ import io.reprise.broker.engine.erasure.ErasureJobs;
 import io.reprise.broker.engine.feature.AccessRevoker;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.feature.Instrumentation;
+import io.reprise.broker.engine.feature.NodeApplications;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.history.HistoryWriter;
 import io.reprise.broker.engine.live.LiveContext;
@@ -43,6 +44,7 @@ import io.reprise.broker.engine.state.StorageUsage;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.engine.vpn.EngineThreads.RepeatingTask;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.spi.ThreadFailures;
@@ -425,6 +427,13 @@ final class OwnedVpn implements VpnEpoch {
     @Override
     public <T> T state(Class<T> type) {
         return type.cast(Objects.requireNonNull(featureState.get(type)));
+    }
+
+    @Override
+    public NodeApplications.Answers applications(List<String> restartIds) {
+        return core.formatLevel().allows(FormatLevel.FOUR)
+                ? features.applications().askAll(settings.node(), restartIds)
+                : new NodeApplications.Answers(Map.of(), List.of());
     }
 
     @Override
