@@ -26,18 +26,24 @@ import org.jspecify.annotations.Nullable;
  * client username in the VPN gets the ACL profile {@code default} and no permission override. Immutable, except for the
  * caches in its topic rules.
  *
+ * @param known whether a closed VPN admits the client. A similar name or an alias is not enough
  * @param enabled whether the client username is enabled
  * @param mayConnect whether the client may connect from its address
  * @param overridesPermissions whether the client has owner rights on every endpoint
  */
 record AccessRules(
-        boolean enabled, boolean mayConnect, boolean overridesPermissions, TopicRule publish, TopicRule subscribe) {
+        boolean known,
+        boolean enabled,
+        boolean mayConnect,
+        boolean overridesPermissions,
+        TopicRule publish,
+        TopicRule subscribe) {
     /** SEMP's placeholder for the client's username, usable as a level of an ACL topic exception. */
     static final String USERNAME_VARIABLE = "$client-username";
 
     /** The rules for an administrator. */
     static final AccessRules UNRESTRICTED =
-            new AccessRules(true, true, true, new TopicRule(true, List.of()), new TopicRule(true, List.of()));
+            new AccessRules(true, true, true, true, new TopicRule(true, List.of()), new TopicRule(true, List.of()));
 
     /** A client without a client username of its own gets only what the profile {@code default} and all that may stand for it allow. */
     static AccessRules of(ObjectDirectory objects, ClientIdentity client) {
@@ -58,6 +64,7 @@ record AccessRules(
 
     private AccessRules and(AccessRules other) {
         return new AccessRules(
+                known,
                 enabled && other.enabled,
                 mayConnect && other.mayConnect,
                 overridesPermissions && other.overridesPermissions,
@@ -70,6 +77,7 @@ record AccessRules(
         String profile = user.get(ClientUsernameAttributes.ACL_PROFILE);
         AttributeValues profileSettings = settingsOf(objects, ObjectName.of(ObjectKind.ACL_PROFILE, profile));
         return new AccessRules(
+                isKnown(objects, client),
                 user.get(ClientUsernameAttributes.ENABLED),
                 mayConnect(
                         profileSettings, objects.list(ObjectKind.CLIENT_CONNECT_EXCEPTION, profile), client.address()),
@@ -82,6 +90,13 @@ record AccessRules(
                         profileSettings.get(AclProfileAttributes.SUBSCRIBE),
                         objects.list(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, profile),
                         client));
+    }
+
+    private static boolean isKnown(ObjectDirectory objects, ClientIdentity client) {
+        if (client.username().equals(ClientIdentity.DEFAULT_USERNAME)) {
+            return !client.anonymousDefault();
+        }
+        return objects.find(ObjectName.of(ObjectKind.CLIENT_USERNAME, client.username())) != null;
     }
 
     private static AttributeValues userSettings(ObjectDirectory objects, String username) {

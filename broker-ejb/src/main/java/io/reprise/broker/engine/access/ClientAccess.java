@@ -99,6 +99,10 @@ public final class ClientAccess {
                     "connecting", "user of " + length + " characters", "at most " + ClientIdentity.LONGEST_USERNAME);
         }
         AccessRules rules = rules(directory.objects());
+        if (!rules.known() && directory.vpn().settings().closed()) {
+            throw denied(
+                    "connecting", "the VPN is closed", "a user that has a client username in it, in the same spelling");
+        }
         if (!rules.enabled()) {
             throw denied("connecting", "client username enabled=false", "enabled=true");
         }

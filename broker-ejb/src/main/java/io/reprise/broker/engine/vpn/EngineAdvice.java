@@ -54,9 +54,13 @@ record EngineAdvice(Supplier<BrokerSpi> broker, Supplier<VpnCatalog> database, I
                         .allMatch(action -> profile.values().get(action) == DefaultAction.ALLOW))
                 .isPresent();
         if (allows
+                && !broker.get().administration(vpn).vpn().settings().closed()
                 && ObjectKind.ACL_PROFILE.children().stream()
                         .allMatch(exceptions -> objects.count(exceptions, DEFAULT_PROFILE.name()) == 0)) {
-            report.add(AdviceCode.OPEN_ACL_PROFILE, label(vpn), "The profile allows everything.");
+            report.add(
+                    AdviceCode.OPEN_ACL_PROFILE,
+                    label(vpn),
+                    "It admits every client, and the profile allows everything.");
         }
     }
 

@@ -3,9 +3,11 @@ package io.reprise.broker.engine.simulation;
 import io.reprise.broker.engine.fixture.Acl;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.DefaultAction;
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -44,8 +46,14 @@ final class AccessSteps {
             world.administration().objects().change(PROFILE, Acl.rules(action(publish), action(subscribe)), -1);
             world.ledger.mayPublish = publish;
             world.ledger.maySubscribe = subscribe;
+            Broker broker = world.deployment.broker(0);
+            boolean closed = publish
+                    && !subscribe
+                    && UpgradeSpi.of(world.deployment.spi(0)).level().allows(FormatLevel.FOUR);
+            world.administration().changeVpn(world.monitor().vpn().settings().with(VpnAttributes.CLOSED, closed), -1);
+            Violation.check(
+                    admitsStranger(broker) != closed, "access", "a stranger's admission contradicts closed=%s", closed);
             if (!publish) {
-                Broker broker = world.deployment.broker(0);
                 String respelled = World.USER.toUpperCase(Locale.ROOT);
                 boolean byAlias = subscribe
                         && UpgradeSpi.of(world.deployment.spi(0)).level().allows(FormatLevel.THREE);
@@ -62,6 +70,18 @@ final class AccessSteps {
                         "access",
                         "another name of a denied user got %s",
                         outcome);
+            }
+        }
+
+        private static boolean admitsStranger(Broker broker) {
+            try {
+                broker.vpn(Broker.DEFAULT_VPN, new ClientIdentity("stranger", World.IDENTITY.address(), false));
+                return true;
+            } catch (BrokerException refusal) {
+                if (refusal.code() != ErrorCode.ACCESS_DENIED) {
+                    throw refusal;
+                }
+                return false;
             }
         }
 

@@ -13,13 +13,15 @@ import java.util.stream.Stream;
  * @param administrator whether the client is exempt from all access rules
  * @param inexactName whether the user's realm also accepts other spellings of the name, as LDAP does
  * @param aliases the other names that the realm accepts for the user, such as an email address. They only restrict the client
+ * @param anonymousDefault whether a listener gave {@link #DEFAULT_USERNAME} to a remote client without credentials
  */
 public record ClientIdentity(
         String username,
         String address,
         boolean administrator,
         @SinceLevel(value = 3, optional = true) boolean inexactName,
-        @SinceLevel(value = 3, optional = true) List<String> aliases) {
+        @SinceLevel(value = 3, optional = true) List<String> aliases,
+        @SinceLevel(value = 4, optional = true) boolean anonymousDefault) {
     /** The maximum length of a client username, in characters. */
     public static final int LONGEST_USERNAME = 189;
 
@@ -34,6 +36,12 @@ public record ClientIdentity(
 
     public ClientIdentity {
         aliases = List.copyOf(aliases);
+    }
+
+    /** An authenticated user, or an application in this server. */
+    public ClientIdentity(
+            String username, String address, boolean administrator, boolean inexactName, List<String> aliases) {
+        this(username, address, administrator, inexactName, aliases, false);
     }
 
     /** An identity whose name has only one spelling. */

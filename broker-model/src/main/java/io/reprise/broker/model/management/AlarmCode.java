@@ -217,7 +217,12 @@ public enum AlarmCode {
     MESSAGES_DISCARDED(
             "endpoint",
             "An endpoint did not take a confirmed message, because of its size or a quota. The publisher was not told.",
-            "Raise the setting that the detail names, or consume faster. If a replay log has recorded the messages, replay them. Once there is room, the alarm clears within five minutes.");
+            "Raise the setting that the detail names, or consume faster. If a replay log has recorded the messages, replay them. Once there is room, the alarm clears within five minutes."),
+    @SinceLevel(4)
+    ALIASES_UNRESTRICTED(
+            "VPN",
+            "An open VPN restricts some users, but their realm does not supply `reprise-username`. Under another name that the realm accepts, such as an email address, they get the ACL profile `default`.",
+            "Give each client a client username and set the VPN's `closed`, or let the realm supply `reprise-username` and reload the server.");
 
     private final String scope;
     private final String text;

@@ -136,5 +136,13 @@ public final class VpnAttributes {
                     "The maximum redelivery delay of new endpoints; 0 gives them no default.")
             .since(FormatLevel.FOUR);
 
+    public static final Attribute<Boolean> CLOSED = ALL.declare(
+                    "closed",
+                    new AttributeType.Flag(),
+                    "",
+                    false,
+                    "Whether the VPN admits only administrators, the server's own applications and the users that have a client username in it.")
+            .since(FormatLevel.FOUR);
+
     private VpnAttributes() {}
 }

@@ -37,6 +37,11 @@ public record VpnSettings(AttributeValues values) {
         return values.get(VpnAttributes.ENABLED);
     }
 
+    /** Returns whether the VPN refuses the users that it does not know. */
+    public boolean closed() {
+        return values.get(VpnAttributes.CLOSED);
+    }
+
     /** Returns the combined quota of all endpoints; 0 means no limit. */
     public long maxSpoolBytes() {
         return values.get(VpnAttributes.MAX_SPOOL_USAGE) * BYTES_PER_MB;

@@ -6,6 +6,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.access.Credentials;
+import io.reprise.broker.model.spi.access.RemoteClients;
 import io.reprise.broker.model.spi.access.TokenCheck.Grant;
 import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.model.vpn.Broker;
@@ -16,6 +17,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -55,9 +57,7 @@ final class Logins {
                 password == null ? "" : password,
                 roles -> !withVpn && otherRoles.test(roles),
                 address);
-        ClientIdentity known = grant.identity();
-        ClientIdentity identity = new ClientIdentity(
-                known.username(), address, known.administrator(), known.inexactName(), known.aliases());
+        ClientIdentity identity = grant.identity();
         String vpnName = withVpn ? parts.group(1) : Broker.DEFAULT_VPN;
         return new WireClient(vpnName, identity, admit(vpnName, identity), grant.expiry());
     }
@@ -65,21 +65,20 @@ final class Logins {
     /** Tokens are not throttled: they lock nobody out, and retries with an expired one must not block its successor. */
     private Grant authenticate(String user, String password, Predicate<Set<String>> otherRoles, String address) {
         Credentials credentials = broker.shared(Credentials.class, Credentials::new);
-        return credentials
-                .tokens()
-                .check(password)
-                .orElseGet(() -> Grant.unlimited(
-                        user.isEmpty()
-                                ? anonymous()
-                                : throttle.check(
-                                        user, password, address, () -> credentials.login(user, password, otherRoles))));
+        Optional<Grant> token = credentials.tokens().check(password);
+        if (token.isEmpty() && user.isEmpty()) {
+            return Grant.unlimited(anonymous(address));
+        }
+        Grant grant = token.orElseGet(() -> Grant.unlimited(
+                throttle.check(user, password, address, () -> credentials.login(user, password, otherRoles))));
+        return new Grant(RemoteClients.authenticated(grant.identity(), address), grant.expiry());
     }
 
-    private ClientIdentity anonymous() {
+    private ClientIdentity anonymous(String address) {
         if (anonymousUsername.isEmpty()) {
             throw new BrokerException(ErrorCode.UNAUTHORIZED, "A user name and password are required");
         }
-        return ClientIdentity.inServer(anonymousUsername);
+        return RemoteClients.anonymous(anonymousUsername, address);
     }
 
     /** Throws unless the client may be connected to the VPN now. */

@@ -7,6 +7,7 @@ import io.reprise.broker.model.access.AclProfileAttributes;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.DefaultAction;
 import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
@@ -66,6 +67,18 @@ final class ListenerAccessTest extends AmqpFixture {
         set("anonymousUsername", "guest");
 
         assertThat(connectAnonymously(options)).isEqualTo(new ClientIdentity("guest", "127.0.0.1", false));
+    }
+
+    @Test
+    void closingTheVpnShutsOutStrangersAndAnonymousClients() throws IOException, JMSException {
+        set("anonymousUsername", "default");
+        assertThat(connectAnonymously("").username()).isEqualTo("default");
+        assertThat(socket().login("alice", "secret")).isEqualTo(SaslCode.OK);
+
+        broker.administration().changeVpn(VpnSettings.DEFAULTS.with(VpnAttributes.CLOSED, true), -1);
+
+        awaitClosed(CloseReason.LOGIN_REFUSED);
+        assertThatThrownBy(() -> connectAnonymously("")).isInstanceOf(JMSException.class);
     }
 
     private ClientIdentity connectAnonymously(String options) throws JMSException {

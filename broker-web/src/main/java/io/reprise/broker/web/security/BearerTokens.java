@@ -1,6 +1,5 @@
 package io.reprise.broker.web.security;
 
-import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.spi.access.TokenCheck;
 import jakarta.json.JsonNumber;
@@ -52,7 +51,7 @@ final class BearerTokens implements TokenCheck {
                 throw refused("the claim " + settings.get(LoginSettings.ROLES_CLAIM) + " does not give '" + user.name()
                         + "' the role " + Roles.CLIENT);
             }
-            return new Grant(user.identity(ClientIdentity.IN_SERVER), token.expiry());
+            return new Grant(user.identity(), token.expiry());
         });
     }
 

@@ -4,6 +4,7 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.access.RemoteClients;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.BrokerSource;
 import jakarta.servlet.http.HttpServletRequest;
@@ -21,11 +22,13 @@ public final class Callers {
     /** Returns the identity of an authenticated request. */
     public static ClientIdentity of(HttpServletRequest request) {
         Principal user = request.getUserPrincipal();
-        if (user instanceof User known) {
-            return known.identity(request.getRemoteAddr());
-        }
-        return new ClientIdentity(
-                user == null ? "" : user.getName(), request.getRemoteAddr(), request.isUserInRole(Roles.ADMIN));
+        ClientIdentity identity = user instanceof User known
+                ? known.identity()
+                : new ClientIdentity(
+                        user == null ? "" : user.getName(),
+                        ClientIdentity.IN_SERVER,
+                        request.isUserInRole(Roles.ADMIN));
+        return RemoteClients.authenticated(identity, request.getRemoteAddr());
     }
 
     /**

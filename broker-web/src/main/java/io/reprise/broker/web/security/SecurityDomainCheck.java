@@ -1,6 +1,5 @@
 package io.reprise.broker.web.security;
 
-import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
@@ -26,7 +25,7 @@ record SecurityDomainCheck(SecurityDomain domain, RealmUsers users) implements A
         PasswordGuessEvidence evidence = new PasswordGuessEvidence(password.toCharArray());
         try {
             User user = users.of(domain.authenticate(username, evidence), true);
-            return Optional.of(new Account(user.identity(ClientIdentity.IN_SERVER), user.roles(), user.isClient()));
+            return Optional.of(new Account(user.identity(), user.roles(), user.isClient()));
         } catch (BrokerException refusal) {
             throw refusal;
         } catch (SecurityException denied) {

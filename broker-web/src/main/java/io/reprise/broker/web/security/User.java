@@ -30,8 +30,8 @@ public record User(String name, Set<String> roles, boolean inexactName, List<Str
         return roles.contains(Roles.CLIENT) || roles.contains(Roles.ADMIN);
     }
 
-    ClientIdentity identity(String address) {
-        return new ClientIdentity(name, address, roles.contains(Roles.ADMIN), inexactName, aliases);
+    ClientIdentity identity() {
+        return new ClientIdentity(name, ClientIdentity.IN_SERVER, roles.contains(Roles.ADMIN), inexactName, aliases);
     }
 
     @Override

@@ -11,6 +11,7 @@ public final class IdentityKind {
     private static final int CLIENT = 0;
     private static final int ADMINISTRATOR = 1;
     private static final int INEXACT_CLIENT = 2;
+    private static final int ANONYMOUS_DEFAULT = 3;
 
     private IdentityKind() {}
 
@@ -18,10 +19,14 @@ public final class IdentityKind {
         if (identity.administrator()) {
             return ADMINISTRATOR;
         }
+        if (identity.anonymousDefault()) {
+            return ANONYMOUS_DEFAULT;
+        }
         return identity.inexactName() ? INEXACT_CLIENT : CLIENT;
     }
 
     public static ClientIdentity identity(String username, String address, int kind, List<String> aliases) {
-        return new ClientIdentity(username, address, kind == ADMINISTRATOR, kind == INEXACT_CLIENT, aliases);
+        return new ClientIdentity(
+                username, address, kind == ADMINISTRATOR, kind == INEXACT_CLIENT, aliases, kind == ANONYMOUS_DEFAULT);
     }
 }

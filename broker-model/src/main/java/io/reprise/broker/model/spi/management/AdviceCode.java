@@ -29,7 +29,10 @@ public enum AdviceCode {
             "Set outageExceptions, maxSequentialDeliveryFailures and failurePauseInterval.",
             "redelivery.md#the-same-settings-for-all-beans"),
     REALM_WITHOUT_USERNAME("Let the realm supply the attribute reprise-username.", "logins.md#aliases"),
-    OPEN_ACL_PROFILE("Restrict the ACL profile default.", "security.md#client-usernames"),
+    WEAK_TOKENS(
+            "Use tokens that expire, keys of 2,048 bits or more, and HTTPS to the provider.",
+            "logins.md#openid-connect"),
+    OPEN_ACL_PROFILE("Give each client a client username, and close the VPN.", "security.md#closed-vpns"),
     LISTENER_WITHOUT_TLS("Use TLS on each listener that other hosts reach.", "listeners.md#tls-and-other-hosts"),
     NO_REPLAY_LOG("Create a replay log, and keep it enabled.", "replay.md#create-a-replay-log"),
     NO_RECENT_RESTORE_POINT("Take each backup of an application with a restore point.", "recovery.md#back-up"),
