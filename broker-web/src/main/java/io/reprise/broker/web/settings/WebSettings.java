@@ -6,6 +6,7 @@ import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
 import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.model.spi.access.AllowedOrigins;
+import io.reprise.broker.web.proxy.TrustedProxies;
 import java.util.Map;
 
 /**
@@ -41,6 +42,15 @@ public record WebSettings(
             "",
             "",
             "Other origins whose pages may call the API, or use MQTT over WebSocket.");
+
+    static {
+        ALL.declare(
+                TrustedProxies.NAME,
+                ANY_TEXT,
+                "",
+                "",
+                "Addresses and ranges of the proxies whose `X-Forwarded-For` names the client.");
+    }
 
     private static final Attribute<Boolean> SEMP_AT_ROOT = ALL.declare(
             "reprise.web.sempAtRoot", new AttributeType.Flag(), "", true, "Also serves `/SEMP/v2` at the root.");

@@ -2,6 +2,7 @@ package io.reprise.broker.web.undertow;
 
 import io.reprise.broker.model.spi.access.AllowedOrigins;
 import io.reprise.broker.web.proxy.PublicAddress;
+import io.reprise.broker.web.proxy.TrustedProxies;
 import io.reprise.broker.web.security.LoginService;
 import io.undertow.servlet.ServletExtension;
 import io.undertow.servlet.api.DeploymentInfo;
@@ -13,6 +14,9 @@ public final class RequestHandlers implements ServletExtension {
     public void handleDeployment(DeploymentInfo deployment, ServletContext context) {
         LoginService logins = LoginService.start(context);
         deployment.addSecurityWrapper(next -> new LoginHandler(logins, next));
+        TrustedProxies proxies = TrustedProxies.read(System.getProperties());
+        deployment.addInitialHandlerChainWrapper(
+                next -> new ClientAddressHandler(proxies, next));
         AllowedOrigins origins = AllowedOrigins.read(System.getProperties());
         deployment.addInitialHandlerChainWrapper(
                 next -> PublicAddress.adaptingCookies(deployment.getContextPath(), next));
