@@ -23,7 +23,7 @@ import java.util.UUID;
 
 /** Checks the driver, the database server's settings and the user's rights, and creates the database if it is missing. */
 record DatabaseSetup(ServerTarget target, DatabaseUrl url, String user, String password, Path driverJar) {
-    private static final String SUPPORTED_DRIVERS = "3\\.5\\.(9|\\d{2,})(\\D.*)?";
+    private static final String SUPPORTED_DRIVERS = "(3\\.5\\.(9|\\d{2,})|4\\.0\\.\\d+)(\\D.*)?";
     private static final int WRONG_CREDENTIALS = 1045;
     private static final Set<Integer> ACCESS_DENIED = Set.of(1044, 1142, 1143);
     private static final Set<Integer> NO_SUCH_TABLE = Set.of(1049, 1051, 1146);
@@ -44,7 +44,8 @@ record DatabaseSetup(ServerTarget target, DatabaseUrl url, String user, String p
         return connected(connection -> {
             String version = connection.getMetaData().getDriverVersion();
             if (!version.matches(SUPPORTED_DRIVERS)) {
-                throw ExitCode.FAILED.failure("The driver has version " + version + ". Use 3.5.9 or a later 3.5.");
+                throw ExitCode.FAILED.failure(
+                        "The driver has version " + version + ". Use 3.5.9, a later 3.5, or 4.0.");
             }
             target.report("Driver", "MariaDB Connector/J " + version);
             List<String> warnings = ServerCheck.run(connection);
