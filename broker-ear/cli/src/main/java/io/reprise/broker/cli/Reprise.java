@@ -91,7 +91,8 @@ public final class Reprise {
             return ExitCode.USAGE.value();
         }
         try (var session = new Session(environment, terminal)) {
-            return commandsFor(session, arguments.length == 0 ? "" : arguments[0])
+            String[] line = withHelpAsOption(arguments);
+            return commandsFor(session, line[0])
                     .setExpandAtFiles(false)
                     .setUsageHelpWidth(100)
                     .registerConverter(Duration.class, Durations::parse)
@@ -103,6 +104,13 @@ public final class Reprise {
                     })
                     .setOut(terminal.helpWriter())
                     .setParameterExceptionHandler((invalid, unused) -> {
+                        if (invalid instanceof CommandLine.UnmatchedArgumentException unknown
+                                && unknown.getUnmatched().equals(List.of("help"))
+                                && !invalid.getCommandLine().getSubcommands().isEmpty()) {
+                            invalid.getCommandLine()
+                                    .usage(invalid.getCommandLine().getOut());
+                            return CommandLine.ExitCode.OK;
+                        }
                         terminal.note("reprise: %s.%s See '%s --help'."
                                 .formatted(
                                         invalid.getMessage(),
@@ -122,8 +130,18 @@ public final class Reprise {
                         }
                         return failure.exitCode().value();
                     })
-                    .execute(arguments.length == 0 ? new String[] {"--help"} : arguments);
+                    .execute(line);
         }
+    }
+
+    /** Turns {@code help queue create} into {@code queue create --help}. */
+    private static String[] withHelpAsOption(String[] arguments) {
+        return arguments.length == 0 || arguments[0].equals("help")
+                ? Stream.concat(
+                                Stream.of(arguments).skip(1).filter(word -> !word.matches("-h|--help")),
+                                Stream.of("--help"))
+                        .toArray(String[]::new)
+                : arguments;
     }
 
     /** Building every command takes longer than most of them run, so only the one that is named first is built, if there is one. */

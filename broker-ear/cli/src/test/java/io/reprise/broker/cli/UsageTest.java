@@ -50,4 +50,15 @@ class UsageTest {
     void rawOutputCannotBeJson() {
         assertThat(run(2, "consume q --raw --json")).contains("cannot be combined");
     }
+
+    @ParameterizedTest
+    @CsvSource({"help,--help", "help queue create,queue create --help", "queue help,queue --help"})
+    void helpIsAlsoACommand(String command, String option) {
+        assertThat(run(0, command)).isEqualTo(run(0, option));
+    }
+
+    @Test
+    void ambiguousSizeIsRefused() {
+        assertThat(run(2, "log create --quota 10G")).contains("use GB or GiB");
+    }
 }

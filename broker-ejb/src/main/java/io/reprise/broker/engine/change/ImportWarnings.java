@@ -9,8 +9,10 @@ import io.reprise.broker.model.definition.PlannedAction;
 import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.model.definition.ReplayLogDefinition;
 import io.reprise.broker.model.definition.VpnDefinition;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.RejectToSender;
+import io.reprise.broker.model.management.RetryDefaults;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -105,10 +107,19 @@ public final class ImportWarnings {
         if (!settings.egressEnabled()) {
             add(label, "It delivers nothing, because egressEnabled is false.");
         }
+        if (settings.isLastValueQueue()) {
+            add(
+                    label,
+                    "It keeps only its newest message, because "
+                            + EndpointAttributes.MAX_SPOOL_USAGE.required(endpoint.kind())
+                            + " is 0. That does not mean unlimited.");
+        }
         checkEffects(
                 label,
                 settings.values(),
-                EndpointSettings.defaults(endpoint.kind()).values());
+                RetryDefaults.of(vpn.settings())
+                        .initialSettings(endpoint.kind(), endpoint.name())
+                        .values());
     }
 
     private void checkLog(ReplayLogDefinition log) {
@@ -121,13 +132,13 @@ public final class ImportWarnings {
         }
     }
 
-    private void checkEffects(String label, AttributeValues values, AttributeValues defaults) {
-        List<String> set = ImportPlanBuilder.differences(defaults, values).stream()
-                .map(AttributeChange::name)
-                .toList();
-        for (String name : set) {
+    private void checkEffects(String label, AttributeValues values, AttributeValues initial) {
+        Map<String, Object> off = values.declaration().defaults().toMap();
+        off.entrySet().retainAll(values.toMap().entrySet());
+        for (AttributeChange change : ImportPlanBuilder.differences(initial, values)) {
+            String name = change.name();
             String required = REQUIRED.get(name);
-            if (required != null && !set.contains(required)) {
+            if (required != null && !off.containsKey(name) && off.containsKey(required)) {
                 add(label, name + " has no effect without " + required + ".");
             }
         }

@@ -2,6 +2,7 @@ package io.reprise.broker.model.replay;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.settings.Quantities;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,15 +49,15 @@ public sealed interface ReplayTime {
      */
     static ReplayTime parse(String parameter, String text) {
         try {
-            return text.startsWith("-P") ? parseRelative(text) : parseAbsolute(text);
-        } catch (DateTimeException | ArithmeticException malformed) {
+            return text.startsWith("-") ? parseRelative(text) : parseAbsolute(text);
+        } catch (DateTimeException | ArithmeticException | IllegalArgumentException malformed) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER, parameter, "'" + text + "'", ALLOWED + hint(text));
         }
     }
 
     private static Ago parseRelative(String text) {
-        Duration duration = Duration.parse(text).negated();
+        Duration duration = Quantities.duration(text.substring(1));
         if (duration.isNegative() || duration.compareTo(MAX_AGE) > 0) {
             throw new DateTimeException(text);
         }

@@ -83,7 +83,30 @@ public final class Attribute<T> {
 
     /** Converts a JSON value (Boolean, Number or String). Returns null if it is not an allowed value. */
     public @Nullable T read(@Nullable Object json) {
-        return type.read(json);
+        if (!isQuantity(json)) {
+            return type.read(json);
+        }
+        try {
+            return type.read(Quantities.in(unit, String.valueOf(json)));
+        } catch (IllegalArgumentException invalid) {
+            return null;
+        }
+    }
+
+    /** Whether this is a duration or a size, and the value is written with a unit. */
+    public boolean isQuantity(@Nullable Object json) {
+        return json instanceof String text
+                && Quantities.isUnit(unit)
+                && text.strip().matches("\\d.*[A-Za-z]|[Pp][Tt\\d].+");
+    }
+
+    /** Returns a clause that says how a value with a unit was understood; empty for other values. */
+    String quantityHint(@Nullable Object json) {
+        try {
+            return isQuantity(json) ? " (this is " + Quantities.in(unit, String.valueOf(json)) + " " + unit + ")" : "";
+        } catch (IllegalArgumentException invalid) {
+            return " (" + invalid.getMessage() + ")";
+        }
     }
 
     /** Converts a value to JSON: Boolean, Long or String. */

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -118,7 +119,7 @@ public final class AttributeList {
         Object current = values.getOrDefault(attribute.name(), value);
         if (attribute.read(value) == null) {
             problems.add(new AttributeProblem(ErrorCode.INVALID_PARAMETER, formerName, value, attribute.allowed()));
-        } else if (!current.equals(value)) {
+        } else if (!Objects.equals(attribute.read(current), attribute.read(value))) {
             String allowed =
                     "the same value as its new name, " + attribute + " = " + current + ". Remove one of the two";
             problems.add(new AttributeProblem(ErrorCode.INVALID_PARAMETER, formerName, value, allowed));

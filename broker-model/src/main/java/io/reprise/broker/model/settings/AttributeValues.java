@@ -64,7 +64,9 @@ public final class AttributeValues {
     private AttributeProblem problem(@Nullable Attribute<?> attribute, String name, @Nullable Object json) {
         String allowed = attribute == null
                 ? "only attributes of a " + list.ofWhat()
-                : attribute.allowed() + ErrorText.quotesHint(json, literal -> attribute.read(literal) != null);
+                : attribute.allowed()
+                        + attribute.quantityHint(json)
+                        + ErrorText.quotesHint(json, literal -> attribute.read(literal) != null);
         Object displayedValue = attribute != null && attribute.isSecret() ? ErrorText.HIDDEN : json;
         return new AttributeProblem(ErrorCode.INVALID_PARAMETER, name, displayedValue, allowed);
     }

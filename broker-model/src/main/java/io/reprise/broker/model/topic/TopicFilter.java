@@ -74,12 +74,23 @@ public final class TopicFilter implements Comparable<TopicFilter> {
         return Optional.of(exception ? new TopicFilter("!" + pattern, true) : of(pattern));
     }
 
-    /** Returns why the filter is probably a mistake. It is valid all the same, because a topic may contain spaces. */
+    /** Returns why the filter is probably a mistake. It is valid all the same, because a topic may contain spaces, {@code #} and {@code +}. */
     public Optional<String> warning() {
         return stripped()
                 .map(intended -> "The filter '" + text
                         + "' begins or ends with white space, which a topic must have too. Did you mean '" + intended
-                        + "'?");
+                        + "'?")
+                .or(this::foreignWildcards);
+    }
+
+    private Optional<String> foreignWildcards() {
+        String intended = text.replaceAll("(?<=^|^!|/)\\+(?=/|$)", "*").replaceFirst("(?<=^|^!|/)#$", ">");
+        String warning = "In the filter '" + text + "', # and + are ordinary characters, not wildcards.";
+        if (!intended.equals(text)) {
+            return Optional.of(warning + " Did you mean '" + intended + "'?");
+        }
+        return Optional.of(warning + " Use * and >, between slashes.")
+                .filter(unused -> text.endsWith(".#") || text.contains("/#/"));
     }
 
     private static boolean mayMatchFirstLevel(String[] filterLevels, String topic) {

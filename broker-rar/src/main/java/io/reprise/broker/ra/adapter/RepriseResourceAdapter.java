@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.settings.Quantities;
 import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.artemis.ArtemisServer;
@@ -47,7 +48,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -157,7 +157,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         }
         stopping.inbound().stopAll();
         Optional.ofNullable(stopping.sharedDataSource()).ifPresent(SharedDataSource::stop);
-        stopping.environment().engine().close(Duration.parse(drainTimeout));
+        stopping.environment().engine().close(Quantities.duration(drainTimeout));
         stopping.dataSources().stop();
         stopping.executor().stop();
         stopping.threads().stop();
@@ -243,10 +243,10 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
 
     private Duration parseDrainTimeout() throws ResourceAdapterInternalException {
         try {
-            return Duration.parse(drainTimeout);
-        } catch (DateTimeParseException e) {
+            return Quantities.duration(drainTimeout);
+        } catch (IllegalArgumentException e) {
             throw new ResourceAdapterInternalException(
-                    "drainTimeout '" + drainTimeout + "', allowed: an ISO 8601 duration such as PT30S", e);
+                    "drainTimeout '" + drainTimeout + "', allowed: a duration such as 30s or PT30S", e);
         }
     }
 

@@ -3,6 +3,8 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.endpoint.EndpointAttribute;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.settings.Attribute;
+import io.reprise.broker.model.settings.Quantities;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -106,12 +108,11 @@ final class RawActivationProperties {
                 .orElse(defaultValue);
     }
 
-    /** Parses an ISO 8601 duration, or a plain number as a multiple of {@code unit}. */
+    /** Parses a duration with a unit, or a plain number as a multiple of {@code unit}. */
     Optional<Duration> duration(ActivationProperty property, Duration unit) {
         return parse(property, value -> {
-            Duration duration = value.startsWith("P") || value.startsWith("p")
-                    ? Duration.parse(value)
-                    : unit.multipliedBy(Long.parseLong(value));
+            Duration duration =
+                    value.matches("[+-]?\\d+") ? unit.multipliedBy(Long.parseLong(value)) : Quantities.duration(value);
             if (duration.isNegative() || duration.toMillis() > MAX_MILLIS) {
                 throw new IllegalArgumentException("out of range");
             }
@@ -133,7 +134,8 @@ final class RawActivationProperties {
     /** Parses a value by the rules of an endpoint attribute. */
     <T> Optional<T> attribute(ActivationProperty property, EndpointAttribute<T> attribute) {
         return parse(property, value -> {
-            T read = attribute.required(EndpointKind.QUEUE).read(toJsonValue(value.toLowerCase(Locale.ROOT)));
+            Attribute<T> declared = attribute.required(EndpointKind.QUEUE);
+            T read = declared.read(declared.isQuantity(value) ? value : toJsonValue(value.toLowerCase(Locale.ROOT)));
             if (read == null) {
                 throw new IllegalArgumentException("not an allowed value");
             }

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.outbound;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.settings.Quantities;
 import io.reprise.broker.model.spi.StartProgress;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironmentProvider;
@@ -24,7 +25,6 @@ import java.io.PrintWriter;
 import java.io.Serial;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.time.format.DateTimeParseException;
 import java.util.HashSet;
 import java.util.Set;
 import javax.security.auth.Subject;
@@ -68,14 +68,15 @@ public class RepriseManagedConnectionFactory
     }
 
     private Duration parseStartupTimeout() throws InvalidPropertyException {
-        String problem = "startupTimeout '" + startupTimeout + "', allowed: ISO 8601 such as PT60S, not negative";
+        String problem =
+                "startupTimeout '" + startupTimeout + "', allowed: a duration such as 60s or PT60S, not negative";
         try {
-            Duration timeout = Duration.parse(startupTimeout);
+            Duration timeout = Quantities.duration(startupTimeout);
             if (timeout.isNegative()) {
                 throw new InvalidPropertyException(problem);
             }
             return timeout;
-        } catch (DateTimeParseException e) {
+        } catch (IllegalArgumentException e) {
             throw new InvalidPropertyException(problem, e);
         }
     }

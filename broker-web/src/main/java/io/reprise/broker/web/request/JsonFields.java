@@ -7,12 +7,12 @@ import io.reprise.broker.model.json.StrictJson;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayTime;
 import io.reprise.broker.model.settings.InvalidSettingsException;
+import io.reprise.broker.model.settings.Quantities;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -254,9 +254,9 @@ public final class JsonFields {
 
     private static @Nullable Duration durationOrNull(String text, Duration from, Duration to) {
         try {
-            Duration read = Duration.parse(text);
+            Duration read = Quantities.duration(text);
             return read.compareTo(from) >= 0 && read.compareTo(to) <= 0 ? read : null;
-        } catch (DateTimeException malformed) {
+        } catch (IllegalArgumentException malformed) {
             return null;
         }
     }

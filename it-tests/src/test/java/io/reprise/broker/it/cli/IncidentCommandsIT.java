@@ -264,4 +264,22 @@ class IncidentCommandsIT {
         }
         return files;
     }
+
+    @Test
+    void settingsTakeUnitsAndLikelyMistakesAreWarnedOf() {
+        createVpn("incident-typing", "");
+
+        assertThat(cli.run("log create --quota 10GB").ok()).contains("10000 MB");
+        assertThat(cli.run("queue create last --set maxMsgSpoolUsage=0").err())
+                .contains("keeps only its newest message");
+        assertThat(cli.run("queue subscribe q orders/+/# news").err())
+                .contains("Did you mean 'orders/*/>'?")
+                .hasLineCount(1);
+        assertThat(cli.run("publish --queue q a --ttl 1h").err()).contains("'q' ignores --ttl");
+        assertThat(cli.run("publish news b --ttl 1h").err()).contains("'q' ignores --ttl");
+        assertThat(cli.run("queue update q --set respectTtlEnabled=true --set defaultTtl=1h")
+                        .ok())
+                .contains("0 -> 3600000");
+        assertThat(cli.run("publish news c --ttl 1h").err()).isEmpty();
+    }
 }

@@ -1,10 +1,8 @@
 package io.reprise.broker.cli.argument;
 
+import io.reprise.broker.model.settings.Quantities;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
@@ -12,38 +10,26 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Parses durations such as {@code 90s}, {@code 1h30m}, {@code 2 days} and {@code PT1H}. */
 public final class Durations {
-    private static final Pattern PART = Pattern.compile("\\G(\\d{1,9})\\s*([A-Za-z]+)\\s*");
-
     private Durations() {}
 
     public static Duration parse(String text) {
-        if (text.matches("(?i)P[^-]+")) {
-            try {
-                return Duration.parse(text);
-            } catch (DateTimeParseException malformed) {
-                throw invalid(text);
-            }
+        if (text.contains("-")) {
+            throw new TypeConversionException("'" + text + "' is not a duration with a unit, such as 30s, 1h30m or 7d");
         }
-        Duration sum = Duration.ZERO;
-        for (Matcher part = PART.matcher(text); part.find(); ) {
-            sum = sum.plus(unit(part.group(2), text).multipliedBy(Long.parseLong(part.group(1))));
-            if (part.end() == text.length()) {
-                return sum;
-            }
-        }
-        throw invalid(text);
+        return converting(() -> Quantities.duration(text));
     }
 
-    /** Parses a setting in seconds, which may be given with or without a unit. */
-    public static long seconds(String text) {
-        if (text.matches("\\d{1,18}")) {
-            return Long.parseLong(text);
+    /** Parses a setting, which may be given with or without a unit. */
+    static long in(String unit, String text) {
+        return text.matches("\\d{1,18}") ? Long.parseLong(text) : converting(() -> Quantities.in(unit, text));
+    }
+
+    private static <T> T converting(Supplier<T> parser) {
+        try {
+            return parser.get();
+        } catch (IllegalArgumentException invalid) {
+            throw new TypeConversionException(invalid.getMessage());
         }
-        Duration duration = parse(text);
-        if (duration.toNanosPart() != 0) {
-            throw new TypeConversionException("'" + text + "' is not a whole number of seconds");
-        }
-        return duration.toSeconds();
     }
 
     /** Formats the two largest units that are not zero, such as {@code 12d 7h}. */
@@ -61,30 +47,11 @@ public final class Durations {
                         .collect(Collectors.joining(" "));
     }
 
-    /** Converts an option with {@link #seconds}. */
+    /** Converts an option in seconds, which may be given with or without a unit. */
     public static final class Seconds implements ITypeConverter<Long> {
         @Override
         public Long convert(String text) {
-            return seconds(text);
+            return in("s", text);
         }
-    }
-
-    private static Duration unit(String name, String text) {
-        if (name.equals("M")) {
-            throw new TypeConversionException("'" + text + "' could mean minutes or months; use m or d");
-        }
-        return switch (name.toLowerCase(Locale.ROOT)) {
-            case "ms" -> Duration.ofMillis(1);
-            case "s", "sec", "secs", "second", "seconds" -> Duration.ofSeconds(1);
-            case "m", "min", "mins", "minute", "minutes" -> Duration.ofMinutes(1);
-            case "h", "hr", "hrs", "hour", "hours" -> Duration.ofHours(1);
-            case "d", "day", "days" -> Duration.ofDays(1);
-            case "w", "week", "weeks" -> Duration.ofDays(7);
-            default -> throw invalid(text);
-        };
-    }
-
-    private static TypeConversionException invalid(String text) {
-        return new TypeConversionException("'" + text + "' is not a duration with a unit, such as 30s, 1h30m or 7d");
     }
 }

@@ -1,6 +1,5 @@
 package io.reprise.broker.cli.endpoint;
 
-import io.reprise.broker.cli.argument.Durations;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.definition.Losses;
 import io.reprise.broker.cli.terminal.CommandFailure;
@@ -9,13 +8,13 @@ import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.settings.Attribute;
+import io.reprise.broker.model.settings.Quantities;
 import jakarta.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import picocli.CommandLine.TypeConversionException;
 
 /** The settings of a queue or topic endpoint that a user gives with {@code --set}. */
 record EndpointUpdate(Endpoint endpoint, Map<String, String> settings) {
@@ -71,18 +70,19 @@ record EndpointUpdate(Endpoint endpoint, Map<String, String> settings) {
     }
 
     private Object typed(String attribute, String value) {
+        Optional<Attribute<?>> quantity = declared(attribute).filter(known -> known.isQuantity(value));
+        if (quantity.isPresent()) {
+            try {
+                return Quantities.in(quantity.get().unit(), value);
+            } catch (IllegalArgumentException invalid) {
+                throw ExitCode.USAGE.failure(attribute + ": " + invalid.getMessage());
+            }
+        }
         // A name or a selector may look like a number or a flag.
         if (declared(attribute).filter(known -> known.read(value) != null).isPresent()) {
             return value;
         }
-        if (declared(attribute).filter(known -> known.unit().equals("s")).isPresent()
-                && value.matches("\\d.*[A-Za-z]|P.+")) {
-            try {
-                return Durations.seconds(value);
-            } catch (TypeConversionException invalid) {
-                throw ExitCode.USAGE.failure(attribute + ": " + invalid.getMessage());
-            }
-        }
+
         if (value.matches("(?i)true|false")) {
             return Boolean.valueOf(value);
         }

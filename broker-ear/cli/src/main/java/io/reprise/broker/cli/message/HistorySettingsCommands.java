@@ -1,6 +1,6 @@
 package io.reprise.broker.cli.message;
 
-import io.reprise.broker.cli.argument.Count;
+import io.reprise.broker.cli.argument.Megabytes;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.definition.Losses;
 import io.reprise.broker.cli.terminal.Fields;
@@ -28,9 +28,9 @@ public record HistorySettingsCommands(Session session) {
     void enable(
             @Option(
                             names = "--quota",
-                            paramLabel = "MB",
-                            converter = Count.class,
-                            description = "Default: the current quota, or " + DEFAULT_QUOTA_MB + ".")
+                            paramLabel = "SIZE",
+                            converter = Megabytes.class,
+                            description = "Default: the current quota, or " + DEFAULT_QUOTA_MB + "MB.")
                     @Nullable
                     Integer quotaMegabytes,
             @Option(names = "--keep", paramLabel = "DURATION", description = "How long events are kept, such as 7d.")

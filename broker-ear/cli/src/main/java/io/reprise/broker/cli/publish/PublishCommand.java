@@ -111,6 +111,9 @@ public final class PublishCommand implements Runnable {
                 result,
                 "Published " + Fields.messages(result, "publishedMsgCount") + " to " + (toQueue ? "queue " : "topic ")
                         + destination + ".");
+        if (timeToLive != null && !timeToLive.isZero() && published > 0) {
+            new IgnoredTtl(session).warn(target());
+        }
     }
 
     private void validate() {

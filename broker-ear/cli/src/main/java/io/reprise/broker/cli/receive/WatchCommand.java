@@ -4,6 +4,8 @@ import io.reprise.broker.cli.argument.Count;
 import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.terminal.Fields;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.topic.TopicFilter;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +49,7 @@ public final class WatchCommand implements Runnable {
 
     @Override
     public void run() {
+        filters.forEach(this::warnOfMistake);
         output.validate(session);
         String subjects = filters.stream()
                 .map(filter -> "&subject=" + BrokerHttp.encode(filter))
@@ -83,5 +86,15 @@ public final class WatchCommand implements Runnable {
                                 Fields.text(message, "message_type"),
                                 Fields.text(message, "subject"),
                                 Fields.text(message, "content")));
+    }
+
+    private void warnOfMistake(String filter) {
+        try {
+            TopicFilter.ofDirectSubscriber(filter)
+                    .warning()
+                    .ifPresent(text -> session.terminal().note("Warning: " + text));
+        } catch (BrokerException invalid) {
+            // The broker refuses it, and its answer decides the exit code.
+        }
     }
 }

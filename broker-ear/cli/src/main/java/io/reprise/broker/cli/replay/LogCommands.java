@@ -1,8 +1,8 @@
 package io.reprise.broker.cli.replay;
 
-import io.reprise.broker.cli.argument.Count;
 import io.reprise.broker.cli.argument.Durations;
 import io.reprise.broker.cli.argument.LogPosition;
+import io.reprise.broker.cli.argument.Megabytes;
 import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.definition.Losses;
@@ -30,10 +30,10 @@ public record LogCommands(Session session) {
             @Parameters(arity = "0..1", paramLabel = "NAME", defaultValue = "default") String name,
             @Option(
                             names = "--quota",
-                            paramLabel = "MB",
+                            paramLabel = "SIZE",
                             defaultValue = "1000",
-                            converter = Count.class,
-                            description = "The size limit in MB. Default: 1000.")
+                            converter = Megabytes.class,
+                            description = "The size limit, such as 10GB. Default: 1000MB.")
                     int quotaMegabytes,
             @Option(names = "--max-age", paramLabel = "AGE", converter = Durations.Seconds.class, description = MAX_AGE)
                     @Nullable
@@ -51,9 +51,9 @@ public record LogCommands(Session session) {
     void update(
             @Option(
                             names = "--quota",
-                            paramLabel = "MB",
-                            converter = Count.class,
-                            description = "The size limit in MB.")
+                            paramLabel = "SIZE",
+                            converter = Megabytes.class,
+                            description = "The size limit, such as 10GB. A plain number is in MB.")
                     @Nullable
                     Integer quotaMegabytes,
             @Option(names = "--max-age", paramLabel = "AGE", converter = Durations.Seconds.class, description = MAX_AGE)

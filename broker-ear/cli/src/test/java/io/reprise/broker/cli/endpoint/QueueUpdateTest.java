@@ -73,6 +73,8 @@ class QueueUpdateTest {
             maxRedeliveryCount | 2     | 2
             maxMsgAge          | 30d   | 2592000
             maxTtl             | 90    | 90
+            defaultTtl         | 1h    | 3600000
+            maxMsgSpoolUsage   | 10GB  | 10000
             """)
     void sendsAValueInTheTypeOfItsAttribute(String attribute, String value, String json) {
         update("--set " + attribute + "=" + value);
