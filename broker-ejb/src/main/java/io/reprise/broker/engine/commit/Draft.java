@@ -194,6 +194,7 @@ public final class Draft {
             bytes += each.deadLetter() == null
                     ? 16
                     : 32 + 3 * each.deadLetter().endpointName().length();
+            bytes += each.sends() == null ? 0 : 16;
         }
         return bytes;
     }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class BoundFlows {
     private final Set<EngineFlow> flows = new LinkedHashSet<>();
     private final Traffic traffic;
+    private volatile boolean several;
     private long lastId;
     private @Nullable ErrorCode endCode;
     private String endReason = "";
@@ -55,12 +56,19 @@ final class BoundFlows {
                     "maxBindCount=" + max);
         }
         flows.add(flow);
+        several = flows.size() > 1;
         traffic.add(Statistic.BIND_SUCCESS_COUNT, 1);
         flow.onBound(++lastId, now);
     }
 
     void remove(EngineFlow flow) {
         flows.remove(flow);
+        several = flows.size() > 1;
+    }
+
+    /** Whether several flows share the endpoint's messages. Does not need the monitor. */
+    boolean compete(EndpointSettings settings) {
+        return several && settings.accessType() == AccessType.NON_EXCLUSIVE;
     }
 
     /** Deactivates all flows and rejects further binds. Returns the flows, which the caller must notify. */

@@ -97,6 +97,10 @@ public final class EndpointDispatch {
         return monitor.redo();
     }
 
+    boolean hasCompetingFlows() {
+        return monitor.flows().compete(config().settings());
+    }
+
     public PauseGate pauseGate() {
         return monitor.pauseGate();
     }

@@ -239,6 +239,13 @@ public final class EndpointRedo {
         return step == null ? slot.deadLetter() : step.original.deadLetter();
     }
 
+    /** Returns the acknowledgement that a copy repeats; null for another message. Does not need the monitor. */
+    @Nullable
+    Consumption original(long msgId) {
+        RedoStep step = step(msgId);
+        return step == null ? null : step.original;
+    }
+
     /** Signals a session whose turn has come. Must be called outside every monitor. */
     void wakeNext() {
         RecoveryGate current = gate;

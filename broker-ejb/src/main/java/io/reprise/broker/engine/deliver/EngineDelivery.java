@@ -6,6 +6,7 @@ import io.reprise.broker.engine.deliver.state.BatchRole;
 import io.reprise.broker.engine.deliver.state.ClaimInfo;
 import io.reprise.broker.engine.deliver.state.PendingDeliveryMark;
 import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.ReplayScope;
@@ -70,6 +71,7 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
     private final ClaimInfo claimInfo;
     private final ReplayScope replayScope;
     private final @Nullable DeadLetter deadLetter;
+    private final @Nullable Consumption original;
 
     /** Set when it is sent to a remote consumer. */
     private volatile @Nullable Runnable onOutcome;
@@ -123,6 +125,7 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
         this.claimInfo = claimInfo;
         this.replayScope = session.dispatch().redo().replay().scopeOf(ref.generation());
         this.deadLetter = session.dispatch().redo().deadLetter(slot);
+        this.original = session.dispatch().redo().original(slot.msgId());
     }
 
     @Override
@@ -175,6 +178,18 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
     @Override
     public Optional<DeadLetter> deadLetter() {
         return Optional.ofNullable(deadLetter);
+    }
+
+    /** Returns the acknowledgement that a redo repeats with it; null for other deliveries. */
+    public @Nullable Consumption original() {
+        return original;
+    }
+
+    /** Whether its endpoint's consumers can process another message at the same time. Takes no lock. */
+    public boolean isConcurrent() {
+        return session.flow().isConcurrent()
+                || session.flow().sessions().size() > 1
+                || session.dispatch().hasCompetingFlows();
     }
 
     /** Returns the scope of the replay that delivers it; the default one for other deliveries. */

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param order its {@link WorkOrder}
  * @param recoveryCommitNo where the recovery began that delivered it again; 0 for other deliveries
  * @param deadLetter the dead-letter details that the consumer saw
+ * @param commit null if the transaction began to commit below format level 4, or before the replay log was created
+ * @param sends only on a transaction's first acknowledgement; null if the digest is {@link SendsDigest#NOTHING}
  */
 @SinceLevel(3)
 public record Consumption(
@@ -18,4 +20,40 @@ public record Consumption(
         long msgId,
         long order,
         long recoveryCommitNo,
-        @Nullable DeadLetter deadLetter) {}
+        @Nullable DeadLetter deadLetter,
+        @SinceLevel(4) @Nullable Commit commit,
+        @SinceLevel(4) @Nullable Sends sends) {
+    /** An acknowledgement of whose transaction nothing else is known. */
+    public Consumption(
+            long endpointId, long msgId, long order, long recoveryCommitNo, @Nullable DeadLetter deadLetter) {
+        this(endpointId, msgId, order, recoveryCommitNo, deadLetter, null, null);
+    }
+
+    /**
+     * How the acknowledgement was committed [LOG.md L50].
+     *
+     * @param coordinated whether together with another resource: in two phases, or in a shared transaction
+     * @param concurrent whether the endpoint's consumers could process several messages at once
+     * @param remote whether the consumer was a core, AMQP or MQTT client
+     */
+    @SinceLevel(4)
+    public record Commit(boolean coordinated, boolean concurrent, boolean remote) {}
+
+    /**
+     * What a transaction sent, or how its dropped sends differ from the original ones [LOG.md L49].
+     *
+     * @param acknowledgements how many the transaction has
+     */
+    @SinceLevel(4)
+    public record Sends(Kind kind, int acknowledgements, SendsDigest digest) {
+        /** What the digest stands for. The ordinals are stored. */
+        @SinceLevel(4)
+        public enum Kind {
+            SENT,
+            /** The dropped sends minus the original ones. */
+            DIFFERENCE,
+            /** The same for a transaction that consumed a part of an original one, or several. Only the sum of these has a meaning. */
+            REGROUPED
+        }
+    }
+}

@@ -24,6 +24,10 @@ public final class WorkOrder {
         return (order | 1) + 2;
     }
 
+    public static boolean beginsTransaction(long order) {
+        return (order & 1) == 0;
+    }
+
     /** Returns the number of the last commit before the order was taken. */
     public static long commitNo(long order) {
         return order >>> COUNTER_BITS;

@@ -5,15 +5,30 @@ import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.Alias;
 import io.reprise.broker.engine.log.Consumption;
+import io.reprise.broker.engine.log.Consumption.Sends;
 import io.reprise.broker.engine.log.Redo;
+import io.reprise.broker.engine.log.SendsDigest;
 import io.reprise.broker.engine.log.WorkOrder;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.WorkUnit;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** What recoveries need from a work unit as it is submitted, when its transaction still holds its locks [LOG.md L44]. Thread-safe. */
+/**
+ * Collects what a later recovery needs to know about a consumer's transaction. It runs as the transaction is submitted, when that still
+ * holds its locks in the application's database [LOG.md L44, L49].
+ *
+ * <ol>
+ *   <li>{@link #withoutRepeatedSends} removes the sends of a transaction that a recovery is redoing.
+ *   <li>{@link #of} gives each acknowledgement its place in the order of work, and notes how it is committed.
+ *   <li>The first acknowledgement also gets a digest of the sends or, if they were removed, their difference from the original ones.
+ * </ol>
+ *
+ * <p>For example, a bean consumes order 7 and sends payment 41, whose digest is recorded. In the redo it sends payment 43. That message is
+ * dropped, and the difference is recorded for the recovery's result. Thread-safe.
+ */
 final class ConsumedWork {
 
     private final VpnCore core;
@@ -23,32 +38,63 @@ final class ConsumedWork {
         this.core = core;
     }
 
-    /** Numbers the unit's acknowledgements. A message counts even if a newer value replaced it while the consumer had it. */
-    List<Consumption> of(WorkUnit unit) {
+    /**
+     * Numbers the unit's acknowledgements. A message counts even if a newer value replaced it while the consumer had it.
+     *
+     * @param unit as its client gave it, with all its sends
+     * @param coordinated see {@link Consumption.Commit}
+     */
+    List<Consumption> of(WorkUnit unit, boolean coordinated) {
         if (unit.acknowledgements().isEmpty()
                 || core.directory().replayLog() == null
                 || !core.formatLevel().allows(FormatLevel.THREE)) {
             return List.of();
         }
-        List<Consumption> consumed = new ArrayList<>(unit.acknowledgements().size());
+        List<EngineDelivery> deliveries = recordedDeliveries(unit);
+        List<Consumption> consumed = new ArrayList<>(deliveries.size());
+        boolean recordsDetails = core.formatLevel().allows(FormatLevel.FOUR);
         long order = orders.reserve(
                 core.summary().lastCommitNo(), unit.acknowledgements().size());
-        for (Delivery acknowledged : unit.acknowledgements()) {
-            EngineDelivery delivery = core.dispatch().tokens().find(acknowledged.token());
-            if (delivery != null && isRecorded(delivery)) {
-                consumed.add(new Consumption(
-                        delivery.ref().endpointId(),
-                        delivery.slot().rootMsgId(),
-                        order,
-                        recoveryCommitNo(delivery),
-                        delivery.deadLetter().orElse(null)));
-                order = WorkOrder.following(order);
-            }
+        for (EngineDelivery delivery : deliveries) {
+            consumed.add(new Consumption(
+                    delivery.ref().endpointId(),
+                    delivery.slot().rootMsgId(),
+                    order,
+                    recoveryCommitNo(delivery),
+                    delivery.deadLetter().orElse(null),
+                    recordsDetails
+                            ? new Consumption.Commit(coordinated, delivery.isConcurrent(), delivery.isRemote())
+                            : null,
+                    recordsDetails && consumed.isEmpty() ? sends(unit, deliveries) : null));
+            order = WorkOrder.following(order);
         }
         return consumed;
     }
 
-    /** A recovery's dead letter that is back on its source is still that recovery's work. */
+    private List<EngineDelivery> recordedDeliveries(WorkUnit unit) {
+        List<EngineDelivery> deliveries =
+                new ArrayList<>(unit.acknowledgements().size());
+        for (Delivery acknowledged : unit.acknowledgements()) {
+            EngineDelivery delivery = core.dispatch().tokens().find(acknowledged.token());
+            if (delivery != null && isRecorded(delivery)) {
+                deliveries.add(delivery);
+            }
+        }
+        return deliveries;
+    }
+
+    private @Nullable Sends sends(WorkUnit unit, List<EngineDelivery> deliveries) {
+        SendsDigest digest = SendsDigest.of(unit.publishes());
+        Sends sends = dropsSends(unit)
+                ? DroppedSends.compare(digest, deliveries)
+                : new Sends(Sends.Kind.SENT, deliveries.size(), digest);
+        return sends == null || sends.digest().equals(SendsDigest.NOTHING) ? null : sends;
+    }
+
+    /**
+     * A parallel recovery can dead-letter order 7, and an operator can then retry it. Its acknowledgement repeats old work, so it does not
+     * count as new work.
+     */
     private static long recoveryCommitNo(EngineDelivery delivery) {
         Alias alias = delivery.slot().alias();
         return alias != null && alias.recoveryCommitNo() != 0 && alias.deadLetter() == null
@@ -63,9 +109,7 @@ final class ConsumedWork {
 
     /** A transaction that also consumes a new message keeps its sends, because some of them may be new. */
     WorkUnit withoutRepeatedSends(WorkUnit unit) {
-        if (unit.publishes().isEmpty()
-                || unit.acknowledgements().isEmpty()
-                || !unit.acknowledgements().stream().allMatch(this::dropsSends)) {
+        if (unit.publishes().isEmpty() || !dropsSends(unit)) {
             return unit;
         }
         unit.discardUploads();
@@ -79,9 +123,14 @@ final class ConsumedWork {
                 .anyMatch(endpoint -> endpoint != null && endpoint.redo().gate().isPresent());
     }
 
-    private boolean dropsSends(Delivery acknowledged) {
-        EngineDelivery delivery = core.dispatch().tokens().find(acknowledged.token());
-        Redo redo = delivery == null ? null : delivery.replayScope().redo();
-        return redo != null && redo.dropsSends();
+    private boolean dropsSends(WorkUnit unit) {
+        for (Delivery acknowledged : unit.acknowledgements()) {
+            EngineDelivery delivery = core.dispatch().tokens().find(acknowledged.token());
+            Redo redo = delivery == null ? null : delivery.replayScope().redo();
+            if (redo == null || !redo.dropsSends()) {
+                return false;
+            }
+        }
+        return !unit.acknowledgements().isEmpty();
     }
 }

@@ -139,7 +139,7 @@ public final class EngineVpn implements VpnSpi {
         }
 
         BranchId branch = BranchId.of(xid);
-        return encodeAndSubmit(unit, (publishing, encoded) -> publishing.prepare(branch, encoded));
+        return encodeAndSubmit(unit, true, (publishing, encoded) -> publishing.prepare(branch, encoded));
     }
 
     @Override
@@ -150,7 +150,7 @@ public final class EngineVpn implements VpnSpi {
         }
         AtomicReference<@Nullable SlotAdmission> started = new AtomicReference<>();
         PendingOutcome outcome =
-                encodeAndSubmit(unit, (publishing, encoded) -> admitToSlot(publishing, encoded, started::set));
+                encodeAndSubmit(unit, true, (publishing, encoded) -> admitToSlot(publishing, encoded, started::set));
         SlotAdmission admission = started.get();
         if (admission == null) {
             outcome.await().orThrow();
@@ -189,7 +189,12 @@ public final class EngineVpn implements VpnSpi {
         PendingOutcome submit(Publishing publishing, EncodedUnit unit);
     }
 
-    PendingOutcome encodeAndSubmit(WorkUnit given, Submitter submitter) {
+    PendingOutcome encodeAndSubmit(WorkUnit unit, Submitter submitter) {
+        return encodeAndSubmit(unit, false, submitter);
+    }
+
+    /** @param coordinated whether the unit commits together with another resource */
+    private PendingOutcome encodeAndSubmit(WorkUnit given, boolean coordinated, Submitter submitter) {
         WorkUnit unit = given;
         List<UploadRef> largeBodies;
         VpnEpoch epoch;
@@ -211,7 +216,9 @@ public final class EngineVpn implements VpnSpi {
         } catch (StoreUnavailableException e) {
             return rejectUnit(unit, ErrorCode.DATABASE_UNAVAILABLE, "not stored: " + e.getMessage());
         }
-        PendingOutcome outcome = beginAndSubmit(unit, encoding.messages(), right, epoch, submitter);
+        List<Consumption> consumed =
+                epoch.state(Publishing.class).consumedWork().of(given, coordinated);
+        PendingOutcome outcome = beginAndSubmit(unit, encoding.messages(), consumed, right, epoch, submitter);
         deleteIfRejected(outcome, encoding.upload(), epoch);
         if (!largeBodies.isEmpty()) {
             outcome.whenDecided(epoch.background(), result -> {
@@ -267,9 +274,13 @@ public final class EngineVpn implements VpnSpi {
 
     /** Rejects the work unit if another consumer may have received one of its messages. Skips acks without effect. */
     private PendingOutcome beginAndSubmit(
-            WorkUnit unit, List<EncodedMessage> messages, PublishRight right, VpnEpoch epoch, Submitter submitter) {
-        List<Consumption> consumed =
-                epoch.state(Publishing.class).consumedWork().of(unit);
+            WorkUnit unit,
+            List<EncodedMessage> messages,
+            List<Consumption> consumed,
+            PublishRight right,
+            VpnEpoch epoch,
+            Submitter submitter) {
+
         List<EngineDelivery> settling;
         try {
             settling = epoch.core().dispatch().tokens().beginAcknowledging(unit.acknowledgements());

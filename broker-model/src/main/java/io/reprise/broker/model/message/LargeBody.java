@@ -86,6 +86,11 @@ public final class LargeBody {
         return id;
     }
 
+    /** Returns the CRC-32C of the whole body. */
+    public int crc32c() {
+        return crc32c;
+    }
+
     /** Returns the length in bytes. */
     public int length() {
         return length;

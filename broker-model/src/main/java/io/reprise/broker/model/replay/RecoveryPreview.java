@@ -10,7 +10,14 @@ import java.util.List;
  * @param warnings sentences on what could make the result differ from the original
  */
 @SinceLevel(3)
-public record RecoveryPreview(List<Part> endpoints, List<String> warnings) {
+public record RecoveryPreview(
+        List<Part> endpoints,
+        List<String> warnings,
+        @SinceLevel(value = 4, optional = true) List<RecoveryRisk> risks) {
+    /** A preview without risks. */
+    public RecoveryPreview(List<Part> endpoints, List<String> warnings) {
+        this(endpoints, warnings, List.of());
+    }
 
     /**
      * The counts of one endpoint.

@@ -16,7 +16,7 @@ public enum RecoveryState {
     FAILED,
     /** All work was redone. */
     COMPLETE,
-    /** It has ended without some work, which was missing, skipped or dead-lettered. */
+    /** It has ended without some work, which was missing, skipped or dead-lettered, or the redo sent other messages than the first time. */
     INCOMPLETE,
     /** An administrator gave it up, or a later recovery replaced it. */
     CANCELLED;

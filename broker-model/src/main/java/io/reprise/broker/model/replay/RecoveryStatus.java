@@ -2,6 +2,7 @@ package io.reprise.broker.model.replay;
 
 import io.reprise.broker.model.forwarding.SinceLevel;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * A recovery and its progress. The counts are 0 until the redo begins.
@@ -11,6 +12,9 @@ import java.time.Instant;
  * @param missingMsgs the further messages that the log lacked
  * @param blockingMsgId the message at which it waits, because that has failed or no consumer takes it; otherwise 0
  * @param reason what it waits for, or why it is not complete; otherwise empty
+ * @param blockingMsgFailed whether the blocking message itself has failed or is damaged, so that skipping it could help
+ * @param differingTransactions once it has ended, the redone transactions whose dropped sends differed from the original ones
+ * @param firstDifferingMsgId the message that the first of those consumed; otherwise 0
  */
 @SinceLevel(3)
 public record RecoveryStatus(
@@ -23,4 +27,37 @@ public record RecoveryStatus(
         long skippedMsgs,
         long missingMsgs,
         long blockingMsgId,
-        String reason) {}
+        String reason,
+        @SinceLevel(value = 4, optional = true) boolean blockingMsgFailed,
+        @SinceLevel(value = 4, optional = true) long differingTransactions,
+        @SinceLevel(value = 4, optional = true) long firstDifferingMsgId,
+        @SinceLevel(value = 4, optional = true) List<RecoveryRisk> risks) {
+    /** A status without differences or risks. */
+    public RecoveryStatus(
+            long id,
+            RecoveryRequest request,
+            Instant time,
+            RecoveryState state,
+            long totalMsgs,
+            long redoneMsgs,
+            long skippedMsgs,
+            long missingMsgs,
+            long blockingMsgId,
+            String reason) {
+        this(
+                id,
+                request,
+                time,
+                state,
+                totalMsgs,
+                redoneMsgs,
+                skippedMsgs,
+                missingMsgs,
+                blockingMsgId,
+                reason,
+                false,
+                0,
+                0,
+                List.of());
+    }
+}

@@ -23,6 +23,10 @@ import java.util.Optional;
  * responses from which {@code select} removed the attribute.
  */
 final class ObjectSchemas {
+    /** The schemas of the items of the attributes that list objects. */
+    private static final Map<String, String> ITEMS =
+            Map.of("events", "MonitorMsgVpnMsgEvent", "outcomes", "MonitorMsgVpnMsgOutcome", "risks", "RecoveryRisk");
+
     private ObjectSchemas() {}
 
     static Map<String, Schema<?>> all() {
@@ -48,10 +52,9 @@ final class ObjectSchemas {
     }
 
     private static Schema<?> field(String schema, ManagedObject object, String attribute, Class<?> type) {
-        if (attribute.equals("events") || attribute.equals("outcomes")) {
+        if (ITEMS.containsKey(attribute)) {
             return new ArraySchema()
-                    .items(Fields.reference(
-                            attribute.equals("events") ? "MonitorMsgVpnMsgEvent" : "MonitorMsgVpnMsgOutcome"))
+                    .items(Fields.reference(ITEMS.get(attribute)))
                     .description(AttributeDescriptions.of(schema, attribute));
         }
         Optional<Attribute<?>> setting = object.settings().stream()

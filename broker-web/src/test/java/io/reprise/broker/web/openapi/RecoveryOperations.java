@@ -82,6 +82,14 @@ final class RecoveryOperations {
                 Fields.of("What a recovery would redo.")
                         .list("endpoints", "RecoveryPreviewEndpoint", "The counts of each endpoint.")
                         .add("warnings", texts(), "What could make the result differ from the original.")
+                        .list("risks", "RecoveryRisk", "What the broker knows to be outside its control.")
+                        .schema());
+        schemas.put(
+                "RecoveryRisk",
+                Fields.of("Something that can make a recovery's result wrong.")
+                        .text("kind", "Such as not-restarted, uncontrolled-order or uncontrolled-sends.")
+                        .text("subject", "The name of the application, bean, endpoint or restore point.")
+                        .text("text", "The explanation.")
                         .schema());
         schemas.put(
                 "RecoveryPreviewEndpoint",

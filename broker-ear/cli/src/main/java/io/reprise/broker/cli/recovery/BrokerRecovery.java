@@ -66,7 +66,14 @@ final class BrokerRecovery implements Recovery {
                         .filter(row -> !Fields.text(row, "gap").isEmpty())
                         .map(row -> Endpoint.nameIn(row) + ": " + Fields.text(row, "gap") + ".")
                         .toList(),
-                preview.getJsonArray("warnings").getValuesAs(JsonString::getString));
+                Stream.concat(
+                                preview.getJsonArray("warnings").getValuesAs(JsonString::getString).stream(),
+                                risks(preview))
+                        .toList());
+    }
+
+    private static Stream<String> risks(JsonObject planOrStatus) {
+        return Fields.rows(planOrStatus, "risks").stream().map(risk -> "At risk: " + Fields.text(risk, "text"));
     }
 
     private Map<String, Object> request() {
@@ -157,9 +164,14 @@ final class BrokerRecovery implements Recovery {
         if (!isComplete && !state(status).equals("incomplete")) {
             throw unexpected(status);
         }
-        String result = (RecoveryPlan.ended(isComplete, Fields.number(status, "redoneMsgCount")) + " " + reason(status))
-                .strip();
-        if (Fields.number(status, "skippedMsgCount") > 0) {
+        long redone = Fields.number(status, "redoneMsgCount");
+        boolean differs = Fields.number(status, "differingTransactionCount") > 0;
+        String verdict = differs
+                ? "The redo differs from the original. Messages redone: " + redone + "."
+                : RecoveryPlan.ended(isComplete, redone);
+        String result = (verdict + " " + reason(status)).strip();
+        risks(status).forEach(session.printsJson() ? session.terminal()::note : session.terminal()::line);
+        if (differs || Fields.number(status, "skippedMsgCount") > 0) {
             throw ExitCode.FAILED.failure(result);
         }
         return result;
@@ -184,11 +196,11 @@ final class BrokerRecovery implements Recovery {
 
     private String hint(JsonObject status) {
         long msgId = Fields.number(status, "blockingMsgId");
-        return reason(status) + " Ctrl-C does not stop the recovery."
-                + (msgId == 0
-                        ? ""
-                        : " To go on without this message, run: "
-                                + session.suggest("recovery skip " + id).on(Long.toString(msgId)));
+        return reason(status) + " The recovery continues when the cause is fixed; Ctrl-C does not stop it."
+                + (status.getBoolean("blockingMsgFailed", false)
+                        ? " Only if the message itself is at fault, and the database may lack its work, run: "
+                                + session.suggest("recovery skip " + id).on(Long.toString(msgId))
+                        : "");
     }
 
     private JsonObject status() throws InterruptedException {

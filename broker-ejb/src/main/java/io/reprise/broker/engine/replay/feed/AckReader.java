@@ -2,6 +2,7 @@ package io.reprise.broker.engine.replay.feed;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.log.CommitRange;
+import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.log.RollForward;
 import io.reprise.broker.engine.state.AckBlockCodec;
 import io.reprise.broker.model.logging.SafeLogger;
@@ -10,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
@@ -79,6 +81,19 @@ public record AckReader(VpnCore core) {
                 visitor.visit(group, msgId);
             }
         });
+    }
+
+    /** Like {@link #visit}, with all that is recorded. Returns false if the record lacks some of the commits. */
+    public boolean visitInDetail(CommitRange commits, BiConsumer<AckBlockCodec.Group, Consumption> visitor) {
+        AckBlock.Position reached = readBlocks(
+                end(),
+                first -> first.commitNo() <= commits.first(),
+                block -> AckBlockCodec.readWithOrder(block, (group, consumed) -> {
+                    if (commits.contains(group.commitNo())) {
+                        visitor.accept(group, consumed);
+                    }
+                }));
+        return reached.commitNo() <= commits.first();
     }
 
     /** Prepares to read an endpoint's acknowledgements in their order. Returns null if the record lacks some of the commits. */

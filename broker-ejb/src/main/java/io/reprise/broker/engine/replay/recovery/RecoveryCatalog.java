@@ -24,6 +24,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -73,6 +74,15 @@ public final class RecoveryCatalog implements RecoveryHistory {
                         ErrorCode.NOT_FOUND,
                         "recovery " + id + " does not exist in VPN '"
                                 + core.store().vpn() + "'"));
+    }
+
+    /** Names the failed recoveries, whose endpoints deliver nothing; empty if there are none. Never blocks. */
+    public String describeFailures() {
+        return unfinished().stream()
+                .filter(recovery -> recovery.state() == RecoveryState.FAILED)
+                .map(recovery ->
+                        recovery.label() + " has failed. " + recovery.progress().reason())
+                .collect(Collectors.joining(" "));
     }
 
     long nextId() {
@@ -212,7 +222,7 @@ public final class RecoveryCatalog implements RecoveryHistory {
         LOG.log(
                 recovery.state() == RecoveryState.FAILED ? System.Logger.Level.WARNING : System.Logger.Level.INFO,
                 ("VPN '" + core.store().vpn() + "': " + recovery.label() + " is now "
-                                + recovery.state().text() + ". "
+                                + recovery.progress().reportedState().text() + ". "
                                 + recovery.progress().reason())
                         .strip());
     }

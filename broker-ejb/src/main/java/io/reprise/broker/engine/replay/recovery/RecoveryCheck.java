@@ -6,6 +6,7 @@ import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.RecoveryGate;
 import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.state.EndpointSummary;
+import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.replay.ReplayState;
@@ -14,7 +15,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Derives a recovery's progress from its endpoints. Only {@link #status} can block. */
+/**
+ * Works out how far a recovery is. Its row changes only from step to step, so the rest comes from the replays to its endpoints.
+ *
+ * <ol>
+ *   <li>{@link #counted} adds up the messages that those replays have redone or skipped.
+ *   <li>{@link #outcome} says whether the recovery has failed or finished. {@link RecoverySteps} then stores that.
+ *   <li>{@link #status} adds what it is waiting for: open transactions, a consumer, or one message.
+ * </ol>
+ *
+ * <p>For example, 57 of 201 orders are redone, and the bean throws on the next. There is no outcome yet, and the status names that order.
+ * If an operator skips it, the outcome will be {@code INCOMPLETE}, with 200 redone. Only {@link #status} can block.
+ */
 record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
 
     private static final long SLOW_MILLIS = 10_000;
@@ -51,8 +63,7 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
                 skipped += unconsumed;
             }
         }
-        return new StoredRecovery.Progress(
-                stored.state(), stored.total(), redone, skipped, stored.missing(), stored.reason());
+        return stored.withCounts(redone, skipped);
     }
 
     /** Returns the state to which the recovery must move by itself, if any. */
@@ -88,13 +99,8 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
         String reason = (counts.reason()
                         + (skipped > 0 ? " Messages skipped, deleted or dead-lettered: " + skipped + "." : ""))
                 .strip();
-        return new StoredRecovery.Progress(
-                reason.isEmpty() ? RecoveryState.COMPLETE : RecoveryState.INCOMPLETE,
-                counts.total(),
-                counts.redone(),
-                skipped,
-                counts.missing(),
-                reason);
+        return counts.withCounts(counts.redone(), skipped)
+                .become(reason.isEmpty() ? RecoveryState.COMPLETE : RecoveryState.INCOMPLETE, reason);
     }
 
     RecoveryStatus status() {
@@ -118,13 +124,26 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
                 recovery.id(),
                 recovery.request(),
                 Instant.ofEpochMilli(recovery.timeMillis()),
-                progress.state(),
+                progress.reportedState(),
                 progress.total(),
                 progress.redone(),
                 progress.skipped(),
                 progress.missing(),
                 progress.reason().isEmpty() ? 0 : head.map(Consumption::msgId).orElse(0L),
-                progress.reason());
+                progress.reason(),
+                !progress.reason().isEmpty() && head.filter(this::hasFailed).isPresent(),
+                progress.differing().transactions(),
+                progress.differing().firstMsgId(),
+                progress.risks());
+    }
+
+    /** The failure of a paused bean's probe is recorded, although it does not count as an attempt. */
+    private boolean hasFailed(Consumption work) {
+        EndpointDispatch endpoint = core.dispatch().endpoint(work.endpointId());
+        return endpoint != null
+                && (endpoint.attempts(work.msgId()) > 0
+                        || !endpoint.failures().kind(work.msgId()).isEmpty()
+                        || endpoint.status(work.msgId()).state() == MessageState.HELD);
     }
 
     private Optional<String> pause() {

@@ -23,6 +23,7 @@ import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryPreview;
 import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -155,16 +156,21 @@ final class RecoveryPlanner {
                 .map(part ->
                         "On " + part.endpoint().label() + ", " + part.consumed().gap() + ".");
         return new StoredRecovery.Progress(
-                RecoveryState.REDOING,
-                sum(Part::toRedo),
-                0,
-                0,
-                sum(Part::missing),
-                Stream.concat(gaps, omissions()).collect(Collectors.joining(" ")));
+                        RecoveryState.REDOING,
+                        sum(Part::toRedo),
+                        0,
+                        0,
+                        sum(Part::missing),
+                        Stream.concat(gaps, omissions()).collect(Collectors.joining(" ")))
+                .withRisks(risks());
     }
 
     RecoveryPreview preview() {
-        return new RecoveryPreview(parts.stream().map(this::preview).toList(), warnings());
+        return new RecoveryPreview(parts.stream().map(this::preview).toList(), warnings(), risks());
+    }
+
+    private List<RecoveryRisk> risks() {
+        return RecoveryRisk.merge(List.of(), ConsumerRisks.find(core, point, endpoints(), request.options()));
     }
 
     private RecoveryPreview.Part preview(Part part) {

@@ -155,7 +155,10 @@ public final class RecoverySteps implements BackgroundTask {
     private void conclude(long id) {
         synchronized (catalog) {
             StoredRecovery recovery = catalog.require(id);
-            new RecoveryCheck(core, recovery).outcome().ifPresent(outcome -> store(recovery, outcome));
+            new RecoveryCheck(core, recovery)
+                    .outcome()
+                    .map(new SendsCheck(core, recovery)::addTo)
+                    .ifPresent(outcome -> store(recovery, outcome));
         }
     }
 

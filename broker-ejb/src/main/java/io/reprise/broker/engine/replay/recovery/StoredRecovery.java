@@ -11,9 +11,11 @@ import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.store.RecoveryRow;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -39,13 +41,49 @@ record StoredRecovery(
 
     /** @param reason while it is redoing, what it will lack */
     @SinceLevel(3)
-    record Progress(RecoveryState state, long total, long redone, long skipped, long missing, String reason) {
-
+    record Progress(
+            RecoveryState state,
+            long total,
+            long redone,
+            long skipped,
+            long missing,
+            String reason,
+            DifferingSends differing,
+            List<RecoveryRisk> risks) {
         static final Progress STOPPED = new Progress(RecoveryState.STOPPED, 0, 0, 0, 0, "");
 
-        Progress become(RecoveryState next, String why) {
-            return new Progress(next, total, redone, skipped, missing, why);
+        Progress(RecoveryState state, long total, long redone, long skipped, long missing, String reason) {
+            this(state, total, redone, skipped, missing, reason, DifferingSends.NONE, List.of());
         }
+
+        Progress become(RecoveryState next, String why) {
+            return new Progress(next, total, redone, skipped, missing, why, differing, risks);
+        }
+
+        Progress withCounts(long nowRedone, long nowSkipped) {
+            return new Progress(state, total, nowRedone, nowSkipped, missing, reason, differing, risks);
+        }
+
+        /** Needs format level 4, unless there are none. */
+        Progress withDiffering(DifferingSends found) {
+            return new Progress(state, total, redone, skipped, missing, reason, found, risks);
+        }
+
+        /** Adds risks. Needs format level 4, unless there are none. */
+        Progress withRisks(List<RecoveryRisk> more) {
+            return new Progress(
+                    state, total, redone, skipped, missing, reason, differing, RecoveryRisk.merge(risks, more));
+        }
+
+        /** Differing sends are no success. They leave no {@link LostWork}, however, so the stored state can be {@code COMPLETE}. */
+        RecoveryState reportedState() {
+            return differing.transactions() > 0 ? RecoveryState.INCOMPLETE : state;
+        }
+    }
+
+    /** How many redone transactions sent other messages than the first time, and which message the first of them consumed. */
+    record DifferingSends(long transactions, long firstMsgId) {
+        static final DifferingSends NONE = new DifferingSends(0, 0);
     }
 
     static StoredRecovery ofSingleReplay(long id, EndpointConfig endpoint, long beganCommitNo) {
@@ -122,8 +160,32 @@ record StoredRecovery(
                 out,
                 supersededCommitNos.entrySet(),
                 each -> out.writeVarLong(each.getKey()).writeVarLong(each.getValue()));
+        if (!progress.risks().isEmpty() || !progress.differing().equals(DifferingSends.NONE)) {
+            writeFindings(out);
+        }
         out.writeInt(EntryCodec.crc32c(out.toByteArray(), 0, out.size()));
         return new RecoveryRow(vpn, id, out.toByteArray());
+    }
+
+    @SinceLevel(4)
+    private void writeFindings(WireWriter out) {
+        out.writeVarLong(progress.differing().transactions())
+                .writeVarLong(progress.differing().firstMsgId());
+        StoredPoint.writeAll(
+                out,
+                progress.risks(),
+                risk -> out.writeByte(risk.kind().ordinal())
+                        .writeString(risk.subject())
+                        .writeString(risk.text()));
+    }
+
+    private StoredRecovery readFindings(WireReader in) {
+        Progress found = progress.withDiffering(new DifferingSends(in.readVarLong(), in.readVarLong()))
+                .withRisks(StoredPoint.readAll(
+                        in,
+                        () -> new RecoveryRisk(
+                                RecoveryRisk.Kind.values()[in.readByte()], in.readString(), in.readString())));
+        return new StoredRecovery(id, request, timeMillis, commits, generations, found, supersededCommitNos);
     }
 
     /** A damaged row becomes a failed recovery without endpoints, which can be cancelled. */
@@ -138,8 +200,8 @@ record StoredRecovery(
                     Progress.STOPPED.become(RecoveryState.FAILED, "Its row in the table 'recovery' is damaged."),
                     Map.of());
         }
-        WireReader in = new WireReader(row.content(), 1, row.content().length - 1);
-        return new StoredRecovery(
+        WireReader in = new WireReader(row.content(), 1, row.content().length - 1 - Integer.BYTES);
+        StoredRecovery read = new StoredRecovery(
                 row.recoveryId(),
                 new RecoveryRequest(
                         in.readString(),
@@ -160,5 +222,6 @@ record StoredRecovery(
                         in.readString()),
                 StoredPoint.readAll(in, () -> Map.entry(in.readVarLong(), in.readVarLong())).stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+        return in.hasMore() ? read.readFindings(in) : read;
     }
 }

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.replay.recovery;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.replay.point.RestorePointFixture;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
@@ -12,6 +13,8 @@ import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.BackupPosition;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.Recoveries;
@@ -21,6 +24,7 @@ import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.replay.RestorePoint;
 import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.vpn.Caller;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -121,5 +125,22 @@ public abstract class RecoveryFixture extends RestorePointFixture {
         }
         flows.forEach(Flow::close);
         return texts;
+    }
+
+    protected SlotLease commitSlot(WorkUnit unit) {
+        SlotLease lease = broker.broker().vpn(VPN).leaseSlot(unit);
+        broker.store(VPN).slotTable().write(lease);
+        broker.store(VPN).slotTable().commit(lease);
+        return lease;
+    }
+
+    protected void startAgainAt(FormatLevel level) {
+        broker.close();
+        broker = InMemoryBroker.startAt(level);
+        enableTheLog();
+        BOTH.queues()
+                .forEach(queue -> broker.administration()
+                        .createEndpoint(EndpointKind.QUEUE, queue, TestVpn.queue(), TestVpn.filters(queue)));
+        backUp();
     }
 }

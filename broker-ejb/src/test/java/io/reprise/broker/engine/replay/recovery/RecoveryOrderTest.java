@@ -378,10 +378,7 @@ class RecoveryOrderTest extends RecoveryFixture {
     }
 
     private SlotLease commitSlot(Delivery delivery) {
-        SlotLease lease = broker.broker().vpn(VPN).leaseSlot(WorkUnit.acknowledging(delivery));
-        broker.store(VPN).slotTable().write(lease);
-        broker.store(VPN).slotTable().commit(lease);
-        return lease;
+        return commitSlot(WorkUnit.acknowledging(delivery));
     }
 
     private void completeSlot(SlotLease lease) {

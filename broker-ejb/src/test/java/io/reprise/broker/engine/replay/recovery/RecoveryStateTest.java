@@ -4,7 +4,6 @@ import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
@@ -242,13 +241,7 @@ class RecoveryStateTest extends RecoveryFixture {
 
     @Test
     void aPointOfThePreviousReleaseUsesTheOrderOfItsCommits() {
-        broker.close();
-        broker = InMemoryBroker.startAt(FormatLevel.TWO);
-        enableTheLog();
-        BOTH.queues()
-                .forEach(queue -> broker.administration()
-                        .createEndpoint(EndpointKind.QUEUE, queue, TestVpn.queue(), TestVpn.filters(queue)));
-        backUp();
+        startAgainAt(FormatLevel.TWO);
         publish("q", "4", "3", "2", "1");
         List<Delivery> open = take("q", 4);
         Stream.of(3, 2).map(open::get).forEach(this::acknowledge);

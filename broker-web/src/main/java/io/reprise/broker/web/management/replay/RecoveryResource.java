@@ -8,6 +8,7 @@ import io.reprise.broker.model.replay.Recoveries;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryPreview;
 import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.web.broker.EngineResource;
@@ -53,6 +54,7 @@ public final class RecoveryResource extends EngineResource {
     private static final String ACCEPT_GAP = "acceptGap";
     private static final String RATE = "ratePerSecond";
     private static final String MSG_ID = "msgId";
+    private static final String RISKS = "risks";
 
     private static final AttributeTable<RecoveryStatus> ATTRIBUTES = EndpointNameFields.addTo(
             new AttributeTable<RecoveryStatus>(VpnCall.VPN_NAME)
@@ -62,10 +64,14 @@ public final class RecoveryResource extends EngineResource {
                     .text("state", status -> status.state().text())
                     .text("reason", RecoveryStatus::reason)
                     .number("blockingMsgId", RecoveryStatus::blockingMsgId)
+                    .flag("blockingMsgFailed", RecoveryStatus::blockingMsgFailed)
                     .number("totalMsgCount", RecoveryStatus::totalMsgs)
                     .number("redoneMsgCount", RecoveryStatus::redoneMsgs)
                     .number("skippedMsgCount", RecoveryStatus::skippedMsgs)
                     .number("missingMsgCount", RecoveryStatus::missingMsgs)
+                    .number("differingTransactionCount", RecoveryStatus::differingTransactions)
+                    .number("firstDifferingMsgId", RecoveryStatus::firstDifferingMsgId)
+                    .add(RISKS, List.class, status -> describe(status.risks()))
                     .flag(DROP_SENDS, status -> status.request().options().dropSends())
                     .flag(PARALLEL, status -> status.request().options().parallel())
                     .flag(ACCEPT_GAP, status -> status.request().options().acceptGap())
@@ -89,7 +95,9 @@ public final class RecoveryResource extends EngineResource {
                                 .map(RecoveryResource::counts)
                                 .toList(),
                         "warnings",
-                        preview.warnings()));
+                        preview.warnings(),
+                        RISKS,
+                        describe(preview.risks())));
     }
 
     @POST
@@ -205,6 +213,13 @@ public final class RecoveryResource extends EngineResource {
                 part.missingMsgs(),
                 "gap",
                 part.gap()));
+    }
+
+    private static List<Map<String, String>> describe(List<RecoveryRisk> risks) {
+        return risks.stream()
+                .<Map<String, String>>map(risk -> new TreeMap<>(
+                        Map.of("kind", risk.kind().text(), "subject", risk.subject(), "text", risk.text())))
+                .toList();
     }
 
     private Response respond(VpnCall call, Function<Recoveries, RecoveryStatus> operation) {

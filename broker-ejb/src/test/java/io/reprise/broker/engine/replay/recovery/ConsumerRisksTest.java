@@ -1,0 +1,95 @@
+package io.reprise.broker.engine.replay.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.RecoveryOptions;
+import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryRisk;
+import io.reprise.broker.model.replay.RecoveryRisk.Kind;
+import io.reprise.broker.model.replay.RecoveryState;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ConsumerRisksTest extends RecoveryFixture {
+    private List<RecoveryRisk> planned(RecoveryOptions options) {
+        return recoveries().preview(new RecoveryRequest("p", BOTH, options)).risks();
+    }
+
+    private void consumeAndSend(String text) {
+        broker.vpn()
+                .commit(WorkUnit.acknowledging(take("q", 1).get(0)).publish(TestVpn.message("out", text)))
+                .orThrow();
+        flows.forEach(Flow::close);
+    }
+
+    @Test
+    void concurrentSessionsWithoutATransactionAreNamedInThePlanAndTheResultAlsoWhenTheyHaveGone() {
+        session("q");
+        process("a", "b");
+        assertThat(planned(RecoveryOptions.DEFAULT))
+                .singleElement()
+                .extracting(RecoveryRisk::text)
+                .asString()
+                .contains("queue 'q' (now 'test')", "2 of 2");
+        assertThat(planned(PARALLEL)).isEmpty();
+        broker.reopen(VPN);
+
+        long id = recover(RecoveryOptions.DEFAULT);
+        broker.reopen(VPN);
+        redo(2);
+
+        assertThat(await(id, RecoveryState.COMPLETE).risks())
+                .singleElement()
+                .returns(Kind.UNCONTROLLED_ORDER, RecoveryRisk::kind)
+                .returns("q", RecoveryRisk::subject);
+    }
+
+    @Test
+    void aSingleSessionKeepsItsOrderUntilAnotherEndpointHasWork() {
+        process("a", "b");
+        assertThat(planned(RecoveryOptions.DEFAULT)).isEmpty();
+
+        publish("r", "c");
+        acknowledge(take("r", 1).get(0));
+
+        assertThat(planned(RecoveryOptions.DEFAULT))
+                .extracting(RecoveryRisk::subject)
+                .containsExactly("q", "r");
+    }
+
+    @Test
+    void sendsAreAtRiskUnlessTheConsumerHasSentInItsTransaction() {
+        process("a");
+        assertThat(planned(RecoveryOptions.DROP_SENDS))
+                .extracting(RecoveryRisk::kind)
+                .containsExactly(Kind.UNCONTROLLED_SENDS);
+
+        publish("q", "b");
+        consumeAndSend("1");
+
+        assertThat(planned(RecoveryOptions.DROP_SENDS)).isEmpty();
+    }
+
+    @Test
+    void aRecoveryFromBeforeAnUpgradeCompletesAndTheNextNamesTheUncheckedWork() {
+        startAgainAt(FormatLevel.THREE);
+        publish("q", "a", "b");
+        consumeAndSend("1");
+        consumeAndSend("2");
+        long id = recover(RecoveryOptions.DROP_SENDS);
+        consumeAndSend("1");
+
+        broker.finalizeUpgrade();
+        broker.reopen(VPN);
+        consumeAndSend("2");
+
+        assertThat(await(id, RecoveryState.COMPLETE).redoneMsgs()).isEqualTo(2);
+        assertThat(planned(RecoveryOptions.DROP_SENDS))
+                .extracting(RecoveryRisk::kind)
+                .containsExactly(Kind.UNCHECKED_WORK);
+    }
+}

@@ -1,0 +1,54 @@
+package io.reprise.broker.model.replay;
+
+import io.reprise.broker.model.forwarding.SinceLevel;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Something outside the broker's control that can make a recovery's result wrong. It does not change the recovery's state.
+ *
+ * @param subject the name of the application, bean, endpoint or restore point
+ * @param text sentences for the operator
+ */
+@SinceLevel(4)
+public record RecoveryRisk(Kind kind, String subject, String text) {
+    /** The most risks of one kind that a recovery lists. */
+    public static final int MAX_PER_KIND = 10;
+
+    /** The ordinals are stored. */
+    @SinceLevel(4)
+    public enum Kind {
+        /** An application may still hold cached rows or keys from before the restore. */
+        NOT_RESTARTED,
+        /** Another bean writes to the same datasource, and its work is not redone. */
+        UNRECOVERED_BEAN,
+        /** The restored backup may not belong to the point. */
+        UNVERIFIED_BACKUP,
+        /** A consumer's database may have committed in another order than the broker. */
+        UNCONTROLLED_ORDER,
+        /** What a consumer sends cannot be dropped. */
+        UNCONTROLLED_SENDS,
+        /** The broker has no record of what some transactions sent, or of how they committed. */
+        UNCHECKED_WORK;
+
+        /** Returns the value used in the management API. */
+        public String text() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** Joins two lists. It keeps the first risk for each kind and subject, and {@link #MAX_PER_KIND} of each kind. */
+    public static List<RecoveryRisk> merge(List<RecoveryRisk> first, List<RecoveryRisk> second) {
+        Map<Kind, Map<String, RecoveryRisk>> byKind = new TreeMap<>();
+        Stream.concat(first.stream(), second.stream())
+                .forEach(risk -> byKind.computeIfAbsent(risk.kind(), kind -> new LinkedHashMap<>())
+                        .putIfAbsent(risk.subject(), risk));
+        return byKind.values().stream()
+                .flatMap(risks -> risks.values().stream().limit(MAX_PER_KIND))
+                .toList();
+    }
+}
