@@ -68,7 +68,7 @@
     <version.resteasy>6.2.15.Final</version.resteasy>
     <!-- The API by which a security domain is asked; the server has it. -->
     <version.elytron>2.8.2.Final</version.elytron>
-    <version.elytron.httpclient>4.5.14</version.elytron.httpclient>
+    <version.nimbus>10.10</version.nimbus>
     <version.msc>1.5.6.Final</version.msc>
     <version.jgroups>5.5.2.Final</version.jgroups>
     <!-- As in version.wildfly, where the subsystem is there. -->
@@ -452,14 +452,9 @@
         <version>${version.elytron}</version>
       </dependency>
       <dependency>
-        <groupId>org.wildfly.security</groupId>
-        <artifactId>wildfly-elytron-realm-token</artifactId>
-        <version>${version.elytron}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.wildfly.security</groupId>
-        <artifactId>wildfly-elytron-http-oidc</artifactId>
-        <version>${version.elytron}</version>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${version.nimbus}</version>
       </dependency>
       <dependency>
         <groupId>org.wildfly.security</groupId>

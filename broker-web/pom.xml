@@ -37,25 +37,12 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <groupId>org.wildfly.security</groupId>
-      <artifactId>wildfly-elytron-realm-token</artifactId>
-      <scope>provided</scope>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>nimbus-jose-jwt</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.wildfly.security</groupId>
-      <artifactId>wildfly-elytron-http-oidc</artifactId>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.httpcomponents</groupId>
-      <artifactId>httpclient</artifactId>
-      <version>${version.elytron.httpclient}</version>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>

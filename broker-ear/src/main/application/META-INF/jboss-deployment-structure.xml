@@ -27,9 +27,8 @@
       <module name="org.jboss.xnio"/>
       <!-- Authenticates the users of beans in the application's security domain (SecurityDomainCredentials). -->
       <module name="org.wildfly.security.elytron"/>
-      <!-- Validates tokens (BearerTokens), and reaches their issuer (OpenIdProvider). -->
+      <!-- The realms whose internals LdapNames and RealmIdentities check. -->
       <module name="org.wildfly.security.elytron-base" optional="true"/>
-      <module name="org.wildfly.security.elytron-http-oidc" optional="true"/>
       <!-- Finds the credential store and the HTTP host (ServerServices). -->
       <module name="org.jboss.msc"/>
       <!-- The HTTP client of webhooks sets extended socket options. -->

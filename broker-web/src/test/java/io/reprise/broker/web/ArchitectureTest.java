@@ -60,6 +60,8 @@ class ArchitectureTest {
                     "org.eclipse.microprofile.health",
                     "jakarta.annotation.security",
                     "org.wildfly.security..",
+                    "com.nimbusds.jose..",
+                    "com.github.benmanes.caffeine.cache",
                     "org.apache.hc..");
 
     @ArchTest

@@ -5,13 +5,12 @@ import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.push.RestDeliveryPointAttributes;
-import java.util.ArrayList;
+import io.reprise.broker.web.broker.ObjectPages;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** A REST delivery point's configuration, with consumers and bindings in name order, for comparison. Immutable. */
 record DeliveryPointConfig(String vpn, ObjectView point, List<ObjectView> consumers, List<ObjectView> bindings) {
-    private static final int PAGE_SIZE = 1_000;
 
     static List<DeliveryPointConfig> of(String vpn, VpnObjects objects) {
         return readAll(objects, ObjectKind.REST_DELIVERY_POINT, "").stream()
@@ -24,14 +23,7 @@ record DeliveryPointConfig(String vpn, ObjectView point, List<ObjectView> consum
     }
 
     private static List<ObjectView> readAll(VpnObjects objects, ObjectKind kind, String parent) {
-        List<ObjectView> all = new ArrayList<>();
-        List<ObjectView> page;
-        do {
-            String after = all.isEmpty() ? "" : all.get(all.size() - 1).name().name();
-            page = objects.page(kind, parent, after, PAGE_SIZE);
-            all.addAll(page);
-        } while (page.size() == PAGE_SIZE);
-        return all;
+        return ObjectPages.stream(objects, kind, parent).toList();
     }
 
     ObjectName name() {

@@ -32,7 +32,7 @@ final class LoginFailures {
         return new BrokerException(ErrorCode.VPN_STARTING, "The login service is unavailable. Try again later.");
     }
 
-    private synchronized String log(String text) {
+    synchronized String log(String text) {
         String line = text.substring(0, Math.min(text.length(), MAX_CHARACTERS));
         long now = TimeUnit.MILLISECONDS.toMinutes(clock.millis());
         if (now != minute) {

@@ -2,6 +2,10 @@ package io.reprise.broker.web.security;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.undertow.server.HttpServerExchange;
+import io.undertow.servlet.handlers.ServletRequestContext;
+import io.undertow.util.AttachmentKey;
+import io.undertow.util.Headers;
 import jakarta.servlet.ServletContext;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -11,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.wildfly.security.auth.server.RealmUnavailableException;
+import org.wildfly.security.auth.server.SecurityDomain;
+import org.wildfly.security.auth.server.SecurityIdentity;
 
 /**
  * The ways to log in to this web module: passwords of its security domain, tokens and single sign-on. A login throws {@code UNAUTHORIZED}
@@ -20,23 +26,30 @@ public final class LoginService {
     /** The authentication type of a request whose user came from a token. */
     public static final String TOKEN = "BEARER_TOKEN";
 
+    private static final AttachmentKey<RecentLogins.Attempt> ATTEMPT = AttachmentKey.create(RecentLogins.Attempt.class);
+
+    /** The kinds of login that may wait for another server. They queue separately, so that one kind's outage does not stop the others. */
+    public enum Kind {
+        PASSWORD,
+        /** A password in the server's own files, in a security domain that may ask a directory first. */
+        LOCAL_PASSWORD,
+        TOKEN_WITH_NEW_KEY,
+        CONSOLE
+    }
+
+    private final InstantSource clock;
     private final LoginSettings settings;
     private final LoginFailures failures;
-    private final @Nullable OpenIdProvider provider;
+    private final @Nullable SingleSignOn singleSignOn;
     private final @Nullable BearerTokens tokens;
     private volatile @Nullable SecurityDomainCheck passwords;
 
     LoginService(Map<?, ?> properties, InstantSource clock) {
+        this.clock = clock;
         settings = LoginSettings.read(properties);
         failures = new LoginFailures(clock);
-        try {
-            provider = settings.needsProvider() ? new OpenIdProvider(settings, failures, clock) : null;
-        } catch (NoClassDefFoundError missing) {
-            throw new BrokerException(
-                    ErrorCode.INVALID_PARAMETER,
-                    LoginSettings.ISSUER.name() + " needs a server with the Galleon layer elytron-oidc-client",
-                    missing);
-        }
+        OpenIdProvider provider = settings.needsProvider() ? new OpenIdProvider(settings, failures, clock) : null;
+        singleSignOn = provider != null && offersSingleSignOn() ? new SingleSignOn(provider, settings, failures) : null;
         TokenIssuer issuer = settings.has(LoginSettings.PUBLIC_KEY) ? TokenIssuer.Fixed.of(settings) : provider;
         tokens = issuer == null ? null : new BearerTokens(settings, issuer, failures, clock);
     }
@@ -52,8 +65,48 @@ public final class LoginService {
         return (LoginService) context.getAttribute(LoginService.class.getName());
     }
 
-    void useDomain(SecurityDomainCheck check) {
+    SecurityDomainCheck useDomain(SecurityDomain domain) {
+        SecurityDomainCheck check = new SecurityDomainCheck(domain, settings.cacheTime(), clock);
         passwords = check;
+        return check;
+    }
+
+    /** Looks up a request's Basic credentials without blocking. Returns empty if their check will need no other server. */
+    public Optional<Kind> preparePassword(HttpServerExchange exchange) {
+        SecurityDomainCheck check = passwords;
+        if (check == null) {
+            return Optional.empty();
+        }
+        RecentLogins.Attempt attempt = check.recent()
+                .withHeader(
+                        String.join("\n", exchange.getRequestHeaders().get(Headers.AUTHORIZATION)),
+                        exchange.getSourceAddress().getHostString());
+        exchange.putAttachment(ATTEMPT, attempt);
+        if (attempt.wasLocal()) {
+            return check.recent().hasExternalUsers() ? Optional.of(Kind.LOCAL_PASSWORD) : Optional.empty();
+        }
+        return attempt.cachedUser().isPresent() ? Optional.empty() : Optional.of(Kind.PASSWORD);
+    }
+
+    /** Returns the user whom the request's password has just logged in, after {@link #preparePassword}. */
+    public Optional<User> cachedUser(HttpServletRequest request) {
+        return attemptOf(request).flatMap(RecentLogins.Attempt::cachedUser);
+    }
+
+    public void passwordRefused(HttpServletRequest request) {
+        attemptOf(request).ifPresent(RecentLogins.Attempt::refused);
+    }
+
+    /** A request with a session has the session's user, whatever its header says. */
+    private static Optional<RecentLogins.Attempt> attemptOf(HttpServletRequest request) {
+        return Optional.ofNullable(
+                        ServletRequestContext.requireCurrent().getExchange().getAttachment(ATTEMPT))
+                .filter(attempt -> request.getSession(false) == null);
+    }
+
+    /** Does not block. */
+    public boolean needsProviderFor(String token) {
+        return tokens != null && tokens.needsNewKey(token);
     }
 
     Optional<BearerTokens> tokens() {
@@ -85,12 +138,12 @@ public final class LoginService {
         request.changeSessionId();
     }
 
-    private OpenIdProvider singleSignOn() {
-        if (provider == null || !offersSingleSignOn()) {
+    SingleSignOn singleSignOn() {
+        if (singleSignOn == null) {
             throw new BrokerException(
                     ErrorCode.INVALID_PARAMETER, "Single sign-on needs " + LoginSettings.CLIENT_ID.name() + ".");
         }
-        return provider;
+        return singleSignOn;
     }
 
     /** Logs the request's session in with a password. */
@@ -99,6 +152,9 @@ public final class LoginService {
             request.login(username, password);
         } catch (ServletException refused) {
             requireRealm(username);
+            Optional.ofNullable(passwords)
+                    .ifPresent(check ->
+                            check.recent().withPassword(username, password).refused());
             throw new BrokerException(ErrorCode.UNAUTHORIZED, "The username or password is wrong.", refused);
         } catch (RuntimeException fault) {
             throw unavailable(fault.toString());
@@ -123,7 +179,13 @@ public final class LoginService {
         SecurityDomainCheck check = passwords;
         Principal principal = request.getUserPrincipal();
         if (check != null && principal != null && !(principal instanceof User)) {
-            User user = check.users().of(check.domain().getCurrentSecurityIdentity(), Callers.isClient(request));
+            SecurityIdentity identity = check.domain().getCurrentSecurityIdentity();
+            User user = check.users().of(identity);
+            if (HttpServletRequest.BASIC_AUTH.equals(request.getAuthType())) {
+                attemptOf(request)
+                        .ifPresent(
+                                attempt -> attempt.accepted(user, check.users().isLocal(identity)));
+            }
             if (user.inexactName() || !user.aliases().isEmpty() || !user.name().equals(principal.getName())) {
                 user.attachToRequest(request.getAuthType());
             }

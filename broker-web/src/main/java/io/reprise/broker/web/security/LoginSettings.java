@@ -1,13 +1,19 @@
 package io.reprise.broker.web.security;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
 import io.reprise.broker.model.settings.AttributeValues;
+import java.net.URLDecoder;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -15,6 +21,15 @@ import java.util.stream.Stream;
 /** The system properties of logins. {@code docs/reference/system-properties.md} is generated from the declarations. */
 record LoginSettings(AttributeValues values) {
     private static final String PREFIX = "reprise.login.";
+    private static final List<String> OWN_PARAMETERS = List.of(
+            "response_type",
+            "response_mode",
+            "client_id",
+            "scope",
+            "state",
+            "redirect_uri",
+            "code_challenge",
+            "code_challenge_method");
 
     static final AttributeList ALL = new AttributeList("logins");
 
@@ -22,13 +37,23 @@ record LoginSettings(AttributeValues values) {
     static final Attribute<String> SECURITY_DOMAIN =
             text("securityDomain", "other", "Undertow's application security domain that checks passwords.");
 
+    static final Attribute<Long> CACHE_SECONDS = ALL.declare(
+            PREFIX + "cacheSeconds",
+            new AttributeType.Whole(0, 3_600),
+            "s",
+            10L,
+            "How long a password that a directory or database accepted is not checked again.");
+
     static final Attribute<String> ISSUER =
             text("issuer", "", "The URL of the OpenID provider. Without it, tokens are not accepted.");
     static final Attribute<String> AUDIENCE =
             text("audience", "", "The value that a token must have in `aud`. Required with an issuer.");
-    static final Attribute<String> USERNAME_CLAIM = text("usernameClaim", "sub", "The claim that holds the user name.");
+    static final Attribute<String> USERNAME_CLAIM = text(
+            "usernameClaim",
+            "sub",
+            "The claim that holds the user name. Of a comma-separated list, the first that a token has.");
     static final Attribute<String> ROLES_CLAIM =
-            text("rolesClaim", "roles", "The claim that holds the roles, or a path to it with dots.");
+            text("rolesClaim", "roles", "Comma-separated claims that hold roles, or paths to them with dots.");
     static final Attribute<String> ROLE_MAPPING = text(
             "roleMapping",
             "",
@@ -38,6 +63,10 @@ record LoginSettings(AttributeValues values) {
     static final Attribute<String> CLIENT_SECRET =
             text("clientSecret", "", "That client's secret, unless it is a public client.");
     static final Attribute<String> SCOPE = text("scope", "openid profile", "The scopes that single sign-on requests.");
+    static final Attribute<String> AUTHORIZATION_PARAMETERS = text(
+            "authorizationParameters",
+            "",
+            "More parameters for single sign-on, as in a URL: `audience=reprise&prompt=login`.");
     static final Attribute<String> PUBLIC_KEY =
             text("publicKey", "", "An RSA key in PEM format that verifies tokens in place of the provider's keys.");
 
@@ -47,6 +76,7 @@ record LoginSettings(AttributeValues values) {
         Stream.of(AUDIENCE, USERNAME_CLAIM, ROLES_CLAIM).forEach(needed -> settings.require(needed, ISSUER));
         Stream.of(AUDIENCE, ROLE_MAPPING, CLIENT_ID, PUBLIC_KEY).forEach(given -> settings.require(ISSUER, given));
         settings.require(CLIENT_ID, CLIENT_SECRET);
+        settings.require(CLIENT_ID, AUTHORIZATION_PARAMETERS);
         if (settings.needsProvider()
                 && !settings.get(ISSUER).matches("(?!.*/\\.well-known/)https?://[\\w\\[][\\w.:/%~\\[\\]-]*")) {
             throw invalid(
@@ -63,6 +93,36 @@ record LoginSettings(AttributeValues values) {
 
     boolean has(Attribute<String> setting) {
         return !get(setting).isEmpty();
+    }
+
+    List<String> list(Attribute<String> setting) {
+        return List.of(get(setting).split("\\s*,\\s*"));
+    }
+
+    Duration cacheTime() {
+        return Duration.ofSeconds(values.get(CACHE_SECONDS));
+    }
+
+    /** Returns the decoded parameters. A request must not have one twice [RFC 6749 §3.1]. */
+    Map<String, String> authorizationParameters() {
+        Map<String, String> parameters = new LinkedHashMap<>();
+        for (String pair : get(AUTHORIZATION_PARAMETERS).split("&", -1)) {
+            String[] parts = pair.strip().split("\\s*=\\s*", 2);
+            if (parts.length == 2
+                    && parts[0].matches("[\\w.-]+")
+                    && parts[1].matches("(?:[^%=]|%\\p{XDigit}{2})++")
+                    && !OWN_PARAMETERS.contains(parts[0])
+                    && !parameters.containsKey(parts[0])) {
+                parameters.put(parts[0], URLDecoder.decode(parts[1], UTF_8));
+            } else if (!pair.isBlank()) {
+                throw invalid(
+                        AUTHORIZATION_PARAMETERS,
+                        "'" + pair.strip() + "'",
+                        "name=value pairs joined by &, each name once, and none of "
+                                + String.join(", ", OWN_PARAMETERS));
+            }
+        }
+        return parameters;
     }
 
     boolean needsProvider() {

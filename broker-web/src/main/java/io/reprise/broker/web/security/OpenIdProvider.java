@@ -1,157 +1,150 @@
 package io.reprise.broker.web.security;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.reprise.broker.model.message.Sha256;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.jwk.AsymmetricJWK;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.JWKMatcher;
+import com.nimbusds.jose.jwk.KeyUse;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
 import java.io.IOException;
-import java.net.URLEncoder;
 import java.security.PublicKey;
+import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Base64;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import org.wildfly.security.http.oidc.ClientCredentialsProvider;
-import org.wildfly.security.http.oidc.HttpClientBuilder;
-import org.wildfly.security.http.oidc.OidcClientConfiguration;
-import org.wildfly.security.http.oidc.OidcClientConfigurationBuilder;
-import org.wildfly.security.http.oidc.OidcJsonConfiguration;
-import org.wildfly.security.http.oidc.ServerRequest;
+import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/**
- * Reaches an OpenID provider through Elytron's client, for discovery, keys and authorization codes. Only this class needs that
- * client's module, which a provisioned server may lack. Thread-safe.
- */
+/** An OpenID provider's configuration and keys. It is first contacted by a login, so the broker starts without it. Thread-safe. */
 final class OpenIdProvider implements TokenIssuer {
-    private static final int TIMEOUT_MILLIS = 4_000;
-    private static final int KEY_LIFETIME_SECONDS = 300;
+    private static final Duration KEY_LIFETIME = Duration.ofMinutes(5);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(30);
 
-    /** Follows each request for metadata or keys, so that logins neither flood the provider nor each wait for its time-out. */
+    /** Follows each attempt to read the keys, so that logins neither flood the provider nor each wait for its time-out. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    private static final ThreadLocal<String> CODE_VERIFIER = new ThreadLocal<>();
+    private static final Pattern REMOTE_HTTP =
+            Pattern.compile("(?i)http://(?!(?:localhost|127[.\\d]+|\\[::1])(?:[:/]|$)).*");
 
-    private final OidcClientConfiguration client;
+    private final String url;
     private final LoginFailures failures;
     private final InstantSource clock;
-    private volatile boolean discovered;
-    private Instant nextDiscovery = Instant.MIN;
-    private Instant nextKeyRequest = Instant.MIN;
+    private final ReentrantLock reading = new ReentrantLock();
+    private volatile Published published = new Published(JsonValue.EMPTY_JSON_OBJECT, List.of(), Instant.MIN);
+    private Instant nextAttempt = Instant.MIN;
 
-    /** Does not contact the provider yet, so the broker starts without it. */
+    private record Published(JsonObject configuration, List<SigningKey> keys, Instant expiry) {}
+
+    private record SigningKey(JWK description, PublicKey key) {}
+
     OpenIdProvider(LoginSettings settings, LoginFailures failures, InstantSource clock) {
+        this.url = settings.get(LoginSettings.ISSUER).replaceFirst("/$", "") + "/.well-known/openid-configuration";
         this.failures = failures;
         this.clock = clock;
-        OidcJsonConfiguration configuration = new OidcJsonConfiguration();
-        configuration.setProviderUrl(settings.get(LoginSettings.ISSUER));
-        configuration.setClientId(settings.get(LoginSettings.CLIENT_ID));
-        configuration.setScope(settings.get(LoginSettings.SCOPE));
-        configuration.setPublicClient(!settings.has(LoginSettings.CLIENT_SECRET));
-        if (settings.has(LoginSettings.CLIENT_SECRET)) {
-            configuration.setCredentials(Map.of("secret", settings.get(LoginSettings.CLIENT_SECRET)));
-        }
-        configuration.setPublicKeyCacheTtl(KEY_LIFETIME_SECONDS);
-        client = OidcClientConfigurationBuilder.build(configuration);
-        // The configuration has no time-outs in WildFly 35.
-        client.setClient(new HttpClientBuilder()
-                .setEstablishConnectionTimeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                .setSocketTimeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                .build(configuration));
-        client.setClientAuthenticator(new WithCodeVerifier(client.getClientAuthenticator()));
     }
 
+    /** May differ from the configured URL, which can be the provider's internal address. */
     @Override
     public String name() {
-        return discovered().getIssuerUrl();
+        return configuration().getString("issuer");
+    }
+
+    JsonObject configuration() {
+        if (published.configuration().isEmpty()) {
+            reading.lock();
+            readAndUnlock();
+        }
+        if (published.configuration().isEmpty()) {
+            throw failures.unavailable(
+                    url
+                            + " or its keys cannot be read. Check the URL, the JVM's proxy, and that the JVM trusts the certificate");
+        }
+        return published.configuration();
+    }
+
+    /** Of the logins whose key is known, at most one waits for the provider. */
+    @Override
+    public List<PublicKey> keys(JWSHeader header) {
+        if (!knowsKey(header)) {
+            reading.lock();
+            readAndUnlock();
+            configuration();
+        } else if (clock.instant().isAfter(published.expiry()) && reading.tryLock()) {
+            readAndUnlock();
+        }
+        return knownKeys(header);
     }
 
     @Override
-    public Optional<PublicKey> key(String keyId) {
-        return knownKey(keyId).or(() -> newKey(keyId));
+    public boolean knowsKey(JWSHeader header) {
+        return !knownKeys(header).isEmpty();
     }
 
-    private Optional<PublicKey> knownKey(String keyId) {
-        return Optional.ofNullable(discovered().getPublicKeyLocator().getPublicKey(keyId, client));
+    @Override
+    public boolean lacksTls() {
+        return Stream.of(url, published.configuration().getString("jwks_uri", ""))
+                .anyMatch(REMOTE_HTTP.asMatchPredicate());
     }
 
-    /** By itself, Elytron would refuse a new key for ten seconds after its last request. */
-    private synchronized Optional<PublicKey> newKey(String keyId) {
-        if (clock.instant().isAfter(nextKeyRequest)) {
-            client.getPublicKeyLocator().reset(client);
-            nextKeyRequest = clock.instant().plus(PAUSE);
-        }
-        return knownKey(keyId);
+    /** A key need not state its use or algorithm [RFC 7517 §4], and serves no other if it does [RFC 8725 §3.1]. */
+    private List<PublicKey> knownKeys(JWSHeader header) {
+        JWKMatcher matcher = new JWKMatcher.Builder()
+                .keyID(header.getKeyID())
+                .keyUses(KeyUse.SIGNATURE, null)
+                .algorithms(header.getAlgorithm(), null)
+                .build();
+        return published.keys().stream()
+                .filter(key -> matcher.matches(key.description()))
+                .map(SigningKey::key)
+                .toList();
     }
 
-    /** Returns the address of the provider's sign-in page, without the state and the redirect URI [RFC 7636 §4.3]. */
-    String authorizationUrl(String codeVerifier) {
-        String endpoint = discovered().getAuthUrl();
-        return endpoint + (endpoint.contains("?") ? "&" : "?") + "response_type=code"
-                + "&client_id=" + URLEncoder.encode(client.getClientId(), UTF_8)
-                + "&scope=" + URLEncoder.encode(client.getScope(), UTF_8)
-                + "&code_challenge_method=S256&code_challenge="
-                + Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(codeVerifier.getBytes(UTF_8)));
-    }
-
-    /** Exchanges an authorization code for an access token. */
-    String redeem(String code, String codeVerifier, String redirectUri) {
-        CODE_VERIFIER.set(codeVerifier);
+    private void readAndUnlock() {
         try {
-            return Objects.toString(
-                    ServerRequest.invokeAccessCodeToToken(discovered(), code, redirectUri)
-                            .getAccessToken(),
-                    "");
-        } catch (ServerRequest.HttpFailure failure) {
-            throw failure.getStatus() >= 500
-                    ? failures.unavailable(client.getTokenUrl() + " answered " + failure.getStatus())
-                    : failures.refused("The OpenID provider refused the sign-in: " + failure.getError());
-        } catch (IOException failure) {
-            // The message may quote a response with tokens.
-            throw failures.unavailable(
-                    client.getTokenUrl() + " failed with " + failure.getClass().getName());
+            if (clock.instant().isAfter(nextAttempt)) {
+                read();
+                nextAttempt = clock.instant().plus(PAUSE);
+            }
         } finally {
-            CODE_VERIFIER.remove();
+            reading.unlock();
         }
     }
 
-    private OidcClientConfiguration discovered() {
-        if (!discovered) {
-            discover();
+    /** The keys that were read earlier stay valid if this fails. */
+    private void read() {
+        try {
+            JsonObject configuration = ProviderHttp.get(url);
+            if (configuration.getString("issuer", "").isEmpty()
+                    || !(ProviderHttp.get(configuration.getString("jwks_uri", ""))
+                                    .get("keys")
+                            instanceof JsonArray keys)) {
+                throw new IOException("it names no issuer or no keys");
+            }
+            published = new Published(
+                    configuration,
+                    keys.stream().flatMap(OpenIdProvider::parseKey).toList(),
+                    clock.instant().plus(KEY_LIFETIME));
+        } catch (IOException | IllegalArgumentException failure) {
+            failures.log("Cannot read the keys of " + url + ": " + failure);
+            published = new Published(
+                    published.configuration(), published.keys(), clock.instant().plus(RETRY_DELAY));
         }
-        return client;
     }
 
-    private synchronized void discover() {
-        if (!discovered && clock.instant().isAfter(nextDiscovery)) {
-            discovered = client.getJwksUrl() != null;
-            nextDiscovery = clock.instant().plus(PAUSE);
-        }
-        if (!discovered) {
-            throw failures.unavailable("the OpenID configuration of " + client.getProviderUrl()
-                    + " cannot be read. Check the URL, and that the JVM trusts its certificate");
-        }
-    }
-
-    /** Adds PKCE to the token request. Not every supported version of Elytron has a parameter for it. */
-    private record WithCodeVerifier(ClientCredentialsProvider credentials) implements ClientCredentialsProvider {
-        @Override
-        public String getId() {
-            return credentials.getId();
-        }
-
-        @Override
-        public void init(OidcClientConfiguration client, Object configuration) {
-            credentials.init(client, configuration);
-        }
-
-        @Override
-        public void setClientCredentials(
-                OidcClientConfiguration client, Map<String, String> headers, Map<String, String> form) {
-            credentials.setClientCredentials(client, headers, form);
-            form.put("code_verifier", CODE_VERIFIER.get());
+    /** Skips a key that it does not understand [RFC 7517 §5]. */
+    private static Stream<SigningKey> parseKey(JsonValue json) {
+        try {
+            JWK key = JWK.parse(json.toString());
+            return key instanceof AsymmetricJWK pair
+                    ? Stream.of(new SigningKey(key, pair.toPublicKey()))
+                    : Stream.empty();
+        } catch (ParseException | JOSEException | RuntimeException unsupported) {
+            return Stream.empty();
         }
     }
 }

@@ -16,8 +16,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.wildfly.security.auth.server.RealmIdentity;
 import org.wildfly.security.auth.server.RealmUnavailableException;
@@ -35,36 +35,32 @@ final class RealmUsers {
     private final SecurityDomain domain;
     private final InstantSource clock;
     private final Map<String, Probe> probes = Collections.synchronizedMap(new HashMap<>());
-    private final PasswordAliases passwordAliases;
 
     /** A user whose realm supplies no name, and may accept aliases. */
     private volatile @Nullable String unnamedUser;
 
-    /** The last administrator without a supplied name, whose realm is examined only for advice. */
-    private volatile @Nullable String unnamedAdministrator;
+    /** A user whose realm also does not list the aliases, as LDAP does. */
+    private volatile @Nullable String userWithHiddenAliases;
 
     private record Probe(boolean inexact, RealmEntry entry, Instant expiry) {}
 
     /**
      * @param names the names of the user's LDAP entry; empty in another realm
      * @param external whether the realm may accept aliases
-     * @param showsPassword whether {@link PasswordAliases} can find them
      */
-    private record RealmEntry(List<String> names, boolean external, boolean showsPassword) {
-        static final RealmEntry NONE = new RealmEntry(List.of(), false, false);
+    private record RealmEntry(List<String> names, boolean external) {
+        static final RealmEntry NONE = new RealmEntry(List.of(), false);
     }
 
-    RealmUsers(SecurityDomain domain, Supplier<Set<String>> clientUsernames, InstantSource clock) {
+    RealmUsers(SecurityDomain domain, InstantSource clock) {
         this.domain = domain;
         this.clock = clock;
-        passwordAliases = new PasswordAliases(name -> RealmAccount.read(domain, name), clientUsernames, clock);
     }
 
     /**
-     * @param asClient false if no access rules will apply, so that a monitor's request never waits for a VPN
      * @throws BrokerException {@code UNAUTHORIZED} if the realm supplies several names; {@code VPN_STARTING} if a user's aliases cannot be read
      */
-    User of(SecurityIdentity identity, boolean asClient) {
+    User of(SecurityIdentity identity) {
         String typed = identity.getPrincipal().getName();
         List<String> names = identity.getAttributes().get(NAME_ATTRIBUTE).stream()
                 .filter(name -> name != null && !name.isEmpty())
@@ -82,39 +78,45 @@ final class RealmUsers {
         String name = names.isEmpty() ? typed : names.get(0);
         if (roles.contains(Roles.ADMIN)) {
             if (names.isEmpty()) {
-                unnamedAdministrator = typed;
+                examineRealmOfAdministrator(typed);
             }
-            // Administrators have no rules.
             return new User(name, roles, false, List.of());
         }
         // A client username may be spelled differently even from the name that the realm supplies.
         Probe probe = cachedProbe(typed, names.isEmpty());
-        if (probe.entry().external() && unnamedUser == null) {
-            unnamedUser = typed;
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "The realm of user '" + typed
-                            + "' may accept other names for a user. Let it supply the attribute " + NAME_ATTRIBUTE
-                            + ", so that access rules cover every alias; see docs/logins.md");
-        }
         return new User(
                 name,
                 roles,
                 probe.inexact(),
-                asClient && probe.entry().showsPassword()
-                        ? aliasesByPassword(name, probe.inexact())
-                        : probe.entry().names().stream()
-                                .filter(other -> !other.equals(name))
-                                .toList());
+                probe.entry().names().stream()
+                        .filter(other -> !other.equals(name))
+                        .toList());
+    }
+
+    private void examineRealmOfAdministrator(String name) {
+        try {
+            cachedProbe(name, true);
+        } catch (BrokerException unknown) {
+            // Administrators have no rules, so only the advice misses their aliases.
+        }
+    }
+
+    /** Returns whether {@link #of} has found the user in one of the server's own files. */
+    boolean isLocal(SecurityIdentity identity) {
+        Probe probe = probes.get(identity.getPrincipal().getName());
+        return probe != null
+                && !probe.entry().external()
+                && !identity.getAttributes().containsKey(NAME_ATTRIBUTE);
+    }
+
+    /** Returns a user who has logged in on this server, and may have names that the broker cannot learn. */
+    Optional<String> userWithHiddenAliases() {
+        return Optional.ofNullable(userWithHiddenAliases);
     }
 
     /** Only a realm that supplies the name rules out every alias. */
-    void advise(Checklist.Report report) throws RealmUnavailableException {
+    void advise(Checklist.Report report) {
         String user = unnamedUser;
-        String administrator = unnamedAdministrator;
-        if (user == null && administrator != null && readEntry(administrator).external()) {
-            user = administrator;
-        }
         if (user != null) {
             report.add(
                     AdviceCode.REALM_WITHOUT_USERNAME,
@@ -123,11 +125,16 @@ final class RealmUsers {
         }
     }
 
-    private List<String> aliasesByPassword(String name, boolean inexact) {
-        try {
-            return passwordAliases.of(name, inexact);
-        } catch (RealmUnavailableException | RuntimeException unknown) {
-            throw unavailable(name, unknown);
+    private void noteUnnamed(String user, RealmEntry entry) {
+        if (unnamedUser == null) {
+            unnamedUser = user;
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The realm of user '" + user + "' may accept other names for a user. Let it supply the attribute "
+                            + NAME_ATTRIBUTE + ", so that access rules cover every alias; see docs/logins.md");
+        }
+        if (entry.names().isEmpty() && userWithHiddenAliases == null) {
+            userWithHiddenAliases = user;
         }
     }
 
@@ -144,7 +151,12 @@ final class RealmUsers {
             return new Probe(true, RealmEntry.NONE, Instant.MAX);
         }
         Probe probe = probes.get(name);
-        if (probe == null || clock.instant().isAfter(probe.expiry())) {
+        Instant now = clock.instant();
+        // Only the thread that postpones the expiry waits for the realm.
+        if (probe == null
+                || (now.isAfter(probe.expiry())
+                        && probes.replace(
+                                name, probe, new Probe(probe.inexact(), probe.entry(), now.plus(RETRY_DELAY))))) {
             probe = probe(name, needsAliases, probe);
             if (probes.size() >= MAX_PROBES) {
                 probes.clear();
@@ -166,7 +178,10 @@ final class RealmUsers {
             return new Probe(
                     previous.inexact(), previous.entry(), clock.instant().plus(RETRY_DELAY));
         }
-        if (entry.names().isEmpty() && !entry.showsPassword() && previous != null) {
+        if (entry.external()) {
+            noteUnnamed(name, entry);
+        }
+        if (entry.names().isEmpty() && previous != null) {
             entry = previous.entry();
         }
         return entry.names().isEmpty()
@@ -175,7 +190,7 @@ final class RealmUsers {
     }
 
     private RealmEntry readEntry(String name) throws RealmUnavailableException {
-        RealmIdentity identity = RealmAccount.find(domain, name);
+        RealmIdentity identity = find(name);
         try {
             // Also makes a failover realm choose the directory that answers.
             boolean exists = identity.exists();
@@ -184,10 +199,7 @@ final class RealmUsers {
             boolean external = exists
                     && !(RealmIdentities.isLocal(identity)
                             && identity.getRealmIdentityPrincipal().getName().equals(name));
-            return new RealmEntry(
-                    names,
-                    external,
-                    external && names.isEmpty() && RealmAccount.read(identity).fingerprint() != null);
+            return new RealmEntry(names, external);
         } finally {
             identity.dispose();
         }
@@ -196,8 +208,7 @@ final class RealmUsers {
     /** Looks up spellings that nobody would choose for a second user. In doubt a name is inexact, which never adds a right. */
     private Probe probeSpellings(String name, RealmEntry entry, @Nullable Probe previous) {
         try {
-            boolean inexact = exists(name + " ")
-                    || (exists(Spelling.alternateCase(name, 0)) && exists(Spelling.alternateCase(name, 1)));
+            boolean inexact = exists(name + " ") || (exists(alternateCase(name, 0)) && exists(alternateCase(name, 1)));
             return new Probe(inexact, entry, clock.instant().plus(PROBE_LIFETIME));
         } catch (RealmUnavailableException | RuntimeException unknown) {
             return new Probe(
@@ -207,9 +218,30 @@ final class RealmUsers {
         }
     }
 
+    /** Changes only ASCII letters, because realms disagree about the case of others. */
+    private static String alternateCase(String name, int upperParity) {
+        char[] letters = name.toCharArray();
+        for (int i = 0; i < letters.length; i++) {
+            if (letters[i] < 128) {
+                letters[i] =
+                        i % 2 == upperParity ? Character.toUpperCase(letters[i]) : Character.toLowerCase(letters[i]);
+            }
+        }
+        return new String(letters);
+    }
+
+    /** The caller disposes of the result. */
+    private RealmIdentity find(String name) throws RealmUnavailableException {
+        try {
+            return domain.getIdentity(name);
+        } catch (IllegalArgumentException invalidName) {
+            return RealmIdentity.NON_EXISTENT;
+        }
+    }
+
     /** Checks no password, and so counts towards no lock-out. */
     boolean exists(String name) throws RealmUnavailableException {
-        RealmIdentity identity = RealmAccount.find(domain, name);
+        RealmIdentity identity = find(name);
         try {
             return identity.exists();
         } finally {

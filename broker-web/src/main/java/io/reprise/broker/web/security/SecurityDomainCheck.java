@@ -4,31 +4,41 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.access.AccountCheck;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
 import org.wildfly.security.auth.server.RealmUnavailableException;
 import org.wildfly.security.auth.server.SecurityDomain;
+import org.wildfly.security.auth.server.SecurityIdentity;
 import org.wildfly.security.evidence.PasswordGuessEvidence;
 
 /** Checks credentials in an Elytron security domain, without changing the thread's identity. Thread-safe. */
-record SecurityDomainCheck(SecurityDomain domain, RealmUsers users) implements AccountCheck {
+record SecurityDomainCheck(SecurityDomain domain, RealmUsers users, RecentLogins recent) implements AccountCheck {
     private static final System.Logger LOG = SafeLogger.of(SecurityDomainCheck.class);
 
-    SecurityDomainCheck(SecurityDomain domain, Supplier<Set<String>> clientUsernames) {
-        this(domain, new RealmUsers(domain, clientUsernames, InstantSource.system()));
+    SecurityDomainCheck(SecurityDomain domain, Duration cacheTime, InstantSource clock) {
+        this(domain, new RealmUsers(domain, clock), new RecentLogins(cacheTime, clock));
     }
 
     @Override
     public Optional<Account> find(String username, String password) {
+        RecentLogins.Attempt attempt = recent.withPassword(username, password);
+        return attempt.cachedUser()
+                .or(() -> authenticate(username, password, attempt))
+                .map(user -> new Account(user.identity(), user.roles(), user.isClient()));
+    }
+
+    private Optional<User> authenticate(String username, String password, RecentLogins.Attempt attempt) {
         PasswordGuessEvidence evidence = new PasswordGuessEvidence(password.toCharArray());
         try {
-            User user = users.of(domain.authenticate(username, evidence), true);
-            return Optional.of(new Account(user.identity(), user.roles(), user.isClient()));
+            SecurityIdentity identity = domain.authenticate(username, evidence);
+            User user = users.of(identity);
+            attempt.accepted(user, users.isLocal(identity));
+            return Optional.of(user);
         } catch (BrokerException refusal) {
             throw refusal;
         } catch (SecurityException denied) {
+            attempt.refused();
             LOG.log(System.Logger.Level.DEBUG, "user '" + username + "' was denied access", denied);
             return Optional.empty();
         } catch (RealmUnavailableException | RuntimeException fault) {

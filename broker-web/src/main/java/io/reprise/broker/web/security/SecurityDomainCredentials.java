@@ -21,8 +21,8 @@ import org.wildfly.security.auth.server.SecurityDomain;
 public final class SecurityDomainCredentials implements ServletContextListener {
     private static final System.Logger LOG = SafeLogger.of(SecurityDomainCredentials.class);
     private static final long RETRY_MILLIS = 200;
+    private static final long ALARM_PERIOD_SECONDS = 5;
 
-    private final ClientUsernames clientUsernames = new ClientUsernames(InstantSource.system());
     private volatile boolean stopped;
 
     @Override
@@ -34,9 +34,9 @@ public final class SecurityDomainCredentials implements ServletContextListener {
                     "the application has no Elytron security domain: users of beans and applications can't be checked");
             return;
         }
-        SecurityDomainCheck check = new SecurityDomainCheck(domain, clientUsernames);
+
         LoginService logins = LoginService.of(event.getServletContext());
-        logins.useDomain(check);
+        SecurityDomainCheck check = logins.useDomain(domain);
         new UserNameFilter(logins).register(event.getServletContext());
         register(check, logins, WebThreads.of(event.getServletContext()).timer());
     }
@@ -45,12 +45,17 @@ public final class SecurityDomainCredentials implements ServletContextListener {
     private void register(SecurityDomainCheck check, LoginService logins, ScheduledExecutorService timer) {
         try {
             BrokerSpi broker = new JndiBrokerSource().broker();
-            clientUsernames.readFrom(broker);
+
             Checklist.of(broker)
                     .register("realm", (vpn, report) -> check.users().advise(report));
             Credentials credentials = broker.shared(Credentials.class, Credentials::new);
-            logins.tokens().ifPresent(credentials::setTokenCheck);
+            logins.tokens().ifPresent(tokens -> {
+                credentials.setTokenCheck(tokens);
+                Checklist.of(broker).register("tokens", (vpn, report) -> tokens.advise(report));
+            });
             credentials.setAccountCheck(check);
+            AliasAlarm alarm = new AliasAlarm(broker, check.users(), InstantSource.system());
+            var unused = timer.scheduleWithFixedDelay(alarm::runOnce, 0, ALARM_PERIOD_SECONDS, TimeUnit.SECONDS);
         } catch (BrokerException notStarted) {
             if (!stopped) {
                 timer.schedule(() -> register(check, logins, timer), RETRY_MILLIS, TimeUnit.MILLISECONDS);

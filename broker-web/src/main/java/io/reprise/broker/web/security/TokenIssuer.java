@@ -1,18 +1,26 @@
 package io.reprise.broker.web.security;
 
+import com.nimbusds.jose.JWSHeader;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PublicKey;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
-import java.util.Optional;
+import java.util.List;
 
 /** The party whose tokens are accepted. Its methods may block, and throw {@code VPN_STARTING} while it is unavailable. */
 interface TokenIssuer {
     /** Returns the value of the claim {@code iss}. */
     String name();
 
-    Optional<PublicKey> key(String keyId);
+    /** Returns the keys that may have signed a token. */
+    List<PublicKey> keys(JWSHeader header);
+
+    /** Returns whether {@link #keys} has one at hand. Does not block. */
+    boolean knowsKey(JWSHeader header);
+
+    /** Returns whether its keys travel over a network without TLS. Does not block. */
+    boolean lacksTls();
 
     /** An issuer with one configured key, whatever id a token gives it. */
     record Fixed(String name, PublicKey key) implements TokenIssuer {
@@ -32,8 +40,18 @@ interface TokenIssuer {
         }
 
         @Override
-        public Optional<PublicKey> key(String keyId) {
-            return Optional.of(key);
+        public List<PublicKey> keys(JWSHeader header) {
+            return List.of(key);
+        }
+
+        @Override
+        public boolean knowsKey(JWSHeader header) {
+            return true;
+        }
+
+        @Override
+        public boolean lacksTls() {
+            return false;
         }
     }
 }

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 record WebToken(JsonObject header, JsonObject claims) {
     private static final Pattern FORM = Pattern.compile("([\\w=-]+)\\.([\\w=-]+)\\.[\\w=-]*");
 
+    private static final Pattern OTHER_TYPE =
+            Pattern.compile("(?i)ID|Refresh|Offline|Logout|(?!(?:application/)?at\\+jwt).*\\+jwt");
+
     static Optional<WebToken> parse(String text) {
         Matcher parts = FORM.matcher(text);
         try {
@@ -34,11 +37,17 @@ record WebToken(JsonObject header, JsonObject claims) {
         return StrictJson.parse(Base64.getUrlDecoder().decode(part), "the token");
     }
 
-    String keyId() {
-        return header.getString("kid", "");
+    /** Returns the declared type of a token that says it is not an access token [RFC 8725 §3.11]. Keycloak declares it in a claim. */
+    Optional<String> otherType() {
+        if (claims.containsKey("events")) {
+            return Optional.of("security event");
+        }
+        return Stream.of(header.getString("typ", ""), claims.getString("typ", ""))
+                .filter(OTHER_TYPE.asMatchPredicate())
+                .findFirst();
     }
 
-    /** Returns the end of the second that {@code exp} names, until which Elytron accepts the token. */
+    /** Returns the end of the second that {@code exp} names. */
     Instant expiry() {
         return claims.get("exp") instanceof JsonNumber seconds
                 ? Instant.ofEpochMilli((long) ((seconds.doubleValue() + 1) * 1000))
@@ -48,6 +57,12 @@ record WebToken(JsonObject header, JsonObject claims) {
     /** Returns the values at a path. The names in the path may themselves contain dots. */
     List<String> values(String path) {
         return values(claims, path).toList();
+    }
+
+    /** Like {@link #values(String)}, but splits a list of scopes [RFC 6749 §3.3]. Other roles may contain spaces. */
+    Stream<String> roles(String path) {
+        boolean scopes = path.equals("scope") || path.equals("scp");
+        return values(claims, path).flatMap(value -> scopes ? Stream.of(value.split(" ")) : Stream.of(value));
     }
 
     private static Stream<String> values(JsonObject object, String path) {

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /** Authenticates tokens and single sign-on sessions for this web module alone, and leaves other requests to the server's mechanisms. */
 record LoginHandler(LoginService logins, HttpHandler next) implements HttpHandler {
-    private static final Pattern BEARER = Pattern.compile("(?i)Bearer *([^ ]+) *");
+    static final Pattern BEARER = Pattern.compile("(?i)Bearer *([^ ]+) *");
     private static final String CHALLENGE = "Bearer realm=\"Reprise\"";
 
     @Override
@@ -25,8 +25,7 @@ record LoginHandler(LoginService logins, HttpHandler next) implements HttpHandle
         ServletRequestContext servlet = exchange.getAttachment(ServletRequestContext.ATTACHMENT_KEY);
         boolean admitted;
         try {
-            tokenUser(servlet.getOriginalRequest()).ifPresent(user -> user.attachToRequest(LoginService.TOKEN));
-            admitted = exchange.getSecurityContext().isAuthenticated() || authenticate(exchange);
+            admitted = logIn(exchange, servlet.getOriginalRequest());
         } catch (BrokerException refusal) {
             if (refusal.code() == ErrorCode.UNAUTHORIZED) {
                 exchange.getResponseHeaders().add(Headers.WWW_AUTHENTICATE, CHALLENGE + ", error=\"invalid_token\"");
@@ -43,6 +42,20 @@ record LoginHandler(LoginService logins, HttpHandler next) implements HttpHandle
                 exchange.getResponseHeaders().add(Headers.WWW_AUTHENTICATE, CHALLENGE);
             }
             servlet.getOriginalResponse().sendError(exchange.getStatusCode());
+        }
+    }
+
+    private boolean logIn(HttpServerExchange exchange, HttpServletRequest request) {
+        try {
+            tokenUser(request).ifPresent(user -> user.attachToRequest(LoginService.TOKEN));
+            logins.cachedUser(request).ifPresent(user -> user.attachToRequest(HttpServletRequest.BASIC_AUTH));
+            boolean admitted = exchange.getSecurityContext().isAuthenticated() || authenticate(exchange);
+            if (!exchange.getSecurityContext().isAuthenticated()) {
+                logins.passwordRefused(request);
+            }
+            return admitted;
+        } finally {
+            LoginLimiter.loginEnded(exchange);
         }
     }
 

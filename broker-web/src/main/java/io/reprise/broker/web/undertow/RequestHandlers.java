@@ -16,7 +16,7 @@ public final class RequestHandlers implements ServletExtension {
         deployment.addSecurityWrapper(next -> new LoginHandler(logins, next));
         TrustedProxies proxies = TrustedProxies.read(System.getProperties());
         deployment.addInitialHandlerChainWrapper(
-                next -> new ClientAddressHandler(proxies, next));
+                next -> new ClientAddressHandler(proxies, new LoginLimiter(logins, next)));
         AllowedOrigins origins = AllowedOrigins.read(System.getProperties());
         deployment.addInitialHandlerChainWrapper(
                 next -> PublicAddress.adaptingCookies(deployment.getContextPath(), next));

@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.model.documentation.CheckedInDocument;
 import io.reprise.broker.model.documentation.MarkdownTable;
 import io.reprise.broker.model.settings.Attribute;
+import io.reprise.broker.model.settings.AttributeType;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +45,14 @@ class LoginServiceTest {
     'exp'       | 'nbf'       | not valid yet
     'sub'       | 'name'      | no user name in the claim sub
     'till'      | ['a','b']   | no user name in the claim sub
+    'idp'       | ['idp','x'] | its issuer is [idp, x]
+    99999999999 | '60'        | exp is not a number
+    99999999999 | null        | exp is not a number
+    'sub'       | 'typ':'ID','sub'           | Send an access token
+    'sub'       | 'events':{},'sub'          | Send an access token
+    'kid'       | 'typ':'logout+jwt','kid'   | Send an access token
+    'kid'       | 'crit':['x'],'x':1,'kid'   | signature
+    RS256       | ES256       | signature
     RS256       | none        | signature
     RS256       | HS256       | signature
     {'alg'      | ['alg'      | not a signed JSON Web Token
@@ -58,7 +68,7 @@ class LoginServiceTest {
         String token = token(HEADER, CLAIMS);
         LoginService service = service(Map.of());
 
-        assertThat(service.userOf(token)).isEqualTo(new User("till", Set.of(Roles.CLIENT), false, List.of()));
+        assertThat(service.userOf(token)).isEqualTo(new User("till", Set.of(Roles.CLIENT), true, List.of()));
         assertThatThrownBy(
                         () -> service.userOf(token.replace(encode(CLAIMS), encode(CLAIMS.replace("client", "admin")))))
                 .hasMessageContaining("signature");
@@ -72,6 +82,9 @@ class LoginServiceTest {
     https://example.com/roles  | 'https://example.com/roles':['On Call']
     access.shop.example.roles  | 'access':{'shop':{},'shop.example':{'roles':['On Call']}}
     group                      | 'group':'On Call'
+    missing, group             | 'group':'On Call'
+    scope                      | 'scope':'openid reprise-operator  reprise-browse'
+    scp,group                  | 'scp':['reprise-operator'],'group':'reprise-browse'
     """)
     void mapsTheRolesAtAPath(String path, String claim) throws GeneralSecurityException {
         LoginService service = service(
@@ -80,6 +93,32 @@ class LoginServiceTest {
         assertThat(service.userOf(token(HEADER, CLAIMS.replace("{", "{" + claim + ",")))
                         .roles())
                 .containsExactlyInAnyOrder(Roles.OPERATOR, Roles.BROWSE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {"'name':'ann'|ann", "'name':''|till", "'name':null|till", "'other':'ann'|till"})
+    void firstClaimThatATokenHasNamesItsUser(String claim, String name) throws GeneralSecurityException {
+        String token = token("{'alg':'RS256','typ':'application/at+JWT'}", CLAIMS.replace("{", "{" + claim + ","));
+
+        assertThat(service(Map.of("usernameClaim", "name, sub")).userOf(token).name())
+                .isEqualTo(name);
+    }
+
+    @Test
+    void fixedKeyAcceptsATokenWithoutExpiryWithAdvice() throws GeneralSecurityException {
+        BearerTokens tokens = service(Map.of()).tokens().orElseThrow();
+        List<String> advice = new ArrayList<>();
+        tokens.user(token(HEADER, CLAIMS));
+        tokens.advise((code, subject, detail) -> advice.add(detail));
+        assertThat(advice).isEmpty();
+
+        tokens.user(token(HEADER, CLAIMS.replace("'exp'", "'iat'")));
+
+        tokens.advise((code, subject, detail) -> advice.add(detail));
+        assertThat(advice).singleElement().asString().contains("without the claim exp");
     }
 
     @Test
@@ -96,6 +135,8 @@ class LoginServiceTest {
         "publicKey, '', issuer",
         "publicKey, MIIB..., publicKey",
         "clientSecret, x, clientId",
+        "authorizationParameters, audience=x, clientId",
+        "cacheSeconds, -1, cacheSeconds",
         "roleMapping, reprise-admin=ops, roleMapping",
         "roleMapping, a=reprise-client; b=reprise-admin, roleMapping"
     })
@@ -109,7 +150,7 @@ class LoginServiceTest {
         for (Attribute<?> setting : LoginSettings.ALL.all()) {
             table.row(
                     "`" + setting.name() + "`",
-                    "text",
+                    setting.type() instanceof AttributeType.Text ? "text" : setting.allowed(),
                     "".equals(setting.defaultValue()) ? "empty" : "`" + setting.defaultValue() + "`",
                     setting.text());
         }

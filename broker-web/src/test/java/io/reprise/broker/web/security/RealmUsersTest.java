@@ -3,10 +3,20 @@ package io.reprise.broker.web.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.fixture.Acl;
+import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.VpnAttributes;
+import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.model.vpn.VpnName;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AutoClose;
@@ -37,7 +47,7 @@ class RealmUsersTest {
             .setPermissionMapper((mappable, roles) -> PermissionVerifier.ALL)
             .build();
     private Instant now = Instant.EPOCH;
-    private final RealmUsers users = new RealmUsers(domain, Set::of, () -> now);
+    private final RealmUsers users = new RealmUsers(domain, () -> now);
 
     @Test
     void aLockOutBeforeTheAliasesAreKnownRefusesTheLogin() throws Exception {
@@ -45,18 +55,47 @@ class RealmUsersTest {
 
         lockOut();
 
-        assertThatThrownBy(() -> users.of(till, true)).hasMessageContaining("locked out");
+        assertThatThrownBy(() -> users.of(till)).hasMessageContaining("locked out");
     }
 
     @Test
     void aSessionOutlastsALockOut() throws Exception {
         SecurityIdentity till = logIn("secret");
-        User before = users.of(till, true);
+        User before = users.of(till);
 
         lockOut();
         now = now.plus(Duration.ofHours(1));
 
-        assertThat(users.of(till, true)).isEqualTo(before);
+        assertThat(users.of(till)).isEqualTo(before);
+    }
+
+    @Test
+    void alarmNamesOnlyOpenVpnsThatRestrictAUser() throws Exception {
+        try (InMemoryBroker engine = InMemoryBroker.start()) {
+            BrokerSpi broker = engine.broker();
+            AliasAlarm alarm = new AliasAlarm(broker, users, () -> now);
+            broker.createVpn(VpnName.of("hr"), VpnSettings.DEFAULTS);
+            ObjectName till = ObjectName.of(ObjectKind.CLIENT_USERNAME, "till");
+            broker.administration("default").objects().create(till, Acl.withProfile("default"));
+            broker.administration("hr")
+                    .objects()
+                    .create(till, ObjectKind.CLIENT_USERNAME.attributes().defaults());
+            assertThat(alarmedVpns(alarm)).isEmpty();
+
+            users.of(logIn("secret"));
+            assertThat(alarmedVpns(alarm)).containsExactly("hr");
+
+            broker.administration("hr").changeVpn(VpnSettings.DEFAULTS.with(VpnAttributes.CLOSED, true), -1);
+            assertThat(alarmedVpns(alarm)).isEmpty();
+        }
+    }
+
+    private static List<String> alarmedVpns(AliasAlarm alarm) {
+        alarm.runOnce();
+        Alarms alarms = alarm.broker().shared(Alarms.class, Alarms::new);
+        return alarm.broker().vpnNames().stream()
+                .filter(vpn -> alarms.isActive(AlarmCode.ALIASES_UNRESTRICTED, vpn, ""))
+                .toList();
     }
 
     private void lockOut() {

@@ -8,11 +8,12 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.access.AccountCheck;
 import io.reprise.broker.model.spi.access.Credentials;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,8 @@ class SecurityDomainCheckTest {
             "guest", new FakeRealm.User("secret", "guests"),
             "nobody", new FakeRealm.User("secret")));
     private final SecurityDomain domain = domain(new LoginPermission());
-    private final SecurityDomainCheck check = new SecurityDomainCheck(domain, Set::of);
+    private Instant now = Instant.EPOCH;
+    private final SecurityDomainCheck check = new SecurityDomainCheck(domain, Duration.ofSeconds(10), () -> now);
 
     /**
      * Builds a domain with a name rewriter, as an administrator might configure it. Names that start with a digit are
@@ -87,8 +89,31 @@ class SecurityDomainCheckTest {
 
     @Test
     void userWithoutLoginPermissionIsRejected() {
-        assertThat(client(new SecurityDomainCheck(domain(), Set::of), "shopper", "secret"))
+        assertThat(client(new SecurityDomainCheck(domain(), Duration.ZERO, () -> now), "shopper", "secret"))
                 .isEmpty();
+    }
+
+    @Test
+    void onlyAnAcceptedPasswordIsCachedAndItsUseDoesNotProlongIt() {
+        assertThat(client(check, "shopper", "secret")).isPresent();
+
+        assertThat(client(check, "shoppers", "ecret")).isEmpty();
+        realm.failWith(() -> new RealmUnavailableException("asked again"));
+
+        now = now.plusSeconds(9);
+        assertThat(client(check, "shopper", "secret")).isPresent();
+
+        now = now.plusSeconds(1);
+        assertThatThrownBy(() -> client(check, "shopper", "secret")).hasMessageContaining("asked again");
+    }
+
+    @Test
+    void wrongPasswordSendsTheNextLoginToTheRealm() {
+        assertThat(client(check, "shopper", "secret")).isPresent();
+        assertThat(client(check, "shopper", "wrong")).isEmpty();
+        realm.failWith(() -> new RealmUnavailableException("asked again"));
+
+        assertThatThrownBy(() -> client(check, "shopper", "secret")).hasMessageContaining("asked again");
     }
 
     static Stream<Supplier<Exception>> faults() {

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 
 /** Three proxies before one server: nginx as the manual configures it, and nginx and HAProxy with their defaults. */
-final class HttpProxies implements AutoCloseable {
+public final class HttpProxies implements AutoCloseable {
     private final int manualPort = FreePort.any();
     private final int nginxPort = FreePort.any();
     private final int haproxyPort = FreePort.any();
@@ -17,7 +17,7 @@ final class HttpProxies implements AutoCloseable {
     private final ProxyProcess nginx;
     private final ProxyProcess haproxy;
 
-    HttpProxies(Path folder, URI server) throws IOException, GeneralSecurityException {
+    public HttpProxies(Path folder, URI server) throws IOException, GeneralSecurityException {
         certificate = LoopbackCertificate.create(folder.resolve("example.p12"));
         certificate.writePem(folder.resolve("example.crt"), folder.resolve("example.key"));
         String manual = ManualPage.named("installation.md")
@@ -39,7 +39,7 @@ final class HttpProxies implements AutoCloseable {
                 """.formatted(haproxyPort, server.getAuthority()));
     }
 
-    String manualUrl() {
+    public String manualUrl() {
         return "https://127.0.0.1:" + manualPort + "/broker";
     }
 

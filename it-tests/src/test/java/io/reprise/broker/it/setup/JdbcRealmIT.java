@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,90 +50,64 @@ class JdbcRealmIT {
                 permission-mapper=default-permission-mapper)
                 /subsystem=undertow/application-security-domain=reprise:add(security-domain=reprise)
                 /system-property=reprise.login.securityDomain:add(value=reprise)
-                /system-property=reprise.web.maxConsumersPerUser:add(value=1)
                 """);
         broker.reload(Installation.USER);
         execute(
                 "CREATE TABLE staff (name VARCHAR(50) PRIMARY KEY, email TEXT, salt TEXT) COLLATE utf8mb4_unicode_520_ci");
         execute("""
-                INSERT INTO staff VALUES ('till', 'front@example.com', 'a'), ('ann', 'accounts@example.com', 'b'),
-                ('bob', 'store@example.com', 'c'), ('eve', 'yard@example.com', 'd'), ('joe', 'gate@example.com', 'e'),
-                ('lily', NULL, 'g'), ('lély', NULL, 'h'), ('device1', NULL, 'f'), ('device2', NULL, 'f')""");
+                INSERT INTO staff VALUES ('till', 'front@example.com', 'a'), ('ann', 'accounts@example.com', 'b')""");
         execute("CREATE TABLE guests LIKE staff");
-        execute("INSERT INTO guests (name) VALUES ('olga'), ('søren'), ('max')");
+        execute("INSERT INTO guests (name) VALUES ('søren'), ('siren')");
         execute("CREATE TABLE partners LIKE staff");
         execute("INSERT INTO partners (name, email) VALUES ('acme', 'sales@example.com')");
-        LoginServer.restrict("till", "bob", "eve", "lily", "device1", "olga", "søren", "acme");
+        LoginServer.restrict("till", "søren", "acme");
         adviceForLocalUsers = advice();
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"till", "Front@example.com", "front＠example.com", "tiłł", "Øłga", "soren", "sales@example.com"})
-    void noNameEscapesTheRules(String name) throws JMSException {
+    @ValueSource(strings = {"till", "Till", "tíll ", "sales@example.com"})
+    void rulesCoverSimilarNamesAndThoseThatTheRealmResolves(String name) throws JMSException {
         assertThat(publish(name, "closed")).isEqualTo(403);
         assertThat(publish(name, "open")).isEqualTo(200);
         assertThat(broker.listenersThatPublish(name, PASSWORD, "closed")).isEmpty();
         assertThat(broker.listenersThatPublish(name, PASSWORD, "open")).hasSize(3);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"device2", "max"})
-    void usersWithTheSameStoredPasswordStayApart(String name) {
-        assertThat(publish(name, "closed")).isEqualTo(200);
+    @Test
+    void usersWithTheSameStoredPasswordStayApart() {
+        assertThat(publish("søren", "closed")).isEqualTo(403);
+        assertThat(publish("siren", "closed")).isEqualTo(200);
     }
 
     @Test
-    void anotherUserIsFreeUntilHeGetsRules() {
-        assertThat(publish("gate@example.com", "closed")).isEqualTo(200);
+    void unknownAliasRaisesAnAlarmUntilTheVpnIsClosed() throws JMSException {
+        assertThat(publish("front@example.com", "closed")).isEqualTo(200);
+        await().until(() -> alarms().contains("aliases-unrestricted"));
 
-        LoginServer.create("clientUsernames", "{'clientUsername':'joe','aclProfileName':'tills','enabled':true}");
-
-        await().until(() -> publish("gate@example.com", "closed") == 403);
+        Installation.client().changeVpn(Map.of("closed", true));
+        try {
+            for (String alias : List.of("front@example.com", "tiłł")) {
+                assertThat(publish(alias, "open")).isEqualTo(403);
+                assertThat(broker.listenersThatPublish(alias, PASSWORD, "open")).isEmpty();
+            }
+            rulesCoverSimilarNamesAndThoseThatTheRealmResolves("till");
+            rulesCoverSimilarNamesAndThoseThatTheRealmResolves("sales@example.com");
+            assertThat(advice()).doesNotContain("open-acl-profile");
+            await().until(() -> !alarms().contains("aliases-unrestricted"));
+        } finally {
+            Installation.client().changeVpn(Map.of("closed", false));
+        }
     }
 
     @Test
-    void newPasswordHashDoesNotFreeAnAlias() throws SQLException {
-        assertThat(publish("store@example.com", "closed")).isEqualTo(403);
+    void clientWithAWrongPasswordDoesNotLockOutOneWhoseLoginIsCached() {
+        for (int attempt = 0; attempt < 12; attempt++) {
+            assertThat(as("ann", "wrong").get("health").status()).isEqualTo(401);
+            assertThat(publish("ann", "open")).isEqualTo(200);
+        }
 
-        execute("UPDATE staff SET salt = 'new' WHERE name = 'bob'");
-
-        assertThat(publish("Store@example.com", "closed")).isEqualTo(403);
-        assertThat(publish("store@example.com", "closed")).isEqualTo(403);
-    }
-
-    @Test
-    void lockOutNeitherFreesAnAliasNorRestrictsOthers() {
-        assertThat(publish("eve", "open")).isEqualTo(200);
-
-        lockOut("eve");
-
-        assertThat(publish("yard@example.com", "closed")).isEqualTo(403);
-        assertThat(publish("Accounts@example.com", "closed")).isEqualTo(200);
-    }
-
-    @Test
-    void newPasswordHashDuringALockOutNeitherFreesASpellingNorRestrictsOthers() throws SQLException {
-        assertThat(publish("lily", "closed")).isEqualTo(403);
-
-        lockOut("lily");
-        execute("UPDATE staff SET salt = 'newer' WHERE name = 'lily'");
-
-        assertThat(publish("liły", "closed")).isEqualTo(403);
-        assertThat(publish("lély", "closed")).isEqualTo(200);
-    }
-
-    @Test
-    void namesOfAUserWithoutAClientUsernameShareLimits() {
-        Installation.client().createQueue("orders", Map.of("permission", "consume"));
-        String consumers = "rest/v1/default/QUEUE/orders/consumers";
-
-        assertThat(as("ann", PASSWORD).json("POST", consumers, "{}").status()).isEqualTo(201);
-        assertThat(as("till", PASSWORD).json("POST", consumers, "{}").status()).isEqualTo(201);
-        assertThat(as("accounts@example.com", PASSWORD)
-                        .json("POST", consumers, "{}")
-                        .text())
-                .contains("maxConsumersPerUser");
+        assertThat(LoginServer.signIn("{'username':'ann','password':'secret'}").status())
+                .isEqualTo(200);
     }
 
     @Test
@@ -143,10 +118,10 @@ class JdbcRealmIT {
         assertThat(advice()).contains("realm-without-username");
     }
 
-    private static void lockOut(String user) {
-        for (int i = 0; i < 10; i++) {
-            assertThat(as(user, "wrong").get("health").status()).isEqualTo(401);
-        }
+    private static String alarms() {
+        return as(Installation.USER, Installation.PASSWORD)
+                .get("SEMP/v2/monitor/alarms?where=active==true")
+                .text();
     }
 
     private static String advice() {

@@ -5,16 +5,28 @@ import static io.reprise.broker.it.setup.LoginServer.as;
 import static io.reprise.broker.it.setup.LoginServer.manual;
 import static io.reprise.broker.it.setup.LoginServer.signIn;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ApiResponse;
+import io.reprise.broker.it.manual.ManualPage;
+import io.reprise.broker.it.manual.PageShell;
+import io.reprise.broker.it.proxy.HttpProxies;
 import io.reprise.broker.it.server.ApplicationUser;
+import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSSecurityException;
+import jakarta.jms.Session;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -34,6 +46,8 @@ class LdapIT {
     private static final String DN = "UID = t\\69ll, ou=People,dc=example,dc=com";
     private static final Path LOCAL_USERS =
             ShippedServer.HOME.resolve("standalone/configuration/application-users.properties");
+
+    private static final Tokens TOKENS = Tokens.withNewKey();
 
     @AutoClose
     private static Slapd directory;
@@ -56,6 +70,7 @@ class LdapIT {
         String realm = commandsOfTheManual()
                 .replaceFirst("(?s)/subsystem=elytron/security-domain.*", "")
                 .replaceFirst(".*reprise-username.*\n", "")
+                .replace("timeout=5000", "timeout=600000")
                 .replace("to=Roles", "to=groups")
                 .replace(
                         "rdn-identifier=uid,",
@@ -66,7 +81,10 @@ class LdapIT {
                 /subsystem=elytron/security-domain=ApplicationDomain:list-add(name=realms, value={realm=all, role-decoder=groups-to-roles})
                 /subsystem=elytron/security-domain=ApplicationDomain:write-attribute(name=default-realm, value=all)
                 /system-property=reprise.web.maxConsumersPerUser:add(value=1)
-                """);
+                /system-property=reprise.login.issuer:add(value="%s")
+                /system-property=reprise.login.audience:add(value=reprise)
+                /system-property=reprise.login.publicKey:add(value="%s")
+                """.formatted(Tokens.ISSUER, TOKENS.publicKey()));
         LoginServer.restrict("till", "bob");
         LoginServer.create("clientUsernames", "{'clientUsername':'JSmith','enabled':false}");
     }
@@ -162,7 +180,7 @@ class LdapIT {
         ApiResponse session = signIn(credentials);
         directory.close();
         try {
-            assertThat(List.of(signIn(credentials), as("till", PASSWORD).get("health")))
+            assertThat(List.of(signIn(credentials), as("tILL", PASSWORD).get("health")))
                     .allSatisfy(response -> {
                         assertThat(response.text()).contains("The login service is unavailable");
                         assertThat(response.status()).isEqualTo(503);
@@ -178,16 +196,100 @@ class LdapIT {
     }
 
     @Test
+    void tokenInLowerCaseDoesNotEnableADisabledUser() throws Exception {
+        String token = TOKENS.token("jsmith", "reprise-client");
+
+        assertThat(anonymous()
+                        .post("rest/v1/default/TOPIC/open", "x", "Authorization", "Bearer " + token)
+                        .status())
+                .isEqualTo(403);
+        assertThat(broker.listenersThatPublish("token", token, "open")).isEmpty();
+    }
+
+    @Test
+    void tokenForDefaultIsAnOrdinaryUser() throws Exception {
+        Installation.client().createQueue("private", Map.of("permission", "no-access", "owner", "default"));
+        String token = TOKENS.token("default", "reprise-client");
+
+        assertThat(anonymous()
+                        .json(
+                                "POST",
+                                "rest/v1/default/QUEUE/private/consumers",
+                                "{}",
+                                "Authorization",
+                                "Bearer " + token)
+                        .status())
+                .isEqualTo(403);
+        for (String protocol : List.of("amqp", "core")) {
+            try (Connection connection = broker.connect(protocol, "token", token)) {
+                Session session = connection.createSession();
+                assertThatThrownBy(() -> session.createConsumer(session.createQueue("private")))
+                        .isInstanceOf(JMSSecurityException.class);
+            }
+        }
+        assertThat(broker.listenersThatPublish("token", token, "open")).hasSize(3);
+    }
+
+    @Test
+    void directoryIsNotAskedForEverySend() throws IOException {
+        long before = directory.operations();
+
+        for (int send = 0; send < 100; send++) {
+            assertThat(publish("TILl", "open")).isEqualTo(200);
+        }
+
+        assertThat(directory.operations() - before).isBetween(1L, 99L);
+        assertThat(as("TILl", "wrong").get("health").status()).isEqualTo(401);
+    }
+
+    /** There are more logins than WildFly has HTTP workers, and the directory's time-out is longer than the test. */
+    @Test
+    void directoryThatIsFrozenStopsOnlyItsOwnLogins() {
+        assertThat(publish("bob", "open")).isEqualTo(200);
+        List<CompletableFuture<Integer>> logins;
+        directory.process().pause();
+        try {
+            logins = startLogins();
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> logins.stream()
+                                    .filter(login -> login.getNow(0) == 503)
+                                    .count()
+                            > logins.size() / 2);
+
+            assertThat(LoginServer.otherApplication().text()).isEqualTo("the login form");
+            assertThat(publish("bob", "open")).isEqualTo(200);
+        } finally {
+            directory.process().resume();
+        }
+        assertThat(logins).map(CompletableFuture::join).containsOnly(200, 503);
+        assertThat(startLogins()).map(CompletableFuture::join).containsOnly(200);
+    }
+
+    private static List<CompletableFuture<Integer>> startLogins() {
+        return IntStream.range(0, 32 * Runtime.getRuntime().availableProcessors())
+                .mapToObj(number -> CompletableFuture.supplyAsync(
+                        () -> number % 2 == 0
+                                ? publish("tIlL", "open")
+                                : signIn("{'username':'tIlL','password':'secret'}")
+                                        .status(),
+                        task -> new Thread(task).start()))
+                .toList();
+    }
+
+    @Test
     void installerStoresNothingOfTheDirectorysAdministrator() {
         assertThat(broker.installAgain("dora")).contains("a message was stored");
         assertThat(LOCAL_USERS).content().doesNotContain("dora");
     }
 
     @Test
-    @Order(Integer.MAX_VALUE)
+    @Order(Integer.MAX_VALUE - 1)
     void withTheManualsSetUpEverySpellingAndAliasIsTheSameUser() throws Exception {
         broker.configure(
                 commandsOfTheManual()
+                        + ManualPage.named("security.md")
+                                .code("text", "trustedProxies")
+                                .replace("reload", "")
                         + "/subsystem=elytron/security-domain=ApplicationDomain:write-attribute(name=default-realm, value=ApplicationRealm)");
         broker.reload("dora");
 
@@ -200,6 +302,31 @@ class LdapIT {
         assertThat(publish("Bob", "open")).isEqualTo(401);
         assertThat(LoginServer.otherApplication().text()).isEqualTo("the login form");
         installerStoresNothingOfTheDirectorysAdministrator();
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void addressRuleAndAuditLogSeeTheClientBehindTheManualsProxy(@TempDir Path folder) throws Exception {
+        assertThat(as("dora", Installation.PASSWORD)
+                        .json(
+                                "POST",
+                                "SEMP/v2/config/msgVpns/default/aclProfiles/tills/clientConnectExceptions",
+                                "{'clientConnectExceptionAddress':'127.0.0.7/32'}")
+                        .status())
+                .isEqualTo(200);
+        String curl =
+                "curl -sk --noproxy '*' -u till:secret -w 'status %{http_code}' -H 'X-Forwarded-For: 127.0.0.9' -H Content-Type:application/json -d {} --interface ";
+        String topic = "/rest/v1/default/TOPIC/open";
+        PageShell shell = new PageShell(folder);
+        try (HttpProxies proxies = new HttpProxies(folder, ShippedServer.HTTP_URI)) {
+            assertThat(shell.run(curl + "127.0.0.8 " + proxies.manualUrl() + topic))
+                    .contains("status 200");
+            for (String url : List.of(proxies.manualUrl(), ShippedServer.HTTP_URI + "/reprise")) {
+                assertThat(shell.run(curl + "127.0.0.7 " + url + topic)).contains("from 127.0.0.7", "status 403");
+            }
+            shell.run(curl + "127.0.0.8 " + proxies.manualUrl() + "/" + Api.QUEUES);
+        }
+        assertThat(LoginServer.log()).content().contains("user till from 127.0.0.8: POST");
     }
 
     private static int publish(String user, String topic) {

@@ -71,16 +71,30 @@ class SecondInstallIT {
         assertThat(install("", "--db-password-from-env").failed(1)).contains("password in its configuration");
     }
 
-    @Test
-    void upgradeNeedsNoDatabaseOptionsAndNamesBothVersions() throws IOException {
+    private void deployed(String version) throws IOException {
         edit("sha1=\"\\w{40}\"", "sha1=\"ab12\"");
         store(
                 ShrinkWrap.create(EnterpriseArchive.class)
                         .addAsLibrary(ShrinkWrap.create(JavaArchive.class, "model.jar")
                                 .add(
-                                        new StringAsset("version=0.0.7\ncommit.given=abcdef"),
+                                        new StringAsset("version=" + version + "\ncommit.given=abcdef"),
                                         "io/reprise/broker/model/build/build.properties")),
                 "data/content/ab/12/content");
+    }
+
+    @Test
+    void upgradeWarnsOfARealmWhoseAliasesAreNoLongerFound() throws IOException {
+        deployed("1.1.0");
+        edit("</server>", "<jdbc-realm><attribute to='groups'/></jdbc-realm></server>");
+        assertThat(cli().run("server install --dry-run").ok()).contains("aliases", "reprise-username");
+
+        edit("'groups'", "'reprise-username'");
+        assertThat(cli().run("server install --dry-run").ok()).doesNotContain("aliases");
+    }
+
+    @Test
+    void upgradeNeedsNoDatabaseOptionsAndNamesBothVersions() throws IOException {
+        deployed("0.0.7");
         Files.writeString(
                 wildFly.resolve("standalone/configuration/application-roles.properties"), "alice=reprise-admin");
         String upgrade =

@@ -41,10 +41,21 @@ final class Slapd implements AutoCloseable {
         return url;
     }
 
+    ChildProcess process() {
+        return process;
+    }
+
+    /** Returns the number of binds and searches that it has answered. */
+    long operations() throws IOException {
+        return Files.readAllLines(process.log()).stream()
+                .filter(line -> line.contains(" RESULT "))
+                .count();
+    }
+
     void start() {
         process = ChildProcess.start(new ProcessSpec(
                 "slapd",
-                List.of("/usr/sbin/slapd", "-f", "slapd.conf", "-h", url, "-d", "none"),
+                List.of("/usr/sbin/slapd", "-f", "slapd.conf", "-h", url, "-d", "stats"),
                 folder,
                 Map.of(),
                 folder.resolve("slapd.log"),

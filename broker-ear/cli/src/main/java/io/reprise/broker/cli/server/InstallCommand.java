@@ -84,6 +84,9 @@ public final class InstallCommand implements Runnable {
                     "Warning",
                     "an earlier reprise-bearer.cli replaced the login of other applications. Run this release's to restore it");
         }
+        if (state.hasBroker() && !deployed) {
+            warnOfAliases(state);
+        }
         if (database.isEmpty()) {
             target.report("Database", "is not checked, because only the server can resolve the datasource's values");
         }
@@ -102,6 +105,15 @@ public final class InstallCommand implements Runnable {
             });
         } catch (CommandFailure failure) {
             throw state.isSetUp() || state.hasBroker() ? failure : undoFirstInstallation(failure);
+        }
+    }
+
+    private void warnOfAliases(ServerState state) {
+        if (state.mayHideAliases() && state.broker().brokerVersion().startsWith("1.1.")) {
+            target.report(
+                    "Warning",
+                    "this release no longer finds a user's aliases by comparing stored passwords. Under another name, such as an email address, a restricted user gets the ACL profile default. "
+                            + "Let the realm supply reprise-username first, or close the VPNs once the upgrade is finalized; see docs/logins.md");
         }
     }
 

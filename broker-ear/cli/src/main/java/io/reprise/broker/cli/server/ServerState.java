@@ -122,6 +122,13 @@ record ServerState(WildFly wildFly, Document file, List<String> scannedDeploymen
                 + "')]");
     }
 
+    /** Whether the broker's users may come from a realm that neither lists their aliases, as LDAP does, nor supplies their one name. */
+    boolean mayHideAliases() {
+        return hasExternalUsers()
+                && has(
+                        "(//jdbc-realm | //custom-realm | //custom-modifiable-realm | //jaas-realm | //security-domain/realm[@principal-transformer])[not(.//@to='reprise-username')]");
+    }
+
     /** Whether {@code reprise-bearer.cli} of release 1.0.0 has replaced the login of other applications. */
     boolean overridesOtherLogins() {
         return has(

@@ -1,0 +1,74 @@
+package io.reprise.broker.web.security;
+
+import io.reprise.broker.model.access.AclProfileAttributes;
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.access.ClientUsernameAttributes;
+import io.reprise.broker.model.access.DefaultAction;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.AlarmView;
+import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.object.VpnObjects;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.web.broker.ObjectPages;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Names the open VPNs in which a user could get around a client username's rules by logging in under another name. */
+record AliasAlarm(BrokerSpi broker, RealmUsers users, InstantSource clock) {
+    private static final AlarmCode CODE = AlarmCode.ALIASES_UNRESTRICTED;
+    private static final String DEFAULT = ClientIdentity.DEFAULT_USERNAME;
+
+    void runOnce() {
+        users.userWithHiddenAliases().ifPresent(user -> {
+            Alarms alarms = broker.shared(Alarms.class, Alarms::new);
+            List<String> vpns = broker.vpnNames();
+            vpns.forEach(vpn -> check(vpn, user, alarms));
+            alarms.list().stream()
+                    .map(AlarmView::vpnName)
+                    .filter(vpn -> !vpns.contains(vpn))
+                    .forEach(deleted -> alarms.clear(CODE, deleted, "", clock.instant()));
+        });
+    }
+
+    private void check(String vpn, String user, Alarms alarms) {
+        try {
+            broker.requireStarted(vpn);
+            Map<String, String> details = restrictedUsername(broker.administration(vpn))
+                    .map(name -> Map.of(
+                            "",
+                            "The VPN is open and restricts the client username '" + name + "', but the realm of user '"
+                                    + user + "' supplies no reprise-username"))
+                    .orElse(Map.of());
+            alarms.set(CODE, vpn, details, clock.instant());
+        } catch (BrokerException down) {
+            // It admits no clients now, and keeps its alarm.
+        }
+    }
+
+    private static Optional<String> restrictedUsername(AdministrationSpi vpn) {
+        if (vpn.vpn().settings().closed() || refusesStrangers(vpn.objects())) {
+            return Optional.empty();
+        }
+        return ObjectPages.stream(vpn.objects(), ObjectKind.CLIENT_USERNAME, "")
+                .filter(user -> !user.values().get(ClientUsernameAttributes.ENABLED)
+                        || !user.values()
+                                .get(ClientUsernameAttributes.ACL_PROFILE)
+                                .equals(DEFAULT))
+                .map(user -> user.name().name())
+                .filter(name -> !name.equals(DEFAULT))
+                .findFirst();
+    }
+
+    private static boolean refusesStrangers(VpnObjects objects) {
+        return objects.count(ObjectKind.CLIENT_CONNECT_EXCEPTION, DEFAULT) == 0
+                && objects.find(ObjectName.of(ObjectKind.ACL_PROFILE, DEFAULT))
+                        .filter(profile -> profile.values().get(AclProfileAttributes.CONNECT) == DefaultAction.DISALLOW)
+                        .isPresent();
+    }
+}
