@@ -52,6 +52,9 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
             monitor.counters().accepted++;
             monitor.messages().groups().add(msgId, group);
             monitor.messages().placed(lane, msgId, isDelayed);
+            if (!isDelayed) {
+                monitor.pausedBeans().messageArrived();
+            }
         });
     }
 
@@ -202,6 +205,9 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
             monitor.backlogs(state);
             fill(state, keys, inDoubtAcks);
             monitor.voided().restore(state, monitor.messages()::raiseAttempts);
+            if (monitor.redo().isActive()) {
+                monitor.pausedBeans().redoStarted();
+            }
         });
         timer.schedule();
     }

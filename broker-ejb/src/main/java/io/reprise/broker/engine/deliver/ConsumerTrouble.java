@@ -53,7 +53,12 @@ public record ConsumerTrouble(
      * @param keepsPlace whether the consumer waits for its redelivery delay
      */
     public record Suspect(
-            long msgId, int attempts, MessageState state, boolean failsAlone, boolean holdsUpKey, boolean keepsPlace) {}
+            long msgId, int attempts, MessageState state, boolean failsAlone, boolean holdsUpKey, boolean keepsPlace) {
+        static Suspect of(MessageStateTable messages, long msgId, int attempts, boolean failsAlone) {
+            return new Suspect(
+                    msgId, attempts, messages.status(msgId).state(), failsAlone, messages.holdsUpKey(msgId), false);
+        }
+    }
 
     /**
      * @param node the consumer's node; empty if it is the VPN's owner
@@ -75,7 +80,7 @@ public record ConsumerTrouble(
                 flows.stream().flatMap(flow -> flow.webhookOutage().stream()).toList();
         boolean onlyWebhooks = !flows.isEmpty() && outages.size() == flows.size();
         return new ConsumerTrouble(
-                awaited(monitor).or(() -> suspect(monitor.messages(), streak)),
+                awaited(monitor).or(() -> suspect(monitor.messages(), streak)).or(monitor.pausedBeans()::suspect),
                 streak.failuresOfSeveral(),
                 streak.lastMillis(),
                 monitor.messages().remoteHistory().oldestOverAlarmThreshold().orElse(0L),
@@ -114,14 +119,7 @@ public record ConsumerTrouble(
         long last = streak.lastMsgId();
         boolean repeats = streak.failuresOf(last) >= MIN_FAILURES && messages.attempts(last) > 0;
         return (repeats ? Optional.of(last) : messages.oldestOftenFailed())
-                .map(msgId -> new Suspect(
-                        msgId,
-                        messages.attempts(msgId),
-                        messages.status(msgId).state(),
-                        repeats,
-                        messages.groups().holdsUpOthers(msgId)
-                                || messages.blockedKeys().holdsUpOthers(msgId),
-                        false))
+                .map(msgId -> Suspect.of(messages, msgId, messages.attempts(msgId), repeats))
                 .filter(suspect -> suspect.state() != MessageState.HELD);
     }
 }

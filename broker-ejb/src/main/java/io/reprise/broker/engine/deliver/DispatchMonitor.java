@@ -194,6 +194,11 @@ final class DispatchMonitor {
         }
     }
 
+    /** Whether groups or partitions restrict the order of delivery. */
+    boolean hasKeyOrder() {
+        return partitions.areUsed() || messages.groups().isUsed();
+    }
+
     boolean isActive(EngineFlow flow) {
         return whyInactive(flow) == null;
     }
@@ -266,7 +271,7 @@ final class DispatchMonitor {
 
     private @Nullable WaitReason sessionWaitReason(EngineSession session) {
         OutageRule rule = session.flow().outageRule();
-        if (rule != null && rule.blocks(session)) {
+        if (rule != null && rule.pause.blocks(session)) {
             return WaitReason.CONSUMER_PAUSED;
         }
         if (redo.blocks(session)) {

@@ -232,14 +232,19 @@ public abstract class EngineFlow implements ConsumerFlow, ProbingFlow, WebhookFl
         outageRule = rule;
     }
 
+    boolean isFailing() {
+        OutageRule rule = outageRule;
+        return rule != null && rule.isFailing();
+    }
+
     boolean isPaused() {
         return pausedUntilMillis() != 0;
     }
 
-    /** See {@link OutageRule#dueMillis}. Requires the dispatch monitor. */
+    /** See {@link BeanPause#dueMillis}. Requires the dispatch monitor. */
     long pausedUntilMillis() {
         OutageRule rule = outageRule;
-        return rule == null ? 0 : rule.dueMillis();
+        return rule == null ? 0 : rule.pause.dueMillis();
     }
 
     String clientName() {

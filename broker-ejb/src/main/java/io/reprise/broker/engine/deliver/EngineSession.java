@@ -169,17 +169,38 @@ final class EngineSession implements ConsumerSession, Claimant {
         OutageRule rule = flow.outageRule();
         EngineDelivery taken = rule != null && rule.isFailing()
                 ? dispatcher.untriedFirst(rule, this).take(timedOut)
-                : takeNext(timedOut, msgId -> false);
+                : takeNext(timedOut);
         if (taken == null) {
             dispatch.redo().wakeNext();
         }
         return taken;
     }
 
-    /** @param skip gets each claimed message, and returns whether it has given up the claim */
+    /** Takes the first of these messages that is still free and matches the selector. None may belong to a group or partition. */
     @Nullable
-    EngineDelivery takeNext(BooleanSupplier timedOut, LongPredicate skip) {
-        for (long skipped = 0; ; skipped++) {
+    EngineDelivery takeFirstOf(List<Long> msgIds) {
+        SelectorScan scan = flow.scan();
+        for (long msgId : msgIds) {
+            if ((scan == null || new SelectiveClaim(dispatch, this, scan).matches(msgId))
+                    && dispatcher.claim(this, msgId)) {
+                return take(msgId);
+            }
+        }
+        return null;
+    }
+
+    @Nullable
+    EngineDelivery takeNext(BooleanSupplier timedOut) {
+        return takeNext(timedOut, msgId -> false, () -> false);
+    }
+
+    /**
+     * @param skip gets each claimed message, and returns whether it has given up the claim
+     * @param skippedEnough ends the search
+     */
+    @Nullable
+    EngineDelivery takeNext(BooleanSupplier timedOut, LongPredicate skip, BooleanSupplier skippedEnough) {
+        for (long skipped = 0; !skippedEnough.getAsBoolean(); skipped++) {
             // Many messages may be waiting for an earlier one with their key, so limit the search. The next call
             // continues behind those that this call has skipped.
             if (isEnded() || (skipped >= SelectiveClaim.MIN_MESSAGES && isPartitioned() && timedOut.getAsBoolean())) {
@@ -201,6 +222,7 @@ final class EngineSession implements ConsumerSession, Claimant {
                 return delivery;
             }
         }
+        return null;
     }
 
     @Override

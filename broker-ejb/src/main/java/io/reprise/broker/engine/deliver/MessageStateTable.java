@@ -115,7 +115,7 @@ final class MessageStateTable {
         } else if (untilMillis > nowMillis) {
             free.addTaken(effectiveLane(lane), msgId);
             delays.add(msgId, untilMillis);
-            if (countedAttempts > 0) {
+            if (hasFailed(msgId)) {
                 blockRecovered(msgId);
                 retries.add(msgId);
             }
@@ -467,7 +467,7 @@ final class MessageStateTable {
     /** Makes the messages that {@code HeldDeadMessages.release} selects deliverable or delayed again; returns whether there were any. */
     boolean releaseDead(DeathReason reason, DeadLetterCapacity capacity, int maxDeliveries, long nowMillis) {
         return undeliverable.dead(reason).release(capacity, maxDeliveries, (msgId, dueMillis) -> {
-            if (dueMillis > nowMillis && attempts(msgId) > 0) {
+            if (dueMillis > nowMillis && hasFailed(msgId)) {
                 block(msgId);
                 retries.add(msgId);
             }
@@ -513,6 +513,16 @@ final class MessageStateTable {
             case LEAVING -> MessageState.LEAVING;
             case HELD -> MessageState.HELD;
         };
+    }
+
+    /** Tells a delayed retry from a scheduled message. An uncounted failure leaves only its mark of doubt. */
+    private boolean hasFailed(long msgId) {
+        return attempts(msgId) > 0 || remoteHistory.strikes(msgId).isPresent();
+    }
+
+    /** Whether another message of its group or partition key waits for it. */
+    boolean holdsUpKey(long msgId) {
+        return groups.holdsUpOthers(msgId) || blockedKeys.holdsUpOthers(msgId);
     }
 
     int attempts(long msgId) {

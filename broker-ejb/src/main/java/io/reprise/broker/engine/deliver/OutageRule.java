@@ -1,59 +1,60 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.deliver.failure.FailedMessages;
+import io.reprise.broker.engine.deliver.failure.FailedMessages.Failure;
 import io.reprise.broker.engine.deliver.failure.FailureVerdict;
 import io.reprise.broker.engine.deliver.failure.StoredPause;
 import io.reprise.broker.model.endpoint.AccessType;
-import io.reprise.broker.model.management.ConsumerPause;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.spi.consumer.ConsecutiveFailures;
 import io.reprise.broker.model.spi.consumer.PausePolicy;
-import java.time.Duration;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import io.reprise.broker.model.work.ExponentialBackoff;
 
 /**
- * Tells an outage behind one bean from poison messages [ADR 46]. It decides when the bean's flow pauses and resumes, and which failures
- * count. A paused flow gets one message at a time, as a <em>probe</em>. Guarded by the {@link DispatchMonitor}.
+ * Decides what a failure costs a bean and its message [ADR 46]. Guarded by the {@link DispatchMonitor}.
+ *
+ * <ol>
+ *   <li>A failing message steps aside, unless order forbids that.
+ *   <li>The bean pauses after failures in a row, or when an outage leaves no other message to try. Any success resumes it.
+ *   <li>An outage never counts. After a pause, another failure counts only if a success {@linkplain FailedMessages blames} the message.
+ * </ol>
  */
 final class OutageRule {
-    private static final long NEVER = Long.MAX_VALUE;
-
-    /** A probe that has run this long, and for an interval, no longer holds up the next one. */
-    private static final long STALLED_PROBE_MILLIS = 30_000;
+    /** For a bean that sets no number of failures. */
+    private static final int DEFAULT_OUTAGES_IN_A_ROW = 5;
 
     /** The longest that a last attempt waits for a second message, which could reveal an outage. */
     private static final long LAST_ATTEMPT_DELAY_MILLIS = 3_000;
+
+    private static final long FIRST_DELAY_MILLIS = 1_000;
+    private static final long MAX_DELAY_MILLIS = 240_000;
 
     final EngineFlow flow;
     final PausePolicy policy;
     final Runnable onChange;
     final FailedMessages failed = new FailedMessages();
     final ConsecutiveFailures streak;
+    final BeanPause pause;
     private final DispatchMonitor monitor;
+    private final int streakLimit;
 
-    private volatile @Nullable StoredPause pause;
+    /** The outage that the bean has reported since its last success; empty if there is none. */
+    private String outage = "";
 
-    /** The bean's oldest pause when one of its flows was unbound, until this one succeeds or resumes. */
-    private volatile @Nullable StoredPause inherited;
+    /** Whether the bean has paused since it last had no failed message. */
+    private boolean hasPaused;
 
-    private long nextProbeMillis;
-    private @Nullable EngineSession choosing;
-    private @Nullable EngineDelivery probe;
-    private long probeStalledMillis;
-
-    /** Whether the latest failure that was not ignored was a reported outage, which says nothing against its message. */
-    private boolean lastWasOutage;
-
-    /** Deliveries with a lower token began before the end of the latest pause. */
-    private long resumedToken;
+    private boolean triedNewest;
+    private volatile boolean failing;
 
     OutageRule(DispatchMonitor monitor, EngineFlow flow, PausePolicy policy, Runnable onChange) {
         this.monitor = monitor;
         this.flow = flow;
         this.policy = policy;
         this.onChange = onChange;
-        this.streak = new ConsecutiveFailures(policy.failures());
+        this.streakLimit = policy.failures() == 0 ? DEFAULT_OUTAGES_IN_A_ROW : policy.failures();
+        this.streak = new ConsecutiveFailures(streakLimit);
+        this.pause = new BeanPause(monitor, this);
     }
 
     /** Identifies the bean on its endpoint, on every node and after a restart. */
@@ -61,213 +62,151 @@ final class OutageRule {
         return policy.bean() + "/" + flow.selector().hashCode();
     }
 
-    // ---- Outcomes ----
-
     FailureVerdict judge(EngineDelivery delivery) {
-        boolean outage = !delivery.outage().isEmpty();
-        if (delivery.isBatched() && !outage) {
+        boolean isOutage = !delivery.outage().isEmpty();
+        if (delivery.isBatched() && !isOutage) {
             return FailureVerdict.UNCOUNTED;
         }
-        boolean triedBefore = failed.contains(delivery.msgId());
-        int timesOvertaken = failed.failed(delivery.msgId(), delivery.token());
-        StoredPause current = pause;
-        if (delivery.token() < resumedToken || (current != null && !delivery.isProbe())) {
-            return FailureVerdict.UNCOUNTED;
+        hasPaused &= failed.size() > 0;
+        boolean overlapped = pause.hasOverlapped(delivery);
+        Failure failure = failed.failed(delivery.msgId(), delivery.token(), !overlapped && mayBlame(delivery));
+        if (!overlapped) {
+            updatePause(delivery, failure);
         }
-        boolean followsOutage = lastWasOutage;
-        lastWasOutage = outage;
-        if (outage) {
-            return judgeOutage(delivery.outage(), timesOvertaken);
-        }
-        if (current == null) {
-            return judgeWhileRunning(delivery, timesOvertaken);
-        }
-        pauseForInterval(current);
-        return probeCounts(delivery, triedBefore && !followsOutage) ? FailureVerdict.COUNTED : FailureVerdict.UNCOUNTED;
+        hasPaused |= overlapped || pause.isPaused();
+        return !overlapped && !isOutage && counts(delivery, failure)
+                ? FailureVerdict.counted(lastAttemptDelayMillis(delivery))
+                : FailureVerdict.uncounted(stepAsideMillis(delivery), failure.number());
     }
 
-    /** If other messages keep succeeding, only this one needs what is down. It then waits for the interval instead of the bean. */
-    private FailureVerdict judgeOutage(String cause, int timesOvertaken) {
-        StoredPause current = pause;
-        StoredPause outage = new StoredPause(cause, true, current == null ? nowMillis() : current.sinceMillis());
-        if (timesOvertaken < 2 || policy.serial()) {
-            pauseForInterval(outage);
-            return FailureVerdict.UNCOUNTED;
-        }
-        pauseUntil(outage, nowMillis());
-        return new FailureVerdict(false, policy.intervalAfter(true).toMillis());
+    /** Stale successes must do for a message that holds up its group or key, because no new one may be possible. */
+    private boolean mayBlame(EngineDelivery delivery) {
+        return !failed.suggestOutage() || monitor.messages().holdsUpKey(delivery.msgId());
     }
 
-    private FailureVerdict judgeWhileRunning(EngineDelivery delivery, int timesOvertaken) {
-        if (policy.failures() == 0) {
-            return FailureVerdict.COUNTED;
+    private void updatePause(EngineDelivery delivery, Failure failure) {
+        boolean isOutage = !delivery.outage().isEmpty();
+        boolean mayPause = isOutage || policy.failures() > 0;
+        if (mayPause) {
+            failing = true;
         }
+        outage = isOutage ? delivery.outage() : outage;
         long elsewhere = monitor.pausedBeans().failuresOfTwins(this);
-        if (streak.recordFailure(delivery.msgId()) || streak.isTooLongWith(elsewhere)) {
-            pauseForInterval(
-                    new StoredPause(ConsecutiveFailures.describe(streak.length() + elsewhere), false, nowMillis()));
-            boolean spared =
-                    flow.policy().isExhausted(delivery.deliveryCount()) && failed.suggestOutage() && !isOrdered();
-            return spared ? FailureVerdict.UNCOUNTED : FailureVerdict.COUNTED;
+        boolean inARow = !failure.blamed()
+                && mayPause
+                && (streak.recordFailure(delivery.msgId()) || streak.isTooLongWith(elsewhere));
+        boolean nothingElse = isOutage && (keepsPlace() || (!failure.blamed() && isLastToTry(delivery, failure)));
+        StoredPause current = pause.current().orElse(null);
+        if (current != null && !isOutage) {
+            pause.pauseForInterval(current.cause(), current.outage());
+        } else if (current != null || inARow || nothingElse) {
+            pause.pauseForInterval(
+                    outage.isEmpty() ? ConsecutiveFailures.describe(streak.length() + elsewhere) : outage,
+                    !outage.isEmpty());
         }
-        return timesOvertaken == 0 && hasOneAttemptLeft(delivery.deliveryCount()) && !isOrdered()
-                ? new FailureVerdict(true, Math.min(policy.interval().toMillis(), LAST_ATTEMPT_DELAY_MILLIS))
-                : FailureVerdict.COUNTED;
     }
 
-    /** A message is probed again only if there is no untried one. A bean without a failure limit names all its outages. */
-    private boolean probeCounts(EngineDelivery delivery, boolean triedBefore) {
-        boolean nothingElseToTry = triedBefore && !failed.suggestOutage() && flow.inFlight() <= 1;
+    /** Messages that wait for its group or key look available, but then the same message comes again. */
+    private boolean isLastToTry(EngineDelivery delivery, Failure failure) {
+        return failsAlone(delivery, failure)
+                || (runsAlone(delivery) && !monitor.messages().hasAnyFor(delivery.session()));
+    }
+
+    private boolean failsAlone(EngineDelivery delivery, Failure failure) {
+        return !failure.isFirst() && failed.size() == 1 && runsAlone(delivery);
+    }
+
+    /** A prepared delivery is no longer in flight. */
+    private boolean runsAlone(EngineDelivery delivery) {
+        boolean prepared =
+                monitor.messages().claims().preparedBy(delivery.session()).contains(delivery.msgId());
+        return flow.inFlight() <= (prepared ? 0 : 1);
+    }
+
+    /** A bean without a failure limit names all its outages. A message that fails alone would otherwise wait for ever. */
+    private boolean counts(EngineDelivery delivery, Failure failure) {
         boolean crashedNodeAgain = delivery.isSuspect() && delivery.session().isClosed();
-        return nothingElseToTry || crashedNodeAgain || isOrdered() || policy.failures() == 0;
+        if (!hasPaused || policy.failures() == 0 || isOrdered() || crashedNodeAgain) {
+            return true;
+        }
+        return failure.isFirst() ? !delivery.isProbe() : failure.blamed() || failsAlone(delivery, failure);
     }
 
-    /** A delivery from before a reported outage may have got past the failing call in time, so its success proves nothing. */
+    private long lastAttemptDelayMillis(EngineDelivery delivery) {
+        boolean waits = policy.failures() > 0
+                && delivery.deliveryCount() + 1 == flow.policy().allowedDeliveries()
+                && failed.timesBlamed(delivery.msgId()) == 0
+                && mayStepAside();
+        return waits ? Math.min(policy.interval().toMillis(), LAST_ATTEMPT_DELAY_MILLIS) : 0;
+    }
+
+    /** The delay grows only while other messages succeed, so that all are ready at the end of a total outage. */
+    private long stepAsideMillis(EngineDelivery delivery) {
+        long firstMillis =
+                Math.min(FIRST_DELAY_MILLIS, policy.intervalAfter(true).toMillis());
+        // After a takeover, an older node would let the rest of its group overtake a delayed message that has no
+        // counted attempt.
+        boolean keepsKeyOrder =
+                !monitor.hasKeyOrder() || monitor.context().sink().formatLevel().allows(FormatLevel.FOUR);
+        return mayStepAside() && keepsKeyOrder
+                ? new ExponentialBackoff(firstMillis, 2, MAX_DELAY_MILLIS)
+                        .millisAfter(failed.timesBlamed(delivery.msgId()) + 1)
+                : 0;
+    }
+
+    /** In a pause the bean waits instead, and its messages stay ready for probes and for other consumers. */
+    private boolean mayStepAside() {
+        return !pause.isPaused() && !keepsPlace();
+    }
+
     void succeeded(EngineDelivery delivery) {
         failed.succeeded(delivery.token());
-        streak.reset();
-        inherited = null;
-        StoredPause current = pause;
-        if (current != null && (delivery.isProbe() || (!current.outage() && nextProbeMillis != NEVER))) {
-            resume();
-        }
-    }
-
-    // ---- The pause ----
-
-    private void pauseForInterval(StoredPause next) {
-        Duration interval = policy.intervalAfter(next.outage());
-        pauseUntil(next, interval.isZero() ? NEVER : nowMillis() + interval.toMillis());
-    }
-
-    void pauseUntil(StoredPause next, long dueMillis) {
-        pause = next;
-        nextProbeMillis = dueMillis;
-        monitor.messages().buffers().releaseAll(flow);
-        monitor.pausedBeans().changed(this);
-        if (dueMillis != NEVER) {
-            setTimer(dueMillis);
-        }
-    }
-
-    /** A timer can fire just before the wall clock reaches its time, and is then set again. */
-    private void setTimer(long dueMillis) {
-        long delayMillis = dueMillis - nowMillis();
-        if (delayMillis > 0) {
-            monitor.context().timer().schedule(delayMillis, () -> {
-                setTimer(dueMillis);
-                monitor.pausedBeans().offerProbes();
-            });
-        }
+        endStreak();
+        pause.succeeded(delivery);
     }
 
     void resume() {
-        if (pause != null) {
-            pause = null;
-            inherited = null;
-            probe = null;
-            resumedToken = monitor.context().tokens().next();
-            monitor.pausedBeans().changed(this);
+        endStreak();
+        pause.resume();
+    }
+
+    private void endStreak() {
+        streak.reset();
+        outage = "";
+        failing = false;
+        triedNewest = false;
+    }
+
+    /** A bean that has paused for lack of other messages tries a new one at once. */
+    void messageArrived() {
+        if (!outage.isEmpty() && streak.length() + pause.earlyProbes() < streakLimit && !keepsPlace()) {
+            pause.probeEarly();
         }
     }
 
-    /** Does not need the monitor. */
-    Optional<StoredPause> pause() {
-        return Optional.ofNullable(pause);
-    }
-
-    void inherit(StoredPause oldest) {
-        StoredPause known = inherited;
-        inherited = known == null || oldest.sinceMillis() < known.sinceMillis() ? oldest : known;
-    }
-
-    /** Returns nothing unless this flow is paused. Does not need the monitor. */
-    Stream<StoredPause> pausesToStore() {
-        return pause().stream().flatMap(own -> Stream.concat(Stream.of(own), Stream.ofNullable(inherited)));
-    }
-
-    /** Does not need the monitor. */
-    boolean isPaused() {
-        return pause != null;
-    }
-
-    /** Returns from when the flow can get a message; 0 if it is not paused. */
-    long dueMillis() {
-        return isPaused() ? nextProbeMillis : 0;
-    }
-
-    Optional<ConsumerPause> view() {
-        return pause().map(current -> new ConsumerPause(
-                flow.clientName(),
-                current.cause(),
-                current.sinceMillis(),
-                nextProbeMillis == NEVER ? 0 : probeDueMillis(),
-                failed.latest()));
-    }
-
-    // ---- Probes ----
-
-    boolean blocks(EngineSession session) {
-        return isPaused() && choosing != session && !isProbeDue();
-    }
-
-    boolean isProbeDue() {
-        return isPaused() && choosing == null && nowMillis() >= probeDueMillis();
-    }
-
-    private long probeDueMillis() {
-        boolean running = probe != null
-                && !probe.isJudged()
-                && monitor.messages().claims().deliveryOf(probe.msgId()) == probe;
-        return running ? Math.max(nextProbeMillis, probeStalledMillis) : nextProbeMillis;
-    }
-
-    /** Keeps the other sessions waiting until {@link #probeChosen}. */
-    void beginChoosing(EngineSession session) {
-        choosing = session;
-    }
-
-    /** @param chosen null if the session found no message */
-    void probeChosen(@Nullable EngineDelivery chosen) {
-        choosing = null;
-        if (chosen != null && isPaused()) {
-            chosen.markProbe();
-            probe = chosen;
-            probeStalledMillis = nowMillis()
-                    + Math.max(STALLED_PROBE_MILLIS, policy.interval().toMillis());
-        }
-    }
-
-    /** Whether {@link #prefersOtherThan} can be true. Does not need the monitor. */
+    /** Whether {@link UntriedFirst} chooses the next message. Does not need the monitor. */
     boolean isFailing() {
-        return isPaused() || streak.length() > 0;
+        return failing || pause.isPaused();
     }
 
-    /** Whether an untried message should go before this one. A single session keeps its order as long as that risks nothing. */
-    boolean prefersOtherThan(long msgId) {
-        if (!isFailing() || !failed.contains(msgId) || isOrdered()) {
-            return false;
-        }
-        if (!policy.serial()) {
-            return true;
-        }
-        return isPaused()
-                ? !lastWasOutage && policy.failures() > 0
-                : hasOneAttemptLeft(monitor.messages().attempts(msgId));
+    /** Alternates from the last delivery before a pause, so that a run of poison messages hides no good one behind it. */
+    boolean isNewestNext() {
+        return !triedNewest && (pause.isPaused() || streak.length() >= Math.max(2, streakLimit - 1));
     }
 
-    private boolean hasOneAttemptLeft(int attempts) {
-        return attempts + 1 == flow.policy().allowedDeliveries();
+    void tried(boolean newest) {
+        triedNewest = newest;
     }
 
-    /** Whether the bean is promised the order of the whole endpoint (docs/guarantees.md). A redelivery delay gives that up. */
+    /** Whether no message may overtake a failed one. */
+    boolean keepsPlace() {
+        return isOrdered() || monitor.redo().isSerial() || monitor.redo().beansTakeTurns();
+    }
+
+    /** Whether the bean is promised the order of the whole endpoint (docs/guarantees.md). */
     private boolean isOrdered() {
         return policy.serial()
                 && monitor.config().settings().accessType() == AccessType.EXCLUSIVE
-                && flow.policy().backoffMillis(1) == 0;
-    }
-
-    private long nowMillis() {
-        return monitor.context().clock().millis();
+                && (flow.policy().backoffMillis(1) == 0 || monitor.config().keepsOrderDuringDelays());
     }
 }

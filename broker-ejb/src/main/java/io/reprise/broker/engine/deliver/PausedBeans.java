@@ -5,6 +5,7 @@ import io.reprise.broker.engine.deliver.failure.StoredPause;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.ConsumerPause;
+import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.spi.consumer.PausePolicy;
 import java.util.Comparator;
 import java.util.List;
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
  */
 final class PausedBeans {
     private static final System.Logger LOG = SafeLogger.of(PausedBeans.class);
+
+    /** Reached after about half a minute of growing delays. */
+    private static final int SUSPECT_FAILURES = 5;
 
     private final DispatchMonitor monitor;
     private final List<OutageRule> rules = new CopyOnWriteArrayList<>();
@@ -39,7 +43,7 @@ final class PausedBeans {
                 monitor.context()
                         .sink()
                         .storedPause(monitor.config().id(), rule.key())
-                        .ifPresent(stored -> rule.pauseUntil(
+                        .ifPresent(stored -> rule.pause.pauseUntil(
                                 stored, monitor.context().clock().millis()));
             }
         });
@@ -47,7 +51,7 @@ final class PausedBeans {
 
     Optional<ConsumerPause> pauseOf(EngineFlow flow) {
         synchronized (monitor) {
-            return Optional.ofNullable(flow.outageRule()).flatMap(OutageRule::view);
+            return Optional.ofNullable(flow.outageRule()).flatMap(rule -> rule.pause.view());
         }
     }
 
@@ -62,11 +66,14 @@ final class PausedBeans {
         }
     }
 
+    /** An operator's word is worth one success, so that resuming again and again gets rid of poison messages. */
     void resume(EngineFlow flow) {
         OutageRule rule = flow.outageRule();
         if (rule != null) {
             monitor.change(() -> {
-                rule.streak.reset();
+                if (rule.pause.isPaused()) {
+                    rule.failed.succeeded(monitor.context().tokens().next());
+                }
                 rule.resume();
             });
         }
@@ -81,7 +88,7 @@ final class PausedBeans {
                     delivery.verdict(rule.judge(delivery));
                 } else if (!delivery.isJudged()
                         && delivery.isVoided()
-                        && (rule.isPaused() || !delivery.outage().isEmpty())) {
+                        && (rule.pause.isPaused() || !delivery.outage().isEmpty())) {
                     delivery.verdict(FailureVerdict.UNCOUNTED);
                     monitor.withdrawVoided(delivery);
                 }
@@ -106,19 +113,21 @@ final class PausedBeans {
         if (!hasPaused()) {
             return;
         }
-        monitor.change(() -> rules.stream().filter(OutageRule::isProbeDue).forEach(rule -> {
-            monitor.assignConsumers();
-            monitor.messages().claims().wakeAll();
-            if (!monitor.isActive(rule.flow)
-                    && monitor.flows().all().stream().anyMatch(other -> !other.isPaused() && monitor.isActive(other))) {
-                rule.streak.reset();
-                rule.resume();
-            }
-        }));
+        monitor.change(() -> rules.stream()
+                .filter(rule -> rule.pause.isProbeDue())
+                .forEach(rule -> {
+                    monitor.assignConsumers();
+                    monitor.messages().claims().wakeAll();
+                    if (!monitor.isActive(rule.flow)
+                            && monitor.flows().all().stream()
+                                    .anyMatch(other -> !other.isPaused() && monitor.isActive(other))) {
+                        rule.resume();
+                    }
+                }));
     }
 
     boolean hasPaused() {
-        return rules.stream().anyMatch(OutageRule::isPaused);
+        return rules.stream().anyMatch(rule -> rule.pause.isPaused());
     }
 
     // ---- Methods that require the monitor ----
@@ -127,7 +136,8 @@ final class PausedBeans {
     void unbound(EngineFlow flow) {
         OutageRule leaving = flow.outageRule();
         if (leaving != null) {
-            pauseToStore(leaving).ifPresent(oldest -> withKey(leaving.key()).forEach(twin -> twin.inherit(oldest)));
+            pauseToStore(leaving)
+                    .ifPresent(oldest -> withKey(leaving.key()).forEach(twin -> twin.pause.inherit(oldest)));
         }
         rules.removeIf(rule -> rule.flow == flow);
     }
@@ -141,6 +151,26 @@ final class PausedBeans {
                 rule.succeeded(delivery);
             }
         }
+    }
+
+    void messageArrived() {
+        rules.forEach(OutageRule::messageArrived);
+    }
+
+    /** A recovery restores the application's data before its redo, and that may be the repair for which a bean waits. */
+    void redoStarted() {
+        rules.forEach(rule -> rule.pause.probeEarly());
+    }
+
+    /** Returns a message that keeps failing while others succeed. Its delivery count need not show that. */
+    Optional<ConsumerTrouble.Suspect> suspect() {
+        return rules.stream()
+                .map(rule -> rule.failed)
+                .filter(failed -> failed.timesBlamed(failed.oldest()) >= SUSPECT_FAILURES)
+                .findFirst()
+                .map(failed -> ConsumerTrouble.Suspect.of(
+                        monitor.messages(), failed.oldest(), failed.failures(failed.oldest()), false))
+                .filter(suspect -> suspect.state() != MessageState.HELD);
     }
 
     void forgetMessages() {
@@ -157,7 +187,7 @@ final class PausedBeans {
 
     Optional<ConsumerPause> longest() {
         return rules.stream()
-                .flatMap(rule -> rule.view().stream())
+                .flatMap(rule -> rule.pause.view().stream())
                 .min(Comparator.comparingLong(ConsumerPause::sinceMillis));
     }
 
@@ -178,7 +208,7 @@ final class PausedBeans {
     /** Does not need the monitor. */
     private Optional<StoredPause> pauseToStore(OutageRule changed) {
         return Stream.concat(Stream.of(changed), withKey(changed.key()))
-                .flatMap(OutageRule::pausesToStore)
+                .flatMap(rule -> rule.pause.pausesToStore())
                 .min(Comparator.comparingLong(StoredPause::sinceMillis));
     }
 

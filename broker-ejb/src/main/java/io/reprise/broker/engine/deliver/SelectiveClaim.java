@@ -78,6 +78,13 @@ record SelectiveClaim(EndpointDispatch dispatch, EngineSession session, Selector
         return input == null || scan.selector().matches(input.message(), attempts + 1, input.deadLetter());
     }
 
+    /** Tests a message out of turn, without moving the scan. */
+    boolean matches(long msgId) {
+        SelectorInput input = read(new Step(Action.TEST, Message.DEFAULT_PRIORITY, msgId));
+        return input != null
+                && scan.selector().matches(input.message(), dispatch.attempts(msgId) + 1, input.deadLetter());
+    }
+
     /** The data that a selector is evaluated on. */
     private record SelectorInput(Message message, @Nullable DeadLetter deadLetter) {}
 

@@ -72,11 +72,17 @@ final class SessionDispatcher {
         return msgId;
     }
 
-    /** Prefetching is off while any flow has a selector, because selectors see only free messages, while sessions take turns, for probes and in a redo. */
+    /** Claims a message out of turn. Returns false if it is no longer free, or the session may not take one now. */
+    boolean claim(EngineSession session, long msgId) {
+        return monitor.tryChange(
+                () -> monitor.mayTake(session) && monitor.messages().claimFree(session, msgId));
+    }
+
+    /** Prefetching is off while any flow has a selector, because selectors see only free messages, while sessions take turns, for a failing bean and in a redo. */
     private int prefetch(EngineSession session) {
         return monitor.messages().free().hasScans()
                         || monitor.turns().isContested()
-                        || session.flow().isPaused()
+                        || session.flow().isFailing()
                         || monitor.redo().beansTakeTurns()
                         || monitor.redo().isActive()
                 ? 0

@@ -32,10 +32,10 @@ final class BrowseCursor {
      * @param isCopy whether a replay added it; it then expires at {@code expirationMillis} instead of the time in its
      *     metadata
      * @param expirationMillis a copy's expiration time, in epoch milliseconds; 0 means never
-     * @param delayedUntilMillis the earliest time of the next attempt, in epoch milliseconds
+     * @param scheduledMillis the earliest time of its first delivery, in epoch milliseconds; 0 after that delivery
      */
     record BrowseItem(
-            int lane, long msgId, int attempts, boolean isCopy, long expirationMillis, long delayedUntilMillis) {}
+            int lane, long msgId, int attempts, boolean isCopy, long expirationMillis, long scheduledMillis) {}
 
     /** Returns the next page. It is empty at the end of the backlog, or if the endpoint was deleted. */
     List<BrowseItem> page(VpnState state) {
@@ -83,12 +83,14 @@ final class BrowseCursor {
     }
 
     private static BrowseItem item(EndpointState endpoint, int lane, long msgId) {
+        boolean hasFailed =
+                endpoint.attempts(msgId) > 0 || endpoint.note(msgId).strikes().isPresent();
         return new BrowseItem(
                 lane,
                 msgId,
                 endpoint.attempts(msgId),
                 endpoint.isCopy(msgId),
                 endpoint.expirationMillis(msgId),
-                endpoint.delayedUntilMillis(msgId));
+                hasFailed ? 0 : endpoint.delayedUntilMillis(msgId));
     }
 }

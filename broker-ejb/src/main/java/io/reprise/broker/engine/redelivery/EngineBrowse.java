@@ -84,8 +84,7 @@ final class EngineBrowse implements Browse {
     /** Hides a message before its first delivery time [JMS 3.1 {@code QueueBrowser}] and after its expiry. */
     private boolean isVisible(BrowseItem item, BrowsedMessage message) {
         long nowMillis = core.clock().millis();
-        return (item.attempts() > 0 || item.delayedUntilMillis() <= nowMillis)
-                && !Expiry.hasPassed(message.expirationMillis(), nowMillis);
+        return item.scheduledMillis() <= nowMillis && !Expiry.hasPassed(message.expirationMillis(), nowMillis);
     }
 
     private boolean matchesSelector(BrowsedMessage message) {

@@ -87,7 +87,7 @@ final class ReturnOperation extends Operation {
             history.attempt(delivery, Outcome.BATCH_FAILED);
         } else if (delivery.deathReason() == DeathReason.CONSUMER_LOST) {
             history.attempt(delivery, counts ? Outcome.CONNECTION_LOST : Outcome.CONNECTION_LOST_UNCOUNTED);
-        } else if (counts) {
+        } else if (counts && delivery.verdict().noted()) {
             history.attempt(delivery, delivery.verdict().outcome(Outcome.FAILED, level));
         }
     }

@@ -216,12 +216,14 @@ record BranchDecider(
             if (endpointState != null && (draft.isOnEndpoint(ack) || draft.isSetAside(ack))) {
                 boolean batch = work.batch();
                 FailureVerdict verdict = delays.judge(ack);
-                draft.history()
-                        .add(noted.attempt(
-                                ack,
-                                batch
-                                        ? Outcome.BATCH_FAILED
-                                        : verdict.outcome(Outcome.ROLLED_BACK, draft.formatLevel())));
+                if (verdict.noted()) {
+                    draft.history()
+                            .add(noted.attempt(
+                                    ack,
+                                    batch
+                                            ? Outcome.BATCH_FAILED
+                                            : verdict.outcome(Outcome.ROLLED_BACK, draft.formatLevel())));
+                }
                 if (batch || !verdict.counts()) {
                     draft.addEffect(new Doubted(
                             ack.endpointId(),

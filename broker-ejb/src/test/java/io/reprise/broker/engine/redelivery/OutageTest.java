@@ -14,14 +14,21 @@ import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.history.MessageHistoryQuery;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.WaitReason;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ConsumedPeriod;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,6 +36,7 @@ import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -36,7 +44,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A bean that pauses after five failures, on a queue that allows five deliveries. A text that ends in {@code !} is poison. */
+/**
+ * A bean that pauses after five failures, on a queue that allows five deliveries. A text that ends in {@code !} is poison, and one that
+ * ends in {@code ?} always reports an outage.
+ */
 class OutageTest {
     private final SettableClock clock = new SettableClock();
     private final List<String> done = new ArrayList<>();
@@ -84,7 +95,7 @@ class OutageTest {
         fill("plain", texts);
         ScriptedBean bean = bean(sessions);
         workFor(bean, 10);
-        send("z");
+        send("v w x y z");
 
         workFor(bean, 40);
 
@@ -95,12 +106,12 @@ class OutageTest {
     }
 
     @Test
-    void poisonThatRanBesideTheLastGoodMessageNeedsNoFurtherOne() {
+    void poisonThatRanBesideGoodMessagesNeedsNoFurtherOnes() {
         service = Result.SUCCESS;
         fill("plain", "a! b c! d! e! f!");
         ScriptedBean bean = bean(15);
         assertThat(bean.start()).hasSize(6);
-        send("g");
+        send("g h i j k");
 
         workFor(bean, 30);
 
@@ -112,7 +123,7 @@ class OutageTest {
         service = Result.OUTAGE;
         fill("plain", "a! b");
         ScriptedBean bean = bean(1);
-        assertThat(work(bean)).endsWith("a!", "b");
+        assertThat(work(bean)).startsWith("a!", "b");
         service = Result.SUCCESS;
 
         workFor(bean, 2);
@@ -123,11 +134,7 @@ class OutageTest {
 
     @Test
     void replayDuringAProbeKeepsThePause() {
-        broker.administration()
-                .createReplayLog(
-                        "log",
-                        ReplayLogSettings.DEFAULTS.with(
-                                Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 1)));
+        createReplayLog();
         ScriptedBean bean = pausedBean("plain");
         clock.advance(ScriptedBean.INTERVAL);
         Delivery voided = bean.start().get(0);
@@ -143,7 +150,7 @@ class OutageTest {
                 == 3);
         broker.flush(Broker.DEFAULT_VPN);
 
-        assertThat(workFor(bean, 3)).containsExactly("a", "b", "c");
+        assertThat(workFor(bean, 3)).containsExactlyInAnyOrder("a", "b", "c");
         broker.administration().replays().cancel(EndpointKind.QUEUE, "q");
         assertThat(attempts()).isZero();
     }
@@ -174,7 +181,7 @@ class OutageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"exclusive, 1, false", "plain, 1, true", "grouped, 3, false", "partitioned, 3, true"})
+    @CsvSource({"exclusive, 1, false", "grouped, 1, true", "grouped, 3, false", "partitioned, 3, true"})
     void reportedOutageKeepsOrderAndCounts(String type, int sessions, boolean xa) {
         twoPhase = xa;
         service = Result.OUTAGE;
@@ -183,6 +190,7 @@ class OutageTest {
 
         assertThat(workFor(bean, 20)).hasSize(20).containsOnly("a1");
 
+        assertThat(health().pause()).isPresent();
         assertThat(attempts()).isZero();
         service = Result.SUCCESS;
         workFor(bean, 1);
@@ -199,34 +207,166 @@ class OutageTest {
         clock.advance(ScriptedBean.INTERVAL);
         bean.finish(bean.start().get(0), Result.SUCCESS, false);
         bean.finish(stalled, Result.OUTAGE, false);
+        clock.advance(Duration.ofSeconds(1));
 
         assertThat(bean.start()).hasSize(2);
         assertThat(health().pause()).isEmpty();
     }
 
-    @Test
-    void messageThatAloneReportsAnOutageWaitsInsteadOfTheBean() {
-        fill("plain", "x");
-        ScriptedBean bean = bean(2);
-        for (int i = 0; i < 2; i++) {
-            bean.finish(bean.start().get(0), Result.OUTAGE, false);
+    @ParameterizedTest
+    @CsvSource({"plain, 1, false", "exclusive, 3, true", "grouped, 1, false", "partitioned, 1, true"})
+    void messageThatAloneReportsAnOutageStepsAsideForLongerEachTime(String type, int sessions, boolean xa) {
+        twoPhase = xa;
+        service = Result.SUCCESS;
+        fill(type, "x?");
+        ScriptedBean bean = bean(sessions);
+        List<Integer> retries = new ArrayList<>();
+
+        for (int second = 0; second < 70; second++) {
             send("a");
+            if (work(bean).contains("x?")) {
+                retries.add(second);
+            }
+            clock.advance(Duration.ofSeconds(1));
+        }
+
+        assertThat(retries).containsExactly(0, 1, 3, 7, 15, 31, 63);
+        assertThat(done).hasSize(70);
+        assertThat(attempts()).isZero();
+        assertThat(health().reason()).contains("has failed 7 times");
+        assertThat(broker.vpn().browse(EndpointKind.QUEUE, "q", "").next()).isNotNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"grouped", "partitioned"})
+    void keyWaitsForAMessageThatSteppedAsideAlsoAfterARestart(String type) {
+        service = Result.SUCCESS;
+        fill(type, "a1? a2 b1");
+        assertThat(work(bean(1))).containsExactly("a1?", "b1");
+
+        broker = broker.restarted();
+
+        assertThat(work(bean(1))).isEmpty();
+    }
+
+    @Test
+    void groupedMessageGetsNoUncountedDelayWhileAnOlderNodeCouldTakeOver() {
+        broker.close();
+        broker = InMemoryBroker.startAt(FormatLevel.THREE, clock, settings -> settings);
+        service = Result.SUCCESS;
+        fill("grouped", "a1? a2 b1");
+
+        assertThat(work(bean(1))).startsWith("a1?", "b1", "a1?").doesNotContain("a2");
+    }
+
+    @Test
+    void newMessagesAreTriedAtOnceUntilFiveInARowHaveFailed() {
+        service = Result.OUTAGE;
+        fill("plain", "a");
+        ScriptedBean bean = bean(3);
+        work(bean);
+        assertThat(health().pause()).isPresent();
+
+        send("b c d e f g h");
+
+        assertThat(work(bean)).containsExactly("h", "b", "g", "c");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"plain, ''", "plain, JMSPriority > 0", "grouped, ''", "partitioned, ''"})
+    void probesReachAGoodMessageBehindMuchPoison(String type, String selector) {
+        service = Result.SUCCESS;
+        fill(type, "a!");
+        for (int i = 0; i < 1_020; i++) {
+            broker.vpn().commit(ScriptedBean.publishing(i + "!", "group" + i)).orThrow();
+        }
+        ScriptedBean bean = new ScriptedBean(broker.broker(), 3, 5, selector);
+        work(bean);
+        send("z");
+
+        workFor(bean, 2);
+
+        assertThat(done).containsExactly("z");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "15, false", "15, true"})
+    void oneSuccessOrResumeCostsEachMessageOneAttempt(int sessions, boolean byOperator) {
+        fill("plain", "a b c d e f g h");
+        ScriptedBean bean = bean(sessions);
+        workFor(bean, 10);
+        int before = attempts();
+
+        if (byOperator) {
+            bean.resume();
+            await().until(() -> health().pause().isEmpty());
+        } else {
+            send("z");
             clock.advance(ScriptedBean.INTERVAL);
             bean.finish(bean.start().get(0), Result.SUCCESS, false);
         }
-        bean.finish(bean.start().get(0), Result.OUTAGE, false);
+        workFor(bean, 100);
+
+        assertThat(deathCounts()).isEmpty();
+        assertThat(attempts()).isEqualTo(before + 8);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void historyShowsFewOfManyProbes(boolean xa) {
+        twoPhase = xa;
+        service = Result.OUTAGE;
+        broker.administration()
+                .changeVpn(broker.administration().vpn().settings().with(Map.of("maxMsgHistoryUsage", 1)), -1);
+        broker.administration()
+                .createEndpoint(EndpointKind.QUEUE, "q", ScriptedBean.queue("plain"), TestVpn.filters("t"));
+        broker.vpn()
+                .commit(WorkUnit.publishing(Message.to(TopicName.of("t"))
+                        .text("a")
+                        .correlationId("a")
+                        .build()))
+                .orThrow();
+
+        assertThat(workFor(bean(1), 100)).hasSize(100);
+
+        assertThat(broker.administration()
+                        .messageHistory(MessageHistoryQuery.correlationId("a"))
+                        .histories()
+                        .get(0)
+                        .events())
+                .as("published, queued, and the failures 1, 2, 4 to 64")
+                .hasSize(2 + 7);
+    }
+
+    @Test
+    void redoProbesAtOnceEvenIfThePauseHasNoInterval() {
+        createReplayLog();
+        clock.advance(ScriptedBean.INTERVAL);
+        ConsumedPeriod period = new ConsumedPeriod(Optional.of(clock.instant()), Optional.empty(), true);
+        service = Result.SUCCESS;
+        fill("plain", "a b");
+        ScriptedBean bean = new ScriptedBean(broker.broker(), 3, "");
+        bean.enableProbes(5, Duration.ZERO);
+        work(bean);
+        service = Result.FAILURE;
+        send("c d e");
+        work(bean);
+        assertThat(health().reason()).contains("an administrator must resume it");
         service = Result.SUCCESS;
 
-        send("b c");
+        broker.administration().replays().start(EndpointKind.QUEUE, "q", ReplayRequest.consumedIn(period));
 
-        assertThat(work(bean)).containsExactly("b", "c");
-        assertThat(workFor(bean, 1)).containsExactly("x");
+        await().pollInSameThread().untilAsserted(() -> {
+            work(bean);
+            assertThat(done).startsWith("a", "b", "a", "b");
+        });
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"plain", "exclusive", "partitioned", "grouped"})
     void anotherConsumerGetsAllMessagesOfAPausedBean(String type) {
         pausedBean(type);
+        clock.advance(Duration.ofSeconds(1));
 
         DeliverySession other = broker.vpn()
                 .bind(new BindRequest(EndpointKind.QUEUE, "q", "other"))
@@ -268,6 +408,21 @@ class OutageTest {
         assertThat(PauseRecords.decode(stored)).isEqualTo(pause);
     }
 
+    private void createReplayLog() {
+        broker.administration()
+                .createReplayLog(
+                        "log",
+                        ReplayLogSettings.DEFAULTS.with(
+                                Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 1)));
+    }
+
+    private Result resultOf(String text) {
+        if (text.endsWith("?")) {
+            return Result.OUTAGE;
+        }
+        return text.endsWith("!") ? Result.FAILURE : service;
+    }
+
     private ScriptedBean pausedBean(String type) {
         service = Result.OUTAGE;
         fill(type, "a b c");
@@ -307,9 +462,10 @@ class OutageTest {
         Deque<Delivery> running = new ArrayDeque<>(bean.running());
         while (!running.isEmpty()) {
             String text = TestVpn.text(running.element());
-            Result result = text.endsWith("!") ? Result.FAILURE : service;
+            Result result = resultOf(text);
             bean.finish(running.remove(), result, twoPhase);
             received.add(text);
+            assertThat(received).as("deliveries while the clock stands still").hasSizeLessThan(1_000);
             if (result == Result.SUCCESS) {
                 done.add(text);
             }

@@ -9,11 +9,13 @@ import io.reprise.broker.model.management.ConsumerPause;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Broker;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Runs one bean on each node, and checks the promises of docs/redelivery.md about outages and probes. */
 final class OutageLedger {
@@ -31,7 +33,12 @@ final class OutageLedger {
     private static final class Expected {
         int minAttempts;
         int maxAttempts;
-        boolean hasFailed;
+        /** The successes since its first delivery began, less the probes that have been counted. */
+        int unusedSuccesses;
+
+        boolean wasDelivered;
+        boolean needsSuccess;
+        final Set<ScriptedBean> failedBy = new HashSet<>();
         boolean isProbe;
     }
 
@@ -68,6 +75,7 @@ final class OutageLedger {
         for (Delivery delivery : started) {
             String text = TestVpn.text(delivery);
             checkCount(text, delivery.deliveryCount() - 1);
+            expected(text).wasDelivered = true;
             expected(text).isProbe = pause.isPresent();
             Violation.check(
                     waiting.keySet().stream()
@@ -99,16 +107,23 @@ final class OutageLedger {
         Expected message = expected(text);
         Result result = resultOf(text);
         boolean spared = result == Result.OUTAGE
-                || (bean.pause().isPresent() && !isOrdered() && !(message.isProbe && message.hasFailed));
+                || (bean.pause().isPresent() && !isOrdered() && !(message.isProbe && message.failedBy.contains(bean)));
+        message.needsSuccess = bean.pause().isPresent() && !isOrdered() && hasFailedAnother(bean, message);
         bean.finish(delivery, result, twoPhase);
         world.awaitEngine();
         if (result == Result.SUCCESS) {
             waiting.remove(text);
+            waiting.values().stream().filter(other -> other.wasDelivered).forEach(other -> other.unusedSuccesses++);
             Violation.check(!message.isProbe || bean.pause().isEmpty(), "paused after a good probe", "%s", text);
         } else {
-            message.hasFailed = true;
+            message.failedBy.add(bean);
             message.maxAttempts += spared ? 0 : 1;
         }
+    }
+
+    private boolean hasFailedAnother(ScriptedBean bean, Expected message) {
+        removeDeadLetters();
+        return waiting.values().stream().anyMatch(other -> other != message && other.failedBy.contains(bean));
     }
 
     private Result resultOf(String text) {
@@ -134,13 +149,15 @@ final class OutageLedger {
         return world.monitor().endpointHealth(EndpointKind.QUEUE, "q").pause().map(ConsumerPause::sinceMillis);
     }
 
-    /** With the service up and an occasional good message, every message must end and every bean must resume. */
+    /** With the service up and occasional good messages, every message must end and every bean must resume. */
     void recover() {
         serviceUp = true;
         for (int round = 0; !waiting.isEmpty() || pausedSince().isPresent(); round++) {
             Violation.check(round < MAX_RECOVERY_ROUNDS, "paused for good", "%s remain", waiting.keySet());
             if (round % 10 == 9) {
-                publish("wxyz".charAt(round / 10 % 4) + "" + round);
+                for (char group : "wxyz".toCharArray()) {
+                    publish(group + "" + round);
+                }
             }
             new TimeSteps.Advance((int) ScriptedBean.INTERVAL.toMillis(), round % 10 == 0).apply(world);
             world.awaitEngine();
@@ -174,6 +191,9 @@ final class OutageLedger {
                 attempts,
                 message.minAttempts,
                 message.maxAttempts);
+        message.unusedSuccesses -= message.needsSuccess ? attempts - message.minAttempts : 0;
+        message.needsSuccess = false;
+        Violation.check(message.unusedSuccesses >= 0, "one attempt per success", "%s has %d", text, attempts);
         message.minAttempts = attempts;
         message.maxAttempts = attempts;
     }

@@ -1,75 +1,113 @@
 package io.reprise.broker.engine.deliver.failure;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Set;
+import io.reprise.broker.engine.collection.PackedTable;
+import java.util.Arrays;
 
 /**
- * The latest 1,000 messages that one bean has failed and that are still on the endpoint. A message is <em>overtaken</em> when a delivery
- * that began after the failed one succeeds. If it then fails again, it is probably poison. Delivery tokens give the order of events. Guarded by
- * the {@code DispatchMonitor}.
+ * The messages that one bean has failed, and its latest successes. Suppose that order 7 fails, order 8 succeeds, and order 7 fails again.
+ * The success shows that the service was up, so it <em>blames</em> the second failure on the message. It cannot also blame a third one.
+ *
+ * <p>Delivery tokens give the order in which deliveries began. A success that began before the failed delivery blames nothing, because it
+ * may have got past the failing call in time. Has at most one packed row per message on the endpoint. Guarded by the {@code DispatchMonitor}.
  */
 public final class FailedMessages {
-    private static final int MAX_MESSAGES = 1_000;
+    private static final int MAX_SUCCESSES = 100;
 
-    /** In the order of their latest failures. */
-    private final Map<Long, Failed> byMsgId = new LinkedHashMap<>(0);
+    private static final int FAILURES = 1;
+    private static final int BLAMED = 2;
+    private static final int LAST_TOKEN = 3;
+    private static final int USED_TOKEN = 4;
 
-    private long latestSuccessToken;
+    /** Rows of id, failures, blamed failures, the token of the last failure, and the token up to which successes are used up. */
+    private final PackedTable byMsgId = new PackedTable(1);
 
-    /** @param token that of its first failed delivery since it was last overtaken */
-    private record Failed(long token, int timesOvertaken) {}
+    private final long[] successTokens = new long[MAX_SUCCESSES];
+    private int nextSuccess;
 
-    /** Records a failure, and returns how often the message has been overtaken and has failed again. */
-    public int failed(long msgId, long deliveryToken) {
-        Failed failed = byMsgId.remove(msgId);
-        if (failed == null) {
-            failed = new Failed(deliveryToken, 0);
-        } else if (latestSuccessToken > failed.token()) {
-            failed = new Failed(deliveryToken, failed.timesOvertaken() + 1);
+    /** The messages that have failed for the first time since the last success. */
+    private int newlyFailed;
+
+    private long latestMsgId;
+
+    /** @param number 1 for a message's first failure */
+    public record Failure(long number, boolean blamed) {
+        public boolean isFirst() {
+            return number == 1;
         }
-        byMsgId.put(msgId, failed);
-        if (byMsgId.size() > MAX_MESSAGES) {
-            forget(byMsgId.keySet().iterator().next());
-        }
-        return failed.timesOvertaken();
     }
 
-    public void succeeded(long deliveryToken) {
-        latestSuccessToken = Math.max(latestSuccessToken, deliveryToken);
+    /** @param mayBlame false to keep the unused successes for a later failure */
+    public Failure failed(long msgId, long token, boolean mayBlame) {
+        long[] known = byMsgId.get(msgId);
+        long[] row = known == null ? new long[] {msgId, 0, 0, token, token} : known;
+        long success = known != null && mayBlame ? firstSuccessAfter(row[USED_TOKEN]) : 0;
+        if (success != 0) {
+            row[USED_TOKEN] = success;
+            row[BLAMED]++;
+        }
+        row[FAILURES]++;
+        row[LAST_TOKEN] = token;
+        byMsgId.put(row);
+        newlyFailed += known == null ? 1 : 0;
+        latestMsgId = msgId;
+        return new Failure(row[FAILURES], success != 0);
     }
 
-    /** Whether several messages have failed and were never overtaken. */
+    private long firstSuccessAfter(long token) {
+        return Arrays.stream(successTokens)
+                .filter(success -> success > token)
+                .min()
+                .orElse(0);
+    }
+
+    public void succeeded(long token) {
+        successTokens[nextSuccess] = token;
+        nextSuccess = (nextSuccess + 1) % MAX_SUCCESSES;
+        newlyFailed = 0;
+    }
+
+    /** Whether several messages have begun to fail since the last success, which makes the earlier successes stale. */
     public boolean suggestOutage() {
-        return byMsgId.values().stream()
-                        .filter(failed -> failed.timesOvertaken() == 0 && failed.token() > latestSuccessToken)
-                        .count()
-                > 1;
+        return newlyFailed > 1;
     }
 
-    /** Returns the candidate whose latest failure is the oldest. There must be a candidate. */
-    public long leastRecentOf(Set<Long> candidates) {
-        return byMsgId.keySet().stream()
-                .filter(candidates::contains)
-                .findFirst()
-                .orElseGet(candidates.iterator()::next);
+    public int failures(long msgId) {
+        return (int) column(msgId, FAILURES);
     }
 
-    /** Returns the message that failed last; 0 if there is none. */
+    public long timesBlamed(long msgId) {
+        return column(msgId, BLAMED);
+    }
+
+    /** Returns the token of the message's last failed delivery; 0 if it is untried. */
+    public long lastToken(long msgId) {
+        return column(msgId, LAST_TOKEN);
+    }
+
+    private long column(long msgId, int column) {
+        long[] row = byMsgId.get(msgId);
+        return row == null ? 0 : row[column];
+    }
+
+    /** Returns the message that failed last, or the oldest if that one is gone; 0 if there is none. */
     public long latest() {
-        return byMsgId.keySet().stream().reduce(0L, (earlier, later) -> later);
+        return lastToken(latestMsgId) == 0 ? oldest() : latestMsgId;
     }
 
-    public boolean contains(long msgId) {
-        return byMsgId.containsKey(msgId);
+    /** Returns 0 if there is none. */
+    public long oldest() {
+        long[] row = byMsgId.first();
+        return row == null ? 0 : row[0];
     }
 
-    public boolean isEmpty() {
-        return byMsgId.isEmpty();
+    public int size() {
+        return byMsgId.size();
     }
 
     public void forget(long msgId) {
-        byMsgId.remove(msgId);
+        if (!byMsgId.isEmpty()) {
+            byMsgId.remove(msgId);
+        }
     }
 
     public void clear() {

@@ -8,10 +8,20 @@ import io.reprise.broker.model.format.FormatLevel;
  *
  * @param counts whether it uses up an attempt
  * @param minDelayMillis how long the message waits, even without a redelivery delay
+ * @param noted whether the message's history shows it
  */
-public record FailureVerdict(boolean counts, long minDelayMillis) {
-    public static final FailureVerdict COUNTED = new FailureVerdict(true, 0);
-    public static final FailureVerdict UNCOUNTED = new FailureVerdict(false, 0);
+public record FailureVerdict(boolean counts, long minDelayMillis, boolean noted) {
+    public static final FailureVerdict COUNTED = counted(0);
+    public static final FailureVerdict UNCOUNTED = uncounted(0, 1);
+
+    public static FailureVerdict counted(long minDelayMillis) {
+        return new FailureVerdict(true, minDelayMillis, true);
+    }
+
+    /** Only a message's failures number 1, 2, 4, 8 and so on are noted, so a day of probes adds at most 17 events to its history. */
+    public static FailureVerdict uncounted(long delayMillis, long number) {
+        return new FailureVerdict(false, delayMillis, Long.bitCount(number) == 1);
+    }
 
     /** Returns the time before which the message must not be delivered again, or 0. Only a counted failure has the back-off. */
     public long dueMillis(long backoffMillis, long nowMillis) {

@@ -9,6 +9,7 @@ import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.model.message.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.LongIterator;
@@ -252,6 +253,17 @@ public final class FreeMessages {
         }
         LongIterator ids = partitions.get(0)[priority].getLongIteratorFrom(msgId + 1);
         return ids.hasNext() ? ids.next() : NONE;
+    }
+
+    /** Visits each priority from its newest message, while the visitor returns true. Only for endpoints without partitions. */
+    public void visitFromNewest(LongPredicate visitor) {
+        for (int priority = Lanes.PRIORITIES - 1; priority >= 0; priority--) {
+            for (LongIterator ids = ids(priority).getReverseLongIterator(); ids.hasNext(); ) {
+                if (!visitor.test(ids.next())) {
+                    return;
+                }
+            }
+        }
     }
 
     /** Returns whether a non-default priority may have made delivery order differ from log order. Thread-safe. */
