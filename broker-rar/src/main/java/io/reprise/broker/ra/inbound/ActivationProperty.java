@@ -181,7 +181,7 @@ public enum ActivationProperty {
             "fully qualified class names, separated by commas; `none`",
             "none",
             "Exceptions that mean an [outage](../redelivery.md#outages), with their subclasses, anywhere in the chain"
-                    + " of causes. They use up no attempt, and pause the bean at once."),
+                    + " of causes. They use up no attempt. Any list also covers a lost database connection."),
 
     REPLAY_FROM(
             ReplayOptions.FROM,

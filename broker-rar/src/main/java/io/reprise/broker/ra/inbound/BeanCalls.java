@@ -8,10 +8,12 @@ import io.reprise.broker.model.spi.management.ManagedActivation;
 import io.reprise.broker.ra.server.UsedResources;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks which thread of one bean has which message, and which of its failures have been logged. Thread-safe. */
@@ -22,10 +24,13 @@ final class BeanCalls {
     private final UsedResources resources = new UsedResources();
     private final FailureLog failures;
     private final InstantSource clock;
+    private final Predicate<Delivery> inOutage;
 
     private record Running(Delivery delivery, long startMillis) {}
 
-    BeanCalls(String bean, InstantSource clock) {
+    /** @param inOutage whether a delivery is a probe, or the retry of an uncounted failure */
+    BeanCalls(String bean, InstantSource clock, Predicate<Delivery> inOutage) {
+        this.inOutage = inOutage;
         this.clock = clock;
         this.failures = new FailureLog(line -> LOG.log(System.Logger.Level.WARNING, bean + ": " + line), clock);
     }
@@ -50,18 +55,20 @@ final class BeanCalls {
         failures.failed(kind(delivery, type), delivery.msgId(), delivery.deliveryCount(), cause);
     }
 
-    /** Whether the calling thread's message has failed in this way before. */
+    /** Whether the log has the calling thread's failure already. */
     boolean repeats(Throwable thrown) {
         Running call = running.get(Thread.currentThread());
         return call != null
-                && call.delivery().deliveryCount() > 1
+                && (call.delivery().deliveryCount() > 1 || inOutage.test(call.delivery()))
                 && failures.hasLogged(kind(
                         call.delivery(),
                         BeanFailures.describe(thrown).rootCause().exceptionClass()));
     }
 
-    private static String kind(Delivery delivery, String cause) {
-        return delivery.msgId() + " " + cause;
+    /** Probes can take another message every second, so in an outage each cause is logged once an hour, whatever the message. */
+    private String kind(Delivery delivery, String cause) {
+        return (inOutage.test(delivery) ? clock.instant().truncatedTo(ChronoUnit.HOURS) : delivery.msgId()) + " "
+                + cause;
     }
 
     List<ManagedActivation.Call> list() {

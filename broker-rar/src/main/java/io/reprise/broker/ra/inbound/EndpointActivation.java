@@ -86,7 +86,10 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         this.environment = environment;
         this.sessionThreads = environment.applicationThreads().forBean(name);
         this.status = new ActivationStatus(name, environment.clock());
-        this.calls = new BeanCalls(name, environment.clock());
+        this.calls = new BeanCalls(
+                name,
+                environment.clock(),
+                failed -> flowPause.filter(pause -> pause.isInOutage(failed)).isPresent());
     }
 
     @Override

@@ -53,6 +53,11 @@ final class FlowPause implements Presenter.OutcomeListener {
         return probing.flatMap(ProbingFlow::pause);
     }
 
+    /** Whether the bean is paused, or the message may have failed without being counted. Does not block. */
+    boolean isInOutage(Delivery delivery) {
+        return current().isPresent() || (delivery.doubted() && expectsUncountedFailures());
+    }
+
     void resume() {
         probing.ifPresent(ProbingFlow::resume);
     }

@@ -27,6 +27,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
 import java.util.stream.IntStream;
 import javax.naming.NameNotFoundException;
 import org.junit.jupiter.api.AfterEach;
@@ -130,6 +132,24 @@ class BeanOutageTest {
         deployAndWait(1);
 
         assertThat(queue.waiting()).isEqualTo(outage ? List.of("m0:0") : List.of());
+    }
+
+    @Test
+    void probesOfManyMessagesLogOneStackTraceAnHour() throws Exception {
+        spec.setOutageExceptions("java.net.ConnectException");
+        LogRecord trace = new LogRecord(Level.SEVERE, "the container's report");
+        trace.setThrown(new ConnectException("refused"));
+        List<Boolean> logged = new ArrayList<>();
+        engine.finalizeUpgrade();
+        deployAndFail(100);
+        service = () -> {
+            logged.add(ContainerLogFilter.SERVER.isLoggable(trace));
+            throw trace.getThrown();
+        };
+
+        IntStream.range(0, 60).forEach(minute -> passMinute());
+
+        assertThat(logged).hasSizeGreaterThan(50).containsOnlyOnce(true);
     }
 
     @Test

@@ -58,7 +58,7 @@ class SessionDeliveryTest {
     private final ManualAdapterExecutor executor = new ManualAdapterExecutor(broker);
     private final List<String> received = new ArrayList<>();
     private final List<String> ended = new ArrayList<>();
-    private final BeanCalls calls = new BeanCalls("bean", InstantSource.system());
+    private final BeanCalls calls = new BeanCalls("bean", InstantSource.system(), delivery -> false);
     private MessageListener listener = message -> {};
     private TestContainer container = new TestContainer(manager, this::onMessage);
     private Duration transactionTimeout = Duration.ZERO;
