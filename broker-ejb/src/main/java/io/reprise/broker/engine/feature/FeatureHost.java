@@ -23,6 +23,7 @@ public final class FeatureHost implements Singletons {
     private final List<Feature<?>> running = new ArrayList<>();
     private final List<VpnEpoch> epochs = new ArrayList<>();
     private final NodeApplications applications = new NodeApplications();
+    private final NodeCommits commits = new NodeCommits();
     private volatile Instrumentation instrumentation = Instrumentation.NONE;
 
     /** @param vpns finds a VPN by name, or throws */
@@ -115,6 +116,10 @@ public final class FeatureHost implements Singletons {
 
     public NodeApplications applications() {
         return applications;
+    }
+
+    public NodeCommits commits() {
+        return commits;
     }
 
     public Instrumentation instrumentation() {

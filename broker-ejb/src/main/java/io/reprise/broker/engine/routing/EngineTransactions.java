@@ -92,6 +92,7 @@ public final class EngineTransactions implements Transactions {
                     ErrorCode.NOT_ALLOWED,
                     "Branch " + xid + " is already " + branch.state().text());
         }
+        scope.host().commits().requireDecidable(xid, commit);
         vpn.complete(xid, commit, branch.resolved(commit)).orThrow();
     }
 

@@ -52,6 +52,7 @@ import io.reprise.broker.model.spi.management.DatabaseLatency;
 import io.reprise.broker.model.spi.management.DatabaseSettings;
 import io.reprise.broker.model.spi.management.Events;
 import io.reprise.broker.model.spi.management.PushCountersRegistry;
+import io.reprise.broker.model.spi.management.ServerCommits;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.testing.TestControl;
 import io.reprise.broker.model.vpn.Broker;
@@ -127,6 +128,7 @@ public final class EngineBroker implements BrokerSpi {
         shared.put(UpgradeSpi.class, upgrade);
         shared.put(StartProgress.class, (StartProgress) this::isStartAdvancing);
         shared.put(FeatureHost.class, features);
+        shared.put(ServerCommits.Registry.class, features.commits());
         shared.put(ApplicationServer.Registry.class, features.applications());
         shared.put(MemoryBudget.class, context.memory());
         shared.put(ThreadFailures.class, context.failures());

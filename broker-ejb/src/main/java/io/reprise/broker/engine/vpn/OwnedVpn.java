@@ -170,7 +170,7 @@ final class OwnedVpn implements VpnEpoch {
                 RecoveryCatalog.class,
                 recoveries,
                 DeliveryPauses.class,
-                new DeliveryPauses(core),
+                new DeliveryPauses(core, features.commits()),
                 HistoryWriter.class,
                 messageHistory,
                 Publishing.class,

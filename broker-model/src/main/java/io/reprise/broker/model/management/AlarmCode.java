@@ -222,7 +222,23 @@ public enum AlarmCode {
     ALIASES_UNRESTRICTED(
             "VPN",
             "An open VPN restricts some users, but their realm does not supply `reprise-username`. Under another name that the realm accepts, such as an email address, they get the ACL profile `default`.",
-            "Give each client a client username and set the VPN's `closed`, or let the realm supply `reprise-username` and reload the server.");
+            "Give each client a client username and set the VPN's `closed`, or let the realm supply `reprise-username` and reload the server."),
+    @SinceLevel(4)
+    COMMIT_UNFINISHED(
+            "transaction record",
+            "A transaction that sent or consumed messages has not committed in another resource for 15 seconds. Its rows there are invisible and locked.",
+            "Make the datasource in the detail reachable and writable, and end a database session that has lost its client. XA recovery then commits the transaction. Do not roll it back or delete its record."),
+    /** Reported in the default VPN, because the record does not say whether it involved the broker. */
+    @SinceLevel(4)
+    HEURISTIC_TRANSACTION(
+            "transaction record",
+            "WildFly does not know how a transaction ended in another resource, and will not complete it.",
+            "Compare that resource's data with the messages, and commit or roll back a branch that it still lists. Then run the command in the detail."),
+    @SinceLevel(4)
+    JTS_UNSUPPORTED(
+            "server",
+            "The server uses JTS, which Reprise does not support. After a crash, a bean's rows can be written twice.",
+            "Set `jts` to `false` in the `transactions` subsystem, and restart the server.");
 
     private final String scope;
     private final String text;

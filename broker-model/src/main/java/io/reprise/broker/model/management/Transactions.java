@@ -9,7 +9,8 @@ import java.util.List;
 
 /**
  * Administers the prepared XA branches of a VPN. Thread-safe. A change is durable when its call returns. Methods throw a
- * {@code BrokerException} with {@code NOT_FOUND} for an unknown branch, and {@code NOT_ALLOWED} for one in the wrong state.
+ * {@code BrokerException} with {@code NOT_FOUND} for an unknown branch, and {@code NOT_ALLOWED} for one in the wrong state,
+ * such as a branch whose transaction is still running.
  */
 public interface Transactions {
 

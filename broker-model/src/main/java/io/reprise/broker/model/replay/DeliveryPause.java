@@ -6,12 +6,22 @@ import java.time.Duration;
 /**
  * The state of a pause of delivery. A pause ends at its limit, and with a restart or a failover.
  *
- * @param openMsgs the deliveries whose transactions have not ended
+ * @param openMsgs the deliveries whose transactions have not ended; after those, the commits that other resources have yet to finish
  * @param remaining the time until it ends by itself
+ * @param waitingFor a sentence on each of the first ten such commits
  */
 @SinceLevel(2)
-public record DeliveryPause(String id, EndpointNames endpoints, long openMsgs, Duration remaining) {
+public record DeliveryPause(
+        String id,
+        EndpointNames endpoints,
+        long openMsgs,
+        Duration remaining,
+        @SinceLevel(value = 4, optional = true) String waitingFor) {
     public static final Duration MAX_LIMIT = Duration.ofHours(1);
+
+    public DeliveryPause(String id, EndpointNames endpoints, long openMsgs, Duration remaining) {
+        this(id, endpoints, openMsgs, remaining, "");
+    }
 
     /** Whether all transactions have ended, so that a snapshot may begin. */
     public boolean drained() {

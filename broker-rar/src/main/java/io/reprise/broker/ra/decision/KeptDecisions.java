@@ -1,7 +1,10 @@
 package io.reprise.broker.ra.decision;
 
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.spi.management.ServerCommits;
 import io.reprise.broker.ra.environment.ServerTransactions;
 import io.reprise.broker.ra.server.ForeignBranch;
 import io.reprise.broker.ra.server.LoggedTransaction;
@@ -10,13 +13,18 @@ import io.reprise.broker.ra.server.NarayanaRecovery;
 import io.reprise.broker.ra.xa.Branch;
 import io.reprise.broker.ra.xa.DecisionHost;
 import io.reprise.broker.ra.xa.XaFailure;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.Xid;
 
@@ -33,7 +41,7 @@ import javax.transaction.xa.Xid;
  *   <li>If Narayana had given such a branch up as heuristic, the broker deletes the record.
  * </ol>
  */
-public final class KeptDecisions implements DecisionHost {
+public final class KeptDecisions implements DecisionHost, ServerCommits {
     private static final System.Logger LOG = SafeLogger.of(KeptDecisions.class);
 
     private final ServerTransactions transactions;
@@ -43,6 +51,9 @@ public final class KeptDecisions implements DecisionHost {
 
     /** The branches that the broker has committed in recovery's place, for as long as their transactions have a record. */
     private final Set<BranchId> committed = ConcurrentHashMap.newKeySet();
+
+    /** What each keeper waited for at the last recovery scan, for as long as its transaction has a record. */
+    private final Map<BranchId, String> lastAwaited = new ConcurrentHashMap<>();
 
     public KeptDecisions(ServerTransactions transactions, NarayanaLog log) {
         this.transactions = transactions;
@@ -94,18 +105,19 @@ public final class KeptDecisions implements DecisionHost {
         for (LoggedTransaction record : readLog()) {
             CommitNote note = CommitNote.allIn(record).get(xid);
             if (note != null) {
-                finish(record, note);
+                finish(record, xid, note);
                 return true;
             }
         }
         return false;
     }
 
-    private void finish(LoggedTransaction record, CommitNote note) throws XAException {
+    private void finish(LoggedTransaction record, BranchId keeper, CommitNote note) throws XAException {
         String awaited = note.branches().stream()
                 .flatMap(branch -> finish(record, branch).map(cause -> branch.jndiName() + " (" + cause + ")").stream())
                 .collect(Collectors.joining(", "));
         if (!awaited.isEmpty()) {
+            lastAwaited.put(keeper, awaited);
             throw DecisionKeeper.refusal(awaited);
         }
     }
@@ -114,7 +126,7 @@ public final class KeptDecisions implements DecisionHost {
     private Optional<String> finish(LoggedTransaction record, ForeignBranch branch) {
         if (!branch.isDataSource()) {
             return Optional.of("XA recovery has not completed it")
-                    .filter(cause -> record.jndiNames().anyMatch(branch.jndiName()::equals));
+                    .filter(cause -> record.foreignNames().contains(branch.jndiName()));
         }
         try {
             if (new NarayanaRecovery(log.narayana()).commitIfListed(branch.xid(), branch.jndiName())) {
@@ -135,18 +147,70 @@ public final class KeptDecisions implements DecisionHost {
         return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
     }
 
+    @Override
+    public List<Unfinished> unfinished(String vpnName) {
+        return unfinished().stream()
+                .filter(commit -> commit.vpnName().equals(vpnName))
+                .toList();
+    }
+
+    /** Reads in the order of {@link #recover}. */
+    List<Unfinished> unfinished() {
+        Map<BranchId, CommitNote> notes = new HashMap<>();
+        running.forEach(keeper -> keeper.prepared().ifPresent(xid -> notes.put(xid, keeper.note())));
+        ask(records::read).forEach(record -> notes.putAll(CommitNote.allIn(record)));
+        List<Unfinished> commits = new ArrayList<>();
+        notes.forEach((keeper, note) -> commits.add(new Unfinished(
+                LoggedTransaction.idOf(keeper),
+                note.vpnName(),
+                lastAwaited.getOrDefault(keeper, note.resourceNames()))));
+        return commits;
+    }
+
+    @Override
+    public Progress progressOf(BranchId branch) {
+        if (branch.transactionNode().isEmpty()) {
+            return Progress.UNKNOWN;
+        }
+        if (ask(() -> log.isRunning(LoggedTransaction.idOf(branch)))) {
+            return Progress.RUNNING;
+        }
+        boolean logged = ask(records::read).stream()
+                .flatMap(record -> record.participants().stream())
+                .anyMatch(participant -> participant.xid().equals(branch));
+        return logged ? Progress.COMMITTED : Progress.UNKNOWN;
+    }
+
+    private static <T> T ask(Callable<T> query) {
+        try {
+            return query.call();
+        } catch (Exception e) {
+            throw new BrokerException(ErrorCode.NOT_ALLOWED, "Cannot read WildFly's transaction log: " + e, e);
+        }
+    }
+
     /**
      * Deletes the heuristic records all of whose branches the broker has committed. A recovery scan can write such a record back, so
      * the branches are remembered until a later call misses the record.
+     *
+     * @return the heuristic records that have no keeper, and are left to an operator
      */
-    void deleteFinishedRecords() throws Exception {
-        committed.removeIf(xid -> !log.contains(LoggedTransaction.idOf(xid)));
+    List<LoggedTransaction> settleHeuristics() throws Exception {
+        Stream.of(committed, lastAwaited.keySet())
+                .forEach(known -> known.removeIf(xid -> !log.contains(LoggedTransaction.idOf(xid))));
+        List<LoggedTransaction> left = new ArrayList<>();
         for (LoggedTransaction record : records.read()) {
-            if (record.heuristic()
-                    && !record.participants().isEmpty()
-                    && record.participants().stream().allMatch(each -> committed.contains(each.xid()))) {
+            if (!record.heuristic()
+                    || record.foreignNames().isEmpty()
+                    || !CommitNote.allIn(record).isEmpty()) {
+                continue;
+            }
+            if (record.participants().stream().allMatch(each -> committed.contains(each.xid()))) {
                 log.delete(record.id());
+            } else {
+                left.add(record);
             }
         }
+        return left;
     }
 }

@@ -217,7 +217,8 @@ final class BeanEndpoint {
         } catch (Exception | Error e) {
             LOG.log(
                     Level.WARNING,
-                    "a delivery was not committed: " + BeanFailures.describe(e).summary());
+                    "the container reported an error at the end of a delivery's transaction: "
+                            + BeanFailures.describe(e).summary());
             return e;
         }
     }

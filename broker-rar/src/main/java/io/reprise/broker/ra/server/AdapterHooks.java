@@ -1,12 +1,16 @@
 package io.reprise.broker.ra.server;
 
+import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.ServerHook;
 import io.reprise.broker.model.spi.management.ServerHooks;
 import io.reprise.broker.model.spi.management.ServerHooks.Probe;
+import io.reprise.broker.model.vpn.Broker;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +24,7 @@ public final class AdapterHooks {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
 
     private final ServerHooks hooks;
+    private final Alarms alarms;
     private final BiConsumer<Duration, Runnable> scheduler;
     private final Map<ServerHook, Probe> unproven = new EnumMap<>(ServerHook.class);
 
@@ -27,13 +32,14 @@ public final class AdapterHooks {
         void run(Transaction transaction) throws ReflectiveOperationException;
     }
 
-    private AdapterHooks(ServerHooks hooks, BiConsumer<Duration, Runnable> scheduler, Probe artemis) {
-        this.hooks = hooks;
+    private AdapterHooks(BrokerSpi broker, BiConsumer<Duration, Runnable> scheduler, Probe artemis) {
+        this.hooks = ServerHooks.of(broker);
+        this.alarms = broker.shared(Alarms.class, Alarms::new);
         this.scheduler = scheduler;
         unproven.put(ServerHook.SERVICES, () -> ServerServices.value("jboss", "as", "server-controller"));
         unproven.put(ServerHook.MANAGEMENT_MODEL, ManagementResource::probe);
         unproven.put(ServerHook.CONTROLLER_STATE, ServerController::probe);
-        unproven.put(ServerHook.TRANSACTION_RESOURCES, () -> inTransaction(EnlistedResources::probe));
+        unproven.put(ServerHook.TRANSACTION_RESOURCES, () -> inTransaction(this::probeResources));
         unproven.put(ServerHook.ROLLBACK_CALLER, () -> inTransaction(EnlistedResources::stackOfMark));
         unproven.put(ServerHook.TRANSACTION_LOG, NarayanaLog.OF_SERVER::probe);
         unproven.put(ServerHook.DATASOURCE_POOL, () -> new ServerPool(brokerDataSource()).probe());
@@ -47,7 +53,7 @@ public final class AdapterHooks {
 
     /** Starts the checks, unless another adapter of the broker has, or there is no server. They end with the scheduler. */
     public static void start(BrokerSpi broker, BiConsumer<Duration, Runnable> scheduler, Probe artemis) {
-        AdapterHooks own = new AdapterHooks(ServerHooks.of(broker), scheduler, artemis);
+        AdapterHooks own = new AdapterHooks(broker, scheduler, artemis);
         if (ServerServices.isInServer() && broker.shared(AdapterHooks.class, () -> own) == own) {
             scheduler.accept(Duration.ZERO, own::runOnce);
         }
@@ -74,6 +80,18 @@ public final class AdapterHooks {
         } finally {
             manager.commit();
         }
+    }
+
+    private void probeResources(Transaction transaction) throws ReflectiveOperationException {
+        if (EnlistedResources.isJts(transaction)) {
+            alarms.raise(
+                    AlarmCode.JTS_UNSUPPORTED,
+                    Broker.DEFAULT_VPN,
+                    "WildFly",
+                    "The transactions subsystem has jts=true.",
+                    InstantSource.system().instant());
+        }
+        EnlistedResources.probe(transaction);
     }
 
     private static void probeListeners() throws ReflectiveOperationException, NamingException {

@@ -40,7 +40,7 @@ public final class ApplicationDataSources {
                     xaHook.install(transaction, isProtected);
                 }
                 List<String> names = EnlistedResources.names(transaction);
-                UsedResources.record(names);
+                UsedResources.record(names, name -> EnlistedResources.isNonXa(transaction, name));
                 validation.check(names);
             }
         } catch (SystemException | ReflectiveOperationException | RuntimeException e) {

@@ -33,6 +33,25 @@ public final class ConfiguredPools {
                 .filter(pool -> pool.text("connection-url").matches("jdbc:\\w+:mem(ory)?:.*")));
     }
 
+    /** Returns those whose statements commit outside any JTA transaction. */
+    public static Set<String> dataSourcesWithoutJta() {
+        return namesOf(Stream.of(PLAIN, AGROAL_PLAIN)
+                .flatMap(ManagementResource.ROOT::find)
+                .filter(pool -> !pool.name().equals("RepriseDS") && !pool.isTrue("jta")));
+    }
+
+    /** Agroal presents these as XA resources. */
+    public static Set<String> nonXaOfAgroal() {
+        return namesOf(ManagementResource.ROOT.find(AGROAL_PLAIN));
+    }
+
+    /** Returns Agroal's XA datasources whose drivers can reach MariaDB. */
+    public static Set<String> mariaDbXaOfAgroal() {
+        return namesOf(ManagementResource.ROOT
+                .find(AGROAL_XA)
+                .filter(pool -> pool.text("connection-factory").matches("(?s).*jdbc:(mariadb|mysql):.*")));
+    }
+
     private static Set<String> namesOf(Stream<ManagementResource> pools) {
         return pools.map(pool -> pool.text("jndi-name")).collect(Collectors.toSet());
     }

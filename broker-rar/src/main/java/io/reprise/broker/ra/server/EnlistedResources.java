@@ -93,6 +93,10 @@ public final class EnlistedResources {
         return provided(transaction).getClass().getPackageName().endsWith(".transaction.arjunacore");
     }
 
+    static boolean isJts(Transaction transaction) {
+        return provided(transaction).getClass().getPackageName().endsWith(".transaction.jts");
+    }
+
     /** Returns whether a transaction has a non-XA datasource of this name. */
     public static boolean isNonXa(Transaction transaction, String jndiName) {
         return Stream.of(of(transaction))
@@ -125,6 +129,7 @@ public final class EnlistedResources {
         new ServerClass(provided(transaction).getClass()).requireMethods("getResources", "getDeferredThrowables");
         new ServerClass(Class.forName("org.jboss.tm.XAResourceWrapper")).requireMethods("getJndiName", "getResource");
         Class.forName("org.jboss.tm.LastResource");
+        ServerClass.of("org.jboss.jts", "com.arjuna.ats.internal.jta.xa.TxInfo").requireMethods("xid");
     }
 
     /** Returns Narayana's own object for a transaction, which WildFly wraps. */

@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import javax.transaction.xa.Xid;
 
 /**
@@ -40,8 +39,13 @@ public record LoggedTransaction(String id, List<Participant> participants, boole
                 .collect(Collectors.joining(":"));
     }
 
-    public Stream<String> jndiNames() {
-        return participants.stream().map(Participant::jndiName).filter(name -> !name.isEmpty());
+    /** Returns the JNDI names of the resources besides the broker. */
+    public List<String> foreignNames() {
+        return participants.stream()
+                .filter(each -> !each.jndiName().isEmpty() && !each.product().startsWith(NamedResource.PRODUCT))
+                .map(Participant::jndiName)
+                .distinct()
+                .toList();
     }
 
     /** Looks for the branches by their Xids, because the header and other kinds of participant differ between versions. All values are aligned. */

@@ -34,9 +34,8 @@ final class MariaDbDriver {
     static void probe(DataSource ofBroker) throws ReflectiveOperationException {
         probeDriverOf(factoryOf(ofBroker));
         for (ServerPool pool : ConfiguredPools.xaPools()) {
-            ServerObject factory = factoryOf(pool.dataSource());
-            if (factory.call("getXADataSourceClass").text().startsWith(PACKAGE)) {
-                probeDriverOf(factory);
+            if (pool.xaDriverClass().startsWith(PACKAGE)) {
+                probeDriverOf(factoryOf(pool.dataSource()));
             }
         }
     }

@@ -89,6 +89,15 @@ public record ServerPool(DataSource dataSource) {
         throw new NoSuchMethodException(target.getClass().getName() + "." + getter);
     }
 
+    /** Returns the driver's {@code XADataSource} class; empty for a non-XA datasource, and for Agroal. */
+    public String xaDriverClass() throws ReflectiveOperationException {
+        try {
+            return String.valueOf(call(ConnectionHook.partOf(dataSource, "mcf"), "getXADataSourceClass"));
+        } catch (NoSuchMethodException notXa) {
+            return "";
+        }
+    }
+
     /** Returns the most connections that the pool opens. */
     public int maxSize() throws ReflectiveOperationException {
         return (int)

@@ -3,12 +3,14 @@ package io.reprise.broker.ra.server;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /** The JNDI names of the datasources and connection factories that one bean's transactions have used. The server's resources bound it. Thread-safe. */
 public final class UsedResources {
     private static final ThreadLocal<UsedResources> OF_THREAD = new ThreadLocal<>();
 
     private final Set<String> names = ConcurrentHashMap.newKeySet();
+    private final Set<String> nonXaNames = ConcurrentHashMap.newKeySet();
 
     /** Counts the calling thread's transactions as this bean's, until {@link #leave}. */
     public void enter() {
@@ -23,9 +25,14 @@ public final class UsedResources {
         return Set.copyOf(names);
     }
 
-    static void record(List<String> enlisted) {
+    public Set<String> nonXaNames() {
+        return Set.copyOf(nonXaNames);
+    }
+
+    static void record(List<String> enlisted, Predicate<String> isNonXa) {
         UsedResources used = OF_THREAD.get();
         if (used != null && !used.names.containsAll(enlisted)) {
+            enlisted.stream().filter(isNonXa).forEach(used.nonXaNames::add);
             used.names.addAll(enlisted);
         }
     }

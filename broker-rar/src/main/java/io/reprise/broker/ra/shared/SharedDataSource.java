@@ -106,6 +106,13 @@ public final class SharedDataSource implements SlotWriter {
         return new SharingSettings(jndiName, required);
     }
 
+    /** Returns the server's own name for the datasource, of which the configured name may be an alias. */
+    public String resourceName() {
+        return Optional.ofNullable(check.lastProof())
+                .map(SlotStatements.Proof::resourceName)
+                .orElse(jndiName);
+    }
+
     /** Whether the datasource is required, and its latest test has not passed. */
     public boolean holdsUpDelivery() {
         return required && (!check.hasResult() || refusal().isPresent());

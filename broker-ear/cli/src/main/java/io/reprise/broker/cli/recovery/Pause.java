@@ -20,6 +20,7 @@ final class Pause implements AutoCloseable {
     static final Duration DEFAULT_LIMIT = Duration.ofMinutes(1);
 
     private static final String PAUSES = "/deliveryPauses";
+    private static final Duration NOTE_AFTER = Duration.ofSeconds(2);
     private static final long REFRESH_MILLIS = 20;
 
     private final Session session;
@@ -60,7 +61,14 @@ final class Pause implements AutoCloseable {
     /** Waits until the endpoints' open transactions have ended. */
     void awaitDrained() throws InterruptedException {
         JsonObject state = started;
+        long noteNanos = System.nanoTime() + NOTE_AFTER.toNanos();
+        boolean noted = false;
         while (!Fields.text(state, "state").equals("paused")) {
+            String waitingFor = Fields.text(state, "waitingFor");
+            if (!noted && !waitingFor.isEmpty() && System.nanoTime() - noteNanos > 0) {
+                session.terminal().note("Waiting: " + waitingFor);
+                noted = true;
+            }
             Thread.sleep(REFRESH_MILLIS);
             try {
                 state = Fields.child(session.http().get(path()), "data");
@@ -68,8 +76,11 @@ final class Pause implements AutoCloseable {
                 throw failure.exitCode() != ExitCode.NOT_FOUND
                         ? failure
                         : ExitCode.FAILED.failure("The wait for open transactions ended with "
-                                + Fields.messages(state, "openMsgCount") + " still unacknowledged or in doubt. See "
-                                + session.mention("queue show") + ", or raise --timeout.");
+                                + Fields.messages(state, "openMsgCount") + " still unacknowledged or in doubt. "
+                                + (waitingFor.isEmpty()
+                                        ? "See " + session.mention("queue show")
+                                        : waitingFor + " See " + session.mention("status"))
+                                + ", or raise --timeout.");
             }
         }
     }

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.cluster.link.OwnerRoute;
 import io.reprise.broker.engine.cluster.link.Target;
 import io.reprise.broker.engine.cluster.management.ClusterView;
 import io.reprise.broker.engine.cluster.management.RemoteApplications;
+import io.reprise.broker.engine.cluster.management.RemoteCommits;
 import io.reprise.broker.engine.cluster.management.RoutedManagement;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.model.access.ClientIdentity;
@@ -60,6 +61,7 @@ public final class RoutedBroker implements BrokerSpi {
         features.routeThrough(RoutingSpi.class, routing);
         features.routeThrough(RedeliverySpi.class, new RoutedRedelivery(routes));
         features.routeThrough(Replay.class, RoutedManagement.replay(routes));
+        RemoteCommits.connect(features.commits(), routes.peers());
         RemoteApplications.connect(features.applications(), routes.peers());
         routes.peers().serve(VPNS_CHANGED, request -> {
             routes.engine().discoverVpns();

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.replay.point;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.PauseGate;
+import io.reprise.broker.engine.feature.NodeCommits;
 import io.reprise.broker.engine.log.CommitRange;
 import io.reprise.broker.engine.replay.feed.AckReader;
 import io.reprise.broker.engine.state.VpnState;
@@ -34,6 +35,7 @@ public final class DeliveryPauses {
     private static final System.Logger LOG = SafeLogger.of(DeliveryPauses.class);
 
     private final VpnCore core;
+    private final NodeCommits commits;
     private final Map<String, Pause> pauses = new ConcurrentHashMap<>();
 
     /** @param drainedAt set when the pause is first reported as drained, which is before any snapshot begins */
@@ -42,10 +44,14 @@ public final class DeliveryPauses {
             EndpointNames names,
             List<PauseGate> gates,
             Instant end,
+            AwaitedCommits commits,
             AtomicReference<@Nullable PointPosition> drainedAt) {}
 
-    public DeliveryPauses(VpnCore core) {
+    private record Deliveries(long open, PointPosition position) {}
+
+    public DeliveryPauses(VpnCore core, NodeCommits commits) {
         this.core = core;
+        this.commits = commits;
     }
 
     DeliveryPause begin(EndpointNames names, Duration limit) {
@@ -62,7 +68,9 @@ public final class DeliveryPauses {
                 .map(endpoint -> core.dispatchOf(endpoint).pauseGate())
                 .toList();
         String id = UUID.randomUUID().toString();
-        Pause pause = new Pause(id, names, gates, core.clock().instant().plus(limit), new AtomicReference<>());
+        AwaitedCommits awaited = new AwaitedCommits(
+                () -> commits.askAll(core.node(), core.store().vpn()));
+        Pause pause = new Pause(id, names, gates, core.clock().instant().plus(limit), awaited, new AtomicReference<>());
         add(pause);
         try {
             core.timer().schedule(limit.toMillis(), () -> expire(id));
@@ -94,28 +102,30 @@ public final class DeliveryPauses {
     }
 
     private DeliveryPause view(Pause pause) {
-        long open = core.callOnCommitter(state -> countOpen(pause, state));
+        Deliveries deliveries = core.callOnCommitter(state -> countOpen(pause, state));
+        List<String> awaited = pause.commits().check(deliveries.open() == 0);
+        long open = deliveries.open() == 0 ? awaited.size() : deliveries.open();
+        if (open == 0) {
+            pause.drainedAt().compareAndSet(null, deliveries.position());
+        }
         long remainingMillis =
                 Math.max(0, pause.end().toEpochMilli() - core.clock().millis());
-        return new DeliveryPause(pause.id(), pause.names(), open, Duration.ofMillis(remainingMillis));
+        return new DeliveryPause(
+                pause.id(), pause.names(), open, Duration.ofMillis(remainingMillis), AwaitedCommits.summarize(awaited));
     }
 
     /** Runs between two entries, when every delivery that has ended has its outcome in the log. */
-    private long countOpen(Pause pause, VpnState state) {
+    private Deliveries countOpen(Pause pause, VpnState state) {
         long open = pause.gates().stream()
                 .mapToLong(gate -> gate.openDeliveries(core.dispatch(), state))
                 .sum();
-        if (open == 0) {
-            pause.drainedAt()
-                    .compareAndSet(
-                            null,
-                            new PointPosition(
-                                    RestorePoint.Source.PAUSE,
-                                    state.lastCommitNo(),
-                                    core.clock().millis(),
-                                    Map.of()));
-        }
-        return open;
+        return new Deliveries(
+                open,
+                new PointPosition(
+                        RestorePoint.Source.PAUSE,
+                        state.lastCommitNo(),
+                        core.clock().millis(),
+                        Map.of()));
     }
 
     /** Returns where the pause drained, after checking in the record that it has held since. Blocks on the database. */

@@ -19,6 +19,10 @@ public enum AdviceCode {
             "redelivery.md#a-restart-of-the-applications-database"),
     ASYNC_PREPARE(
             "Leave CoordinatorEnvironmentBean.asyncPrepare off.", "jakarta-messaging.md#a-beans-two-phase-commit"),
+    DATASOURCE_NOT_ATOMIC("Use an XA datasource or a shared one for a bean's writes.", "guarantees.md#transactions"),
+    SWITCHOVER_UNPROTECTED(
+            "Stop the application for a switchover, or use MariaDB Connector/J in the datasources subsystem.",
+            "backup.md#xa-transactions-in-a-switchover"),
     SHARED_DATASOURCE_OPTIONAL(
             "Set sharedDataSourceRequired to true.", "shared-transactions.md#if-the-datasource-is-unusable"),
     DATASOURCE_TOO_SMALL(

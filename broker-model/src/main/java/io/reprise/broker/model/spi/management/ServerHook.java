@@ -12,11 +12,12 @@ public enum ServerHook {
     NODE_IDENTIFIER("the start of a cluster node"),
     TRANSACTION_RESOURCES("shared transactions, and the recovery of XA branches after a crash or a lost connection"),
     ROLLBACK_CALLER("naming the method that called setRollbackOnly in a message's failure"),
-    TRANSACTION_LOG("clearing the alarm commit-outcome-unknown, and advice on XA recovery"),
+    TRANSACTION_LOG(
+            "finishing and reporting an application's interrupted commits, clearing the alarm commit-outcome-unknown, and advice on XA recovery"),
     DATASOURCE_POOL("replacing a datasource's broken connections after an outage, and advice on datasources"),
     CONNECTION_LISTENER("shared transactions on a non-XA datasource"),
     XA_CONNECTION(
-            "the recovery of an application's XA branch after a lost connection to MariaDB, and its safety in a switchover"),
+            "the recovery of an application's XA branch after a lost connection to MariaDB or PostgreSQL, and its safety in a switchover"),
     MARIADB_DRIVER("completing an application's prepared XA branch right after a switchover, ahead of XA recovery"),
     AGROAL("shared transactions and outages on a datasource of the datasources-agroal subsystem"),
     ADAPTER_REGISTRY("beans that name Artemis's adapter, or that consume from a remote Artemis"),

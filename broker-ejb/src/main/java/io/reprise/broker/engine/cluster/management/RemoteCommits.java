@@ -1,0 +1,73 @@
+package io.reprise.broker.engine.cluster.management;
+
+import io.reprise.broker.engine.cluster.Peers;
+import io.reprise.broker.engine.cluster.codec.ValueCodec;
+import io.reprise.broker.engine.feature.NodeCommits;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.forwarding.SinceLevel;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.spi.management.ServerCommits;
+import io.reprise.broker.model.work.Uninterruptibly;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** The transaction manager of another node. One that has left, or whose release lacks these requests, knows no transaction. */
+@SinceLevel(4)
+public record RemoteCommits(Peers peers, String node) implements ServerCommits {
+    private static final String UNFINISHED_TOPIC = "unfinished-commits";
+    private static final String PROGRESS_TOPIC = "transaction-progress";
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
+    private static final ValueCodec<String> TEXT = ValueCodec.of(String.class);
+    private static final ValueCodec<List<Unfinished>> UNFINISHED =
+            ValueCodec.of(Unfinished.class).list().at(FormatLevel.FOUR);
+    private static final ValueCodec<Progress> PROGRESS =
+            ValueCodec.of(Progress.class).at(FormatLevel.FOUR);
+
+    public static void connect(NodeCommits local, Peers peers) {
+        peers.serve(
+                UNFINISHED_TOPIC,
+                vpn -> CompletableFuture.completedFuture(UNFINISHED.encode(local.unfinished(TEXT.decode(vpn)))));
+        peers.serve(
+                PROGRESS_TOPIC,
+                xid -> CompletableFuture.completedFuture(
+                        PROGRESS.encode(local.progressOf(BranchId.parse(TEXT.decode(xid))))));
+        local.join(() -> peers.members().stream()
+                .filter(peer -> !peer.node().equals(peers.node()))
+                .map(peer -> new NodeCommits.Member(
+                        peer.node(), peer.transactionNodeId(), new RemoteCommits(peers, peer.node())))
+                .toList());
+    }
+
+    @Override
+    public List<Unfinished> unfinished(String vpnName) {
+        return ask(UNFINISHED_TOPIC, vpnName).map(UNFINISHED::decode).orElse(List.of());
+    }
+
+    @Override
+    public Progress progressOf(BranchId branch) {
+        return ask(PROGRESS_TOPIC, branch.toString()).map(PROGRESS::decode).orElse(Progress.UNKNOWN);
+    }
+
+    private Optional<byte[]> ask(String topic, String subject) {
+        CompletableFuture<byte[]> answer = peers.request(node, topic, TEXT.encode(subject));
+        Uninterruptibly.awaitDone(answer, ANSWER_TIMEOUT.toNanos());
+        answer.cancel(false);
+        try {
+            return Optional.of(answer.join());
+        } catch (CompletionException | CancellationException e) {
+            if (e.getCause() instanceof BrokerException cause && cause.code() == ErrorCode.NOT_FOUND) {
+                return Optional.empty();
+            }
+            throw new BrokerException(
+                    ErrorCode.NOT_ALLOWED,
+                    "Node '" + node + "' does not report on its transactions. Try again, or stop it",
+                    e);
+        }
+    }
+}
