@@ -69,3 +69,22 @@ test("a guided recovery waits for open work, and redoes what was consumed since 
   await page.close();
   await call("DELETE", "SEMP/v2/config/msgVpns/default/queues/bookkeeping");
 });
+
+test("the recovery of an application's point redeploys it without further choices", async ({ ui }) => {
+  await ui.signIn("admin", "replay/points");
+  await ui.button("Create restore point").click();
+  await ui.field("Name").fill("weekly");
+  await ui.field("Application").fill("alerts");
+  await ui.confirm("Create");
+  await expect(ui.row("weekly")).toContainText("alerts.war");
+
+  await ui.link("Recover").click();
+  await ui.sees("The recovery restarts alerts.war");
+  await ui.button("Show what is redone").click();
+  await ui.sees("alerts.war is redeployed on");
+  await ui.button("Stop delivery").click();
+  await ui.field("The database has been restored").check();
+  await ui.button("Redo the work").click();
+  await ui.sees("The recovery is complete");
+  await call("DELETE", "SEMP/v2/config/msgVpns/default/restorePoints/weekly");
+});

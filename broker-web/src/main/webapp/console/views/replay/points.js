@@ -28,6 +28,7 @@ function PointList() {
       columns: [
         textColumn("Name", "restorePointName"),
         { title: "Replay log", cell: (row) => (row.covered ? badge("good", "Covered") : badge("bad", "Not covered")) },
+        { title: "Applications", cell: (row) => row.applicationNames.join(", ") },
         { title: "Endpoints", cell: (row) => [...row.queueNames, ...row.topicEndpointNames].join(", ") || "All" },
         { title: "Taken", cell: (row) => SOURCES[row.source] },
         timeColumn("Created", "createdTime"),
@@ -52,6 +53,11 @@ function create() {
     title: "Create a restore point",
     body: [
       h(Field, { label: "Name", name: "name", required: true, autofocus: true }),
+      h(Field, {
+        label: "Application",
+        name: "application",
+        help: "A deployment such as shop.war. Without one, the point is for all endpoints.",
+      }),
       hint([
         "This names the present position. To match a backup exactly while consumers run, use ",
         code("reprise restore-point create --exec"),
@@ -59,7 +65,11 @@ function create() {
       ]),
     ],
     submit: "Create",
-    run: ({ name }) => configure("POST", path, { restorePointName: name }).then(() => `Created ${name}.`),
+    async run({ name, application = "" }) {
+      const applicationNames = [application.trim()].filter(Boolean);
+      await configure("POST", path, { restorePointName: name, applicationNames });
+      return `Created ${name}.`;
+    },
   });
 }
 

@@ -92,7 +92,9 @@ function Choose({ point }) {
         names("Queues", "queues", stored.queueNames),
         names("Topic endpoints", "topicEndpoints", stored.topicEndpointNames),
       ),
-      h(Field, { type: "checkbox", name: "dropSends", label: "Drop what consumers send again" }),
+      stored.applicationNames.length > 0
+        ? notice("info", `The recovery restarts ${stored.applicationNames.join(", ")}, and drops what is sent again.`)
+        : h(Field, { type: "checkbox", name: "dropSends", label: "Drop what consumers send again" }),
       h(Field, {
         type: "checkbox",
         name: "parallel",

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.fixture.TestApplications;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Recovers all drained endpoints with two consumers each. They must get what the trace consumed, one message at a time, in the order in
@@ -35,6 +37,8 @@ record RecoverAll(long seed) implements Step {
 
     /** Taken after a cancelled attempt, so it is no longer covered after the recovery. */
     private static final String LACKING = "lacking";
+
+    private static final String APPLICATION = "shop.war";
 
     private record Work(EndpointLedger endpoint, ConfirmedMessage sent) {}
 
@@ -72,6 +76,36 @@ record RecoverAll(long seed) implements Step {
                 "%s is listed as covered",
                 LACKING);
         ConsumedSteps.points(world).delete(LACKING);
+        restartApplication(world, recoveries, request.endpoints());
+    }
+
+    /** The recovery of an application's point asks each node for a restart, and waits for the last of them. */
+    private static void restartApplication(World world, Recoveries recoveries, EndpointNames endpoints) {
+        List<TestApplications> servers = Stream.of(0, 1)
+                .map(world.deployment::spi)
+                .map(TestApplications::of)
+                .distinct()
+                .toList();
+        servers.forEach(server -> server.deploy(APPLICATION));
+        ConsumedSteps.points(world)
+                .create(RestorePointRequest.named(APPLICATION).of(endpoints).ofApplications(List.of(APPLICATION)));
+        long id = recoveries
+                .begin(new RecoveryRequest(APPLICATION, endpoints, RecoveryOptions.DEFAULT))
+                .id();
+        recoveries.redo(id, RecoveryOptions.DEFAULT);
+        for (TestApplications server : servers) {
+            world.awaitEngine();
+            RecoveryStatus waiting = recoveries.get(id);
+            Violation.check(
+                    server.asked.contains(APPLICATION) && waiting.reason().contains(APPLICATION),
+                    "restart",
+                    "%s",
+                    waiting);
+            server.deploy(APPLICATION);
+        }
+        RecoveryStatus ended = recoveries.get(id);
+        Violation.check(ended.state().hasEnded(), "recovery not ended", "%s", ended);
+        ConsumedSteps.points(world).delete(APPLICATION);
     }
 
     private static List<String> names(World world, EndpointKind kind) {

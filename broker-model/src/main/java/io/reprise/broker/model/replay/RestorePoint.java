@@ -2,6 +2,7 @@ package io.reprise.broker.model.replay;
 
 import io.reprise.broker.model.forwarding.SinceLevel;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * A named position in a VPN's log, which belongs to a backup of an application's database.
@@ -9,10 +10,23 @@ import java.time.Instant;
  * @param commitNo the last commit whose acknowledgements the backup contains
  * @param endpoints those for which the point was taken
  * @param covered whether a recovery can redo everything that those endpoints have acknowledged since
+ * @param applications the deployments that its recovery restarts; empty if it was taken only for endpoints
  */
 @SinceLevel(2)
 public record RestorePoint(
-        String name, Instant time, long commitNo, Source source, EndpointNames endpoints, boolean covered) {
+        String name,
+        Instant time,
+        long commitNo,
+        Source source,
+        EndpointNames endpoints,
+        boolean covered,
+        @SinceLevel(4) List<String> applications) {
+    /** A point without applications. */
+    public RestorePoint(
+            String name, Instant time, long commitNo, Source source, EndpointNames endpoints, boolean covered) {
+        this(name, time, commitNo, source, endpoints, covered, List.of());
+    }
+
     /** What ties a point to its backup. The ordinal is stored. */
     @SinceLevel(2)
     public enum Source {

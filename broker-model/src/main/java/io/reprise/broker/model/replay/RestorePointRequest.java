@@ -2,6 +2,8 @@ package io.reprise.broker.model.replay;
 
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.settings.NameRule;
+import java.util.List;
+import java.util.Map;
 
 /**
  * A restore point to create.
@@ -9,10 +11,26 @@ import io.reprise.broker.model.settings.NameRule;
  * @param name 1–100 characters
  * @param replace whether it may replace a point of this name
  * @param pauseId the {@link DeliveryPause} that gives the position and the endpoints; empty for none
+ * @param applications deployments such as {@code shop.war}. The point is for their beans' endpoints and the named ones, and its recovery
+ *     restarts them and drops repeated sends
+ * @param backupIds by schema, the id that its backup file reports when it is loaded
+ * @param keepReplacedAs the name under which a replaced point stays, in place of any point of that name; empty to delete it
  */
 @SinceLevel(2)
-public record RestorePointRequest(String name, boolean replace, EndpointNames endpoints, String pauseId) {
+public record RestorePointRequest(
+        String name,
+        boolean replace,
+        EndpointNames endpoints,
+        String pauseId,
+        @SinceLevel(4) List<String> applications,
+        @SinceLevel(4) Map<String, String> backupIds,
+        @SinceLevel(4) String keepReplacedAs) {
     private static final NameRule NAME = new NameRule("restorePointName", 100);
+
+    /** A point without applications. */
+    public RestorePointRequest(String name, boolean replace, EndpointNames endpoints, String pauseId) {
+        this(name, replace, endpoints, pauseId, List.of(), Map.of(), "");
+    }
 
     /** Names the present position, for all endpoints. */
     public static RestorePointRequest named(String name) {
@@ -20,15 +38,19 @@ public record RestorePointRequest(String name, boolean replace, EndpointNames en
     }
 
     public RestorePointRequest replacing() {
-        return new RestorePointRequest(name, true, endpoints, pauseId);
+        return new RestorePointRequest(name, true, endpoints, pauseId, applications, backupIds, keepReplacedAs);
     }
 
     public RestorePointRequest of(EndpointNames chosen) {
-        return new RestorePointRequest(name, replace, chosen, pauseId);
+        return new RestorePointRequest(name, replace, chosen, pauseId, applications, backupIds, keepReplacedAs);
     }
 
     public RestorePointRequest during(String pause) {
-        return new RestorePointRequest(name, replace, endpoints, pause);
+        return new RestorePointRequest(name, replace, endpoints, pause, applications, backupIds, keepReplacedAs);
+    }
+
+    public RestorePointRequest ofApplications(List<String> deployments) {
+        return new RestorePointRequest(name, replace, endpoints, pauseId, deployments, backupIds, keepReplacedAs);
     }
 
     /** Throws {@code INVALID_PARAMETER} if no point can have this name. */
@@ -36,6 +58,12 @@ public record RestorePointRequest(String name, boolean replace, EndpointNames en
         NAME.check(name);
         if (name.isBlank() || name.equals(".") || name.equals("..")) {
             throw NAME.invalidName(name, "not usable in a URL or a replay", "a name that is not blank, . or ..");
+        }
+        if (keepReplacedAs.equals(name)) {
+            throw NAME.invalidName(name, "also given for the replaced point", "two different names");
+        }
+        if (!keepReplacedAs.isEmpty()) {
+            named(keepReplacedAs).requireValidName();
         }
     }
 }

@@ -31,6 +31,18 @@ public interface RestorePoints {
     @SinceLevel(2)
     RestorePoint createForBackup(RestorePointRequest request, BackupPosition backup);
 
+    /**
+     * Finds the endpoints of the applications' beans on all nodes, and adds those of other consumers. Changes nothing.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND} if an application is not deployed; {@code NOT_ALLOWED} if a
+     *     node does not answer, or the applications have no endpoint
+     */
+    @Forwarded(QUERY)
+    @SinceLevel(4)
+    default RestorePointPreview preview(List<String> applications, EndpointNames others) {
+        throw new UnsupportedOperationException("preview");
+    }
+
     /** Returns all points, oldest first. */
     @Forwarded(QUERY)
     @SinceLevel(2)

@@ -1,10 +1,10 @@
 package io.reprise.broker.web.openapi;
 
+import static io.reprise.broker.web.openapi.RestorePointOperations.texts;
+
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.replay.ReplayRequest;
-import io.swagger.v3.oas.models.media.ArraySchema;
 import io.swagger.v3.oas.models.media.Schema;
-import io.swagger.v3.oas.models.media.StringSchema;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +67,10 @@ final class RecoveryOperations {
                 "BeginRecovery",
                 withOptions(Fields.of("What to recover.")
                         .text("restorePoint", "The restore point of the backup.")
-                        .add("queueNames", texts(), "The application's queues. Without any names, those of the point.")
+                        .add(
+                                "queueNames",
+                                texts(),
+                                "The application's queues. Without any names, those of the point. An application's point always adds its own.")
                         .add("topicEndpointNames", texts(), "The application's topic endpoints.")
                         .required("restorePoint")));
         schemas.put("RedoRecovery", withOptions(Fields.of("Changes to the options with which the recovery began.")));
@@ -104,12 +107,10 @@ final class RecoveryOperations {
         return schemas;
     }
 
-    private static Schema<?> texts() {
-        return new ArraySchema().items(new StringSchema());
-    }
-
     private static Schema<?> withOptions(Fields fields) {
-        return fields.flag("dropSends", "Drops what consumers send in a redone transaction.")
+        return fields.flag(
+                        "dropSends",
+                        "Drops what consumers send in a redone transaction. Always true for an application's point.")
                 .flag("parallel", "Lets consumers work at the same time. Only for independent messages.")
                 .flag("acceptGap", "Continues although some work cannot be redone.")
                 .number(

@@ -34,6 +34,13 @@ final class RestorePointOperations {
                                 ErrorCode.NOT_ALLOWED,
                                 ErrorCode.REPLAY_DISABLED,
                                 ErrorCode.REPLAY_TEMPORARY_ENDPOINT),
+                Description.of(
+                                "RestorePointResource.preview",
+                                "Finds the endpoints to pause for a backup of applications.")
+                        .id("doMsgVpnPreviewRestorePoint")
+                        .accepts("PreviewRestorePoint", "{'queueNames':['orders/eu']}")
+                        .returns("RestorePointPreview")
+                        .failsWith(ErrorCode.NOT_ALLOWED, ErrorCode.REPLAY_TEMPORARY_ENDPOINT),
                 Description.of("RestorePointResource.delete", "Deletes a restore point.")
                         .failsWith(ErrorCode.NOT_ALLOWED),
                 Description.of("DeliveryPauseResource.pause", "Pauses delivery for a limited time. Sends continue.")
@@ -62,6 +69,15 @@ final class RestorePointOperations {
                         .text("restorePointName", "Its name, of 1–100 characters.")
                         .flag("replace", "Moves an existing point of this name.")
                         .text(
+                                "keepReplacedAs",
+                                "Keeps the replaced point under this name, in place of any point that has it.")
+                        .add(
+                                "applicationNames",
+                                texts(),
+                                "Deployments such as shop.war. Their beans' endpoints are added, and a recovery restarts them and always drops sends.")
+                        .text("backupId", "The id that the backup's files report when they are loaded.")
+                        .add("schemaNames", texts(), "The schemas whose files report that id.")
+                        .text(
                                 "deliveryPauseId",
                                 "Takes the position and the endpoints from this pause, which must still hold.")
                         .text(
@@ -76,18 +92,25 @@ final class RestorePointOperations {
                                 "Seconds after which delivery resumes by itself. Default: 60.",
                                 1,
                                 DeliveryPause.MAX_LIMIT.toSeconds())));
+        schemas.put(
+                "PreviewRestorePoint",
+                withEndpoints(Fields.of("Applications, and the endpoints of other consumers.")
+                        .add("applicationNames", texts(), "Deployments such as shop.war.")));
+        schemas.put(
+                "RestorePointPreview",
+                withEndpoints(Fields.of("What a restore point would be taken for.")
+                        .add("applicationNames", texts(), "The full names of the deployments.")
+                        .add("warnings", texts(), "The beans whose work a recovery would not redo.")));
         return schemas;
     }
 
+    static Schema<?> texts() {
+        return new ArraySchema().items(new StringSchema());
+    }
+
     private static Schema<?> withEndpoints(Fields fields) {
-        return fields.add(
-                        "queueNames",
-                        new ArraySchema().items(new StringSchema()),
-                        "The application's queues. Without any names, all durable endpoints.")
-                .add(
-                        "topicEndpointNames",
-                        new ArraySchema().items(new StringSchema()),
-                        "The application's topic endpoints.")
+        return fields.add("queueNames", texts(), "The application's queues. Without any names, all durable endpoints.")
+                .add("topicEndpointNames", texts(), "The application's topic endpoints.")
                 .schema();
     }
 }

@@ -29,7 +29,10 @@ public final class ChosenEndpoints {
 
     /** Replaces each alias with the name of its endpoint. */
     public static EndpointNames canonical(VpnCore core, EndpointNames names) {
-        List<EndpointConfig> chosen = names.equals(EndpointNames.ALL) ? List.of() : resolve(core, names);
+        return namesOf(names.equals(EndpointNames.ALL) ? List.of() : resolve(core, names));
+    }
+
+    static EndpointNames namesOf(List<EndpointConfig> chosen) {
         return new EndpointNames(namesOf(chosen, EndpointKind.QUEUE), namesOf(chosen, EndpointKind.TOPIC_ENDPOINT));
     }
 

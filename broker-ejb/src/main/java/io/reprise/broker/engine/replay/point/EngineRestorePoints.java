@@ -8,6 +8,7 @@ import io.reprise.broker.model.replay.BackupPosition;
 import io.reprise.broker.model.replay.DeliveryPause;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.RestorePoint;
+import io.reprise.broker.model.replay.RestorePointPreview;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.replay.RestorePoints;
 import java.time.Duration;
@@ -19,7 +20,8 @@ import java.util.Set;
 /** An administrator's access to restore points and pauses. Each call uses the VPN's current ownership epoch. Thread-safe. */
 public record EngineRestorePoints(CallScope scope) implements RestorePoints {
     @Override
-    public RestorePoint create(RestorePointRequest request) {
+    public RestorePoint create(RestorePointRequest given) {
+        RestorePointRequest request = withBeans(given);
         if (request.pauseId().isEmpty()) {
             InstantSource clock = scope.core().clock();
             catalog()
@@ -44,12 +46,36 @@ public record EngineRestorePoints(CallScope scope) implements RestorePoints {
         }
         BackupLocator locator = new BackupLocator(scope.core(), scope.epoch().originBits());
         PointPosition position = LogReader.translatingReadFailures(() -> locator.locate(backup));
-        catalog().create(request, state -> position);
+        catalog().create(withBeans(request), state -> position);
         return get(request.name());
+    }
+
+    @Override
+    public RestorePointPreview preview(List<String> applications, EndpointNames others) {
+        return ApplicationEndpoints.find(scope.epoch(), applications, others);
+    }
+
+    /** Adds the endpoints of the applications' beans, and those that the pause names. */
+    private RestorePointRequest withBeans(RestorePointRequest request) {
+        if (request.applications().isEmpty()) {
+            return request;
+        }
+        EndpointNames paused = request.pauseId().isEmpty()
+                ? EndpointNames.ALL
+                : deliveryPauses().endpoints(request.pauseId());
+        RestorePointPreview found =
+                preview(request.applications(), request.endpoints().and(paused));
+        return request.of(found.endpoints()).ofApplications(found.applications());
     }
 
     private void createDuringPause(RestorePointRequest request) {
         EndpointNames paused = deliveryPauses().endpoints(request.pauseId());
+        if (!request.applications().isEmpty()) {
+            // A pause of the whole VPN includes every application.
+            paused = paused.equals(EndpointNames.ALL)
+                    ? request.endpoints()
+                    : ChosenEndpoints.canonical(scope.core(), paused);
+        }
         if (!request.endpoints().equals(EndpointNames.ALL) && !hasSameNames(request.endpoints(), paused)) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER,

@@ -102,8 +102,11 @@ public final class RestorePointCatalog {
     void create(RestorePointRequest request, Function<VpnState, PointPosition> locator) {
         core.formatLevel().require(FormatLevel.TWO, "A restore point");
         request.requireValidName();
+        if (!request.backupIds().isEmpty() || !request.keepReplacedAs().isEmpty()) {
+            core.formatLevel().require(FormatLevel.FOUR, "Identifying a backup's files, or keeping a replaced point,");
+        }
 
-        core.configure(state -> planStoring(pointAt(request, locator.apply(state), state), request.replace()))
+        core.configure(state -> planStoring(pointAt(request, locator.apply(state), state), request))
                 .await()
                 .orThrow();
     }
@@ -122,11 +125,21 @@ public final class RestorePointCatalog {
                 position,
                 Math.min(log.createdMillis(), position.timeMillis()),
                 laterMsgId == 0 ? state.lastMsgId() : laterMsgId - 1,
-                ChosenEndpoints.canonical(core, request.endpoints()));
+                ChosenEndpoints.canonical(core, request.endpoints()),
+                request.applications(),
+                request.backupIds());
     }
 
-    private ConfigurationPlan planStoring(StoredPoint point, boolean replace) {
+    private ConfigurationPlan planStoring(StoredPoint point, RestorePointRequest request) {
         recoveries.requireNoneSince(point.commitNo(), ChosenEndpoints.resolve(core, point.endpoints()));
+        ConfigurationPlan plan = planRow(point, request.replace());
+        StoredPoint replaced = points.get(point.name());
+        return replaced == null || request.keepReplacedAs().isEmpty()
+                ? plan
+                : ConfigurationPlan.all(List.of(plan, planRow(replaced.renamed(request.keepReplacedAs()), true)));
+    }
+
+    private ConfigurationPlan planRow(StoredPoint point, boolean replace) {
         recoveries.requireUnused(point);
         boolean exists = points.containsKey(point.name());
         if (exists && !replace) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +28,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param logCreatedMillis identifies the replay log at the point. Nothing is recorded between that log's deletion and the next log
  * @param lastMsgId the last message id that was assigned before the point
+ * @param applications those that its recovery restarts
+ * @param backupIds by schema, the id that its backup file reports when it is loaded
  */
 @SinceLevel(2)
 public record StoredPoint(
-        String name, PointPosition position, long logCreatedMillis, long lastMsgId, EndpointNames endpoints) {
+        String name,
+        PointPosition position,
+        long logCreatedMillis,
+        long lastMsgId,
+        EndpointNames endpoints,
+        @SinceLevel(4) List<String> applications,
+        @SinceLevel(4) Map<String, String> backupIds) {
     private static final int FORMAT = 1;
 
     public long commitNo() {
@@ -60,7 +69,17 @@ public record StoredPoint(
 
     RestorePoint view(boolean covered) {
         return new RestorePoint(
-                name, Instant.ofEpochMilli(position.timeMillis()), commitNo(), position.source(), endpoints, covered);
+                name,
+                Instant.ofEpochMilli(position.timeMillis()),
+                commitNo(),
+                position.source(),
+                endpoints,
+                covered,
+                applications);
+    }
+
+    StoredPoint renamed(String newName) {
+        return new StoredPoint(newName, position, logCreatedMillis, lastMsgId, endpoints, applications, backupIds);
     }
 
     public RestorePointRow toRow(String vpn) {
@@ -74,8 +93,20 @@ public record StoredPoint(
         out.writeVarLong(logCreatedMillis).writeVarLong(lastMsgId);
         writeAll(out, endpoints.queues(), out::writeString);
         writeAll(out, endpoints.topicEndpoints(), out::writeString);
+        if (!applications.isEmpty() || !backupIds.isEmpty()) {
+            writeApplications(out);
+        }
         out.writeInt(EntryCodec.crc32c(out.toByteArray(), 0, out.size()));
         return new RestorePointRow(vpn, name, out.toByteArray());
+    }
+
+    @SinceLevel(4)
+    private void writeApplications(WireWriter out) {
+        writeAll(out, applications, out::writeString);
+        writeAll(
+                out,
+                backupIds.entrySet(),
+                each -> out.writeString(each.getKey()).writeString(each.getValue()));
     }
 
     /** A damaged row becomes a point before the start of the log, which is listed as not covered and can be deleted. */
@@ -86,16 +117,25 @@ public record StoredPoint(
                     new PointPosition(RestorePoint.Source.POSITION, 0, 0, Map.of()),
                     0,
                     0,
-                    EndpointNames.ALL);
+                    EndpointNames.ALL,
+                    List.of(),
+                    Map.of());
         }
-        WireReader in = new WireReader(row.content(), 1, row.content().length - 1);
+        WireReader in = new WireReader(row.content(), 1, row.content().length - 1 - Integer.BYTES);
         return new StoredPoint(
                 row.name(),
                 new PointPosition(
                         RestorePoint.Source.values()[in.readByte()], in.readVarLong(), in.readVarLong(), readSaved(in)),
                 in.readVarLong(),
                 in.readVarLong(),
-                new EndpointNames(readAll(in, in::readString), readAll(in, in::readString)));
+                new EndpointNames(readAll(in, in::readString), readAll(in, in::readString)),
+                in.hasMore() ? readAll(in, in::readString) : List.of(),
+                in.hasMore() ? readBackupIds(in) : Map.of());
+    }
+
+    private static Map<String, String> readBackupIds(WireReader in) {
+        return readAll(in, () -> Map.entry(in.readString(), in.readString())).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     private static Map<Long, List<Long>> readSaved(WireReader in) {

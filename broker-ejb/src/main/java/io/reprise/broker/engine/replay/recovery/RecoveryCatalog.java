@@ -234,6 +234,7 @@ public final class RecoveryCatalog implements RecoveryHistory {
                                 core.dispatch().endpoint(endpointId))
                         .ifPresent(dispatch -> members.put(dispatch.redo(), generation)));
         boolean redoes = recovery.state() == RecoveryState.REDOING
+                && !recovery.awaitsRestart()
                 && members.size() == recovery.generations().size();
         RecoveryGate gate = new RecoveryGate(recovery.label(), redoes ? members : Map.of());
         for (EndpointRedo member : members.keySet()) {

@@ -72,6 +72,7 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
             return Optional.empty();
         }
         boolean isDone = gate().isPresent()
+                && !recovery.awaitsRestart()
                 && endpoints().stream()
                         .allMatch(endpoint -> endpoint.storedSummary().replay().state() == ReplayState.COMPLETE)
                 && gate().filter(RecoveryGate::isCommitting).isEmpty();
@@ -105,7 +106,8 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
 
     RecoveryStatus status() {
         StoredRecovery.Progress progress = counted();
-        Optional<String> pause = pause();
+        Optional<String> pause =
+                recovery.awaitsRestart() ? Optional.of(recovery.freshStart().obstacle()) : pause();
         // Skipping a message would not end a pause, so none is named.
         Optional<Consumption> head = pause.isPresent() ? Optional.empty() : gate().flatMap(RecoveryGate::head);
         if (progress.state() == RecoveryState.STOPPED) {

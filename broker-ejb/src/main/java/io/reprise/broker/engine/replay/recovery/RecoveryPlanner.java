@@ -3,6 +3,7 @@ package io.reprise.broker.engine.replay.recovery;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.feature.NodeApplications;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.CommitRange;
 import io.reprise.broker.engine.log.Redo;
@@ -46,6 +47,7 @@ final class RecoveryPlanner {
     private final RecoveryRequest request;
     private final StoredPoint point;
     private final RecoveryCatalog recoveries;
+    private final NodeApplications.Answers nodes;
     private final List<Part> parts = new ArrayList<>();
 
     /** @param erased how many of the consumed messages in the log are erased */
@@ -65,7 +67,8 @@ final class RecoveryPlanner {
         RestorePointCatalog points = epoch.state(RestorePointCatalog.class);
         recoveries = epoch.state(RecoveryCatalog.class);
         point = points.require(given.restorePoint());
-        RecoveryOptions options = given.options();
+        nodes = epoch.applications(List.of());
+        RecoveryOptions options = optionsFor(point, given.options());
         request = new RecoveryRequest(point.name(), ChosenEndpoints.canonical(core, namesIn(given, point)), options);
         ConsumedPeriod period =
                 new ConsumedPeriod(Optional.empty(), Optional.empty(), options.acceptGap(), point.name());
@@ -91,8 +94,18 @@ final class RecoveryPlanner {
         }
     }
 
+    /** An application's beans can send to each other, so keeping their sends would repeat work. */
+    private static RecoveryOptions optionsFor(StoredPoint point, RecoveryOptions given) {
+        return point.applications().isEmpty()
+                ? given
+                : new RecoveryOptions(true, given.parallel(), given.acceptGap(), given.ratePerSecond());
+    }
+
     /** It never defaults to all endpoints, because other applications would repeat work that they have not lost. */
     private static EndpointNames namesIn(RecoveryRequest request, StoredPoint point) {
+        if (!point.applications().isEmpty()) {
+            return point.endpoints().and(request.endpoints());
+        }
         EndpointNames names = request.endpoints().equals(EndpointNames.ALL) ? point.endpoints() : request.endpoints();
         if (names.equals(EndpointNames.ALL)) {
             throw new BrokerException(
@@ -109,6 +122,10 @@ final class RecoveryPlanner {
 
     StoredPoint point() {
         return point;
+    }
+
+    NodeApplications.Answers nodes() {
+        return nodes;
     }
 
     List<Part> parts() {
@@ -170,7 +187,20 @@ final class RecoveryPlanner {
     }
 
     private List<RecoveryRisk> risks() {
-        return RecoveryRisk.merge(List.of(), ConsumerRisks.find(core, point, endpoints(), request.options()));
+        return RecoveryRisk.merge(
+                applicationRisks().beforeRestart(), ConsumerRisks.find(core, point, endpoints(), request.options()));
+    }
+
+    /** Once delivery has stopped, the owner may have restarted an application already. */
+    private ApplicationRisks applicationRisks() {
+        FreshStart freshStart = recoveries.unfinished().stream()
+                .filter(begun -> begun.state() == RecoveryState.STOPPED
+                        && begun.request().restorePoint().equals(point.name())
+                        && endpoints().stream().allMatch(begun::includes))
+                .map(StoredRecovery::freshStart)
+                .findAny()
+                .orElseGet(() -> FreshStart.begin(point, nodes));
+        return new ApplicationRisks(core, nodes, endpoints(), freshStart);
     }
 
     private RecoveryPreview.Part preview(Part part) {
@@ -201,6 +231,7 @@ final class RecoveryPlanner {
                     .forEach(named ->
                             warnings.add("The point also names " + named.label() + ", which is not recovered."));
         }
+        warnings.addAll(applicationRisks().announcements());
         if (request.options().parallel()) {
             warnings.add(
                     "Consumers will work in parallel, so messages that depend on each other can give other results.");

@@ -18,6 +18,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.replay.ReplayFailure;
@@ -69,7 +70,8 @@ public final class RecoverySteps implements BackgroundTask {
                 new CommitRange(commitNo, Long.MAX_VALUE),
                 plan.endpoints().stream().collect(Collectors.toMap(EndpointConfig::id, endpoint -> 0)),
                 StoredRecovery.Progress.STOPPED,
-                Map.of());
+                Map.of(),
+                FreshStart.begin(plan.point(), plan.nodes()));
         List<StoredRecovery> changed = new ArrayList<>(List.of(begun));
         for (StoredRecovery other : catalog.unfinished()) {
             if (plan.endpoints().stream().anyMatch(other::names)) {
@@ -99,6 +101,8 @@ public final class RecoverySteps implements BackgroundTask {
                                     recovery.request().endpoints(),
                                     options))
                     .requireNoGap();
+            List<RecoveryRisk> unverified = LoadedBackups.check(core, plan.point());
+            FreshStart freshStart = recovery.freshStart().restored(plan.nodes());
             cancelReplays(recovery);
             plan.parts()
                     .forEach(part -> new EarlierAttempts(
@@ -124,8 +128,9 @@ public final class RecoverySteps implements BackgroundTask {
                             recovery.commits(),
                             generations,
                             recovery.progress(),
-                            Map.of()),
-                    plan.start());
+                            Map.of(),
+                            freshStart),
+                    plan.start().withRisks(unverified));
         }
     }
 
@@ -139,11 +144,11 @@ public final class RecoverySteps implements BackgroundTask {
         }
     }
 
-    /** Ends the recoveries whose replays have completed or failed. */
+    /** Restarts applications, and ends the recoveries whose replays have completed or failed. */
     @Override
     public void runOnce() {
         for (StoredRecovery seen : catalog.unfinished()) {
-            RecoveryCheck check = new RecoveryCheck(core, seen);
+            RecoveryCheck check = new RecoveryCheck(core, seen.awaitsRestart() ? advanceRestart(seen) : seen);
             check.gate().ifPresent(RecoveryGate::wakeNext);
             check.endpoints().forEach(endpoint -> endpoint.redo().measureWaitMillis());
             if (check.outcome().isPresent()) {
@@ -152,13 +157,31 @@ public final class RecoverySteps implements BackgroundTask {
         }
     }
 
+    private StoredRecovery advanceRestart(StoredRecovery seen) {
+        // Outside the monitor, so that a silent node cannot hold up a cancellation.
+        FreshStart next = seen.freshStart().advance(epoch);
+        synchronized (catalog) {
+            StoredRecovery recovery = catalog.require(seen.id());
+            if (recovery.awaitsRestart() && !next.equals(recovery.freshStart())) {
+                store(recovery.with(next), recovery.progress());
+            }
+            return catalog.require(seen.id());
+        }
+    }
+
+    private List<RecoveryRisk> risksAfterRedo(StoredRecovery recovery) {
+        List<EndpointConfig> endpoints = new RecoveryCheck(core, recovery)
+                .endpoints().stream().map(EndpointDispatch::config).toList();
+        return new ApplicationRisks(core, epoch.applications(List.of()), endpoints, recovery.freshStart()).afterRedo();
+    }
+
     private void conclude(long id) {
         synchronized (catalog) {
             StoredRecovery recovery = catalog.require(id);
             new RecoveryCheck(core, recovery)
                     .outcome()
                     .map(new SendsCheck(core, recovery)::addTo)
-                    .ifPresent(outcome -> store(recovery, outcome));
+                    .ifPresent(outcome -> store(recovery, outcome.withRisks(risksAfterRedo(recovery))));
         }
     }
 

@@ -35,7 +35,8 @@ record StoredRecovery(
         CommitRange commits,
         Map<Long, Integer> generations,
         Progress progress,
-        Map<Long, Long> supersededCommitNos) {
+        Map<Long, Long> supersededCommitNos,
+        @SinceLevel(4) FreshStart freshStart) {
 
     private static final int FORMAT = 1;
 
@@ -94,7 +95,8 @@ record StoredRecovery(
                 new CommitRange(beganCommitNo, beganCommitNo),
                 Map.of(endpoint.id(), 0),
                 Progress.STOPPED.become(RecoveryState.INCOMPLETE, ""),
-                Map.of());
+                Map.of(),
+                FreshStart.NONE);
     }
 
     boolean isSingleReplay() {
@@ -131,13 +133,23 @@ record StoredRecovery(
                 next.state().hasEnded() ? new CommitRange(commits.first(), commitNo) : commits,
                 generations,
                 next,
-                supersededCommitNos);
+                supersededCommitNos,
+                freshStart);
+    }
+
+    StoredRecovery with(FreshStart next) {
+        return new StoredRecovery(id, request, timeMillis, commits, generations, progress, supersededCommitNos, next);
+    }
+
+    /** Whether the redo has been requested, but must not deliver yet. */
+    boolean awaitsRestart() {
+        return state() == RecoveryState.REDOING && freshStart.isPending();
     }
 
     StoredRecovery supersededOn(EndpointConfig endpoint, long commitNo) {
         Map<Long, Long> superseded = new HashMap<>(supersededCommitNos);
         superseded.put(endpoint.id(), commitNo);
-        return new StoredRecovery(id, request, timeMillis, commits, generations, progress, superseded);
+        return new StoredRecovery(id, request, timeMillis, commits, generations, progress, superseded, freshStart);
     }
 
     RecoveryRow toRow(String vpn) {
@@ -160,7 +172,9 @@ record StoredRecovery(
                 out,
                 supersededCommitNos.entrySet(),
                 each -> out.writeVarLong(each.getKey()).writeVarLong(each.getValue()));
-        if (!progress.risks().isEmpty() || !progress.differing().equals(DifferingSends.NONE)) {
+        if (!progress.risks().isEmpty()
+                || !progress.differing().equals(DifferingSends.NONE)
+                || !freshStart.equals(FreshStart.NONE)) {
             writeFindings(out);
         }
         out.writeInt(EntryCodec.crc32c(out.toByteArray(), 0, out.size()));
@@ -177,6 +191,9 @@ record StoredRecovery(
                 risk -> out.writeByte(risk.kind().ordinal())
                         .writeString(risk.subject())
                         .writeString(risk.text()));
+        if (!freshStart.equals(FreshStart.NONE)) {
+            freshStart.write(out);
+        }
     }
 
     private StoredRecovery readFindings(WireReader in) {
@@ -185,7 +202,15 @@ record StoredRecovery(
                         in,
                         () -> new RecoveryRisk(
                                 RecoveryRisk.Kind.values()[in.readByte()], in.readString(), in.readString())));
-        return new StoredRecovery(id, request, timeMillis, commits, generations, found, supersededCommitNos);
+        return new StoredRecovery(
+                id,
+                request,
+                timeMillis,
+                commits,
+                generations,
+                found,
+                supersededCommitNos,
+                in.hasMore() ? FreshStart.read(in) : FreshStart.NONE);
     }
 
     /** A damaged row becomes a failed recovery without endpoints, which can be cancelled. */
@@ -198,7 +223,8 @@ record StoredRecovery(
                     new CommitRange(0, Long.MAX_VALUE),
                     Map.of(),
                     Progress.STOPPED.become(RecoveryState.FAILED, "Its row in the table 'recovery' is damaged."),
-                    Map.of());
+                    Map.of(),
+                    FreshStart.NONE);
         }
         WireReader in = new WireReader(row.content(), 1, row.content().length - 1 - Integer.BYTES);
         StoredRecovery read = new StoredRecovery(
@@ -221,7 +247,8 @@ record StoredRecovery(
                         in.readVarLong(),
                         in.readString()),
                 StoredPoint.readAll(in, () -> Map.entry(in.readVarLong(), in.readVarLong())).stream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
+                FreshStart.NONE);
         return in.hasMore() ? read.readFindings(in) : read;
     }
 }

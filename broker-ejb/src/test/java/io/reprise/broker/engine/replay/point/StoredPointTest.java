@@ -8,6 +8,7 @@ import io.reprise.broker.model.store.RestorePointRow;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,9 +22,28 @@ class StoredPointTest {
     void readsAndWritesTheStoredBytes(RestorePoint.Source source, String formatAndSource, String checksum) {
         byte[] golden = HexFormat.of().parseHex(formatAndSource + FIELDS + checksum);
         PointPosition position = new PointPosition(source, 499, 1_700_000_000_000L, Map.of(300L, List.of(7L, 899L)));
-        StoredPoint point = new StoredPoint("p", position, 1_000, 900, new EndpointNames(List.of("kü"), List.of("t")));
+        StoredPoint point = new StoredPoint(
+                "p", position, 1_000, 900, new EndpointNames(List.of("kü"), List.of("t")), List.of(), Map.of());
 
         assertThat(point.toRow("vpn").content()).isEqualTo(golden);
         assertThat(StoredPoint.of(new RestorePointRow("vpn", "p", golden))).isEqualTo(point);
+    }
+
+    @Test
+    void anApplicationsPointKeepsItsFormat() {
+        String golden = "0102" + FIELDS + "010161" + "0101730162" + "936f7dc2";
+        PointPosition position =
+                new PointPosition(RestorePoint.Source.DUMP, 499, 1_700_000_000_000L, Map.of(300L, List.of(7L, 899L)));
+        StoredPoint point = new StoredPoint(
+                "p",
+                position,
+                1_000,
+                900,
+                new EndpointNames(List.of("kü"), List.of("t")),
+                List.of("a"),
+                Map.of("s", "b"));
+
+        assertThat(HexFormat.of().formatHex(point.toRow("vpn").content())).isEqualTo(golden);
+        assertThat(StoredPoint.of(point.toRow("vpn"))).isEqualTo(point);
     }
 }

@@ -9,6 +9,7 @@ import io.reprise.broker.model.replay.RecoveryRequest;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.store.RecoveryRow;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -25,9 +26,15 @@ class StoredRecoveryTest {
                 new CommitRange(500, 600),
                 Map.of(300L, 2),
                 new StoredRecovery.Progress(RecoveryState.INCOMPLETE, 9, 8, 1, 2, "r"),
-                Map.of(300L, 700L));
+                Map.of(300L, 700L),
+                FreshStart.NONE);
 
         assertThat(recovery.toRow("vpn").content()).isEqualTo(golden);
         assertThat(StoredRecovery.of(new RecoveryRow("vpn", 7, golden))).isEqualTo(recovery);
+
+        StoredRecovery restarting = recovery.with(new FreshStart(List.of("a"), List.of("s"), "o"));
+        assertThat(HexFormat.of().formatHex(restarting.toRow("vpn").content()))
+                .endsWith("000000010161010173016f472fc553");
+        assertThat(StoredRecovery.of(restarting.toRow("vpn"))).isEqualTo(restarting);
     }
 }

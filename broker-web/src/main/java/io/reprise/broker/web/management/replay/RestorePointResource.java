@@ -1,7 +1,9 @@
 package io.reprise.broker.web.management.replay;
 
 import io.reprise.broker.model.replay.BackupPosition;
+import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.RestorePoint;
+import io.reprise.broker.model.replay.RestorePointPreview;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.replay.RestorePoints;
 import io.reprise.broker.web.broker.EngineResource;
@@ -20,6 +22,7 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
@@ -31,8 +34,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Creates, lists and deletes a VPN's restore points. */
 @Path("SEMP/v2")
@@ -41,11 +46,19 @@ public final class RestorePointResource extends EngineResource {
     private static final String NAME = "restorePointName";
     private static final String BACKUP = "backupPosition";
     private static final String REPLACE = "replace";
+    private static final String KEEP_REPLACED = "keepReplacedAs";
+    private static final String APPLICATIONS = "applicationNames";
+    private static final String BACKUP_ID = "backupId";
+    private static final String SCHEMAS = "schemaNames";
     private static final Set<String> FIELDS = Set.of(
             VpnCall.VPN_NAME,
             NAME,
             REPLACE,
+            KEEP_REPLACED,
+            APPLICATIONS,
             BACKUP,
+            BACKUP_ID,
+            SCHEMAS,
             DeliveryPauseResource.ID,
             EndpointNameFields.QUEUES,
             EndpointNameFields.TOPIC_ENDPOINTS);
@@ -57,6 +70,7 @@ public final class RestorePointResource extends EngineResource {
                     .number("age", Observed::ageSeconds)
                     .number("commitNo", seen -> seen.point().commitNo())
                     .text("source", seen -> seen.point().source().name().toLowerCase(Locale.ROOT))
+                    .add(APPLICATIONS, List.class, seen -> seen.point().applications())
                     .flag("covered", seen -> seen.point().covered()),
             seen -> seen.point().endpoints());
 
@@ -114,7 +128,10 @@ public final class RestorePointResource extends EngineResource {
                 fields.flag(REPLACE).orElse(false),
                 EndpointNameFields.read(fields),
                 fields.text(DeliveryPauseResource.ID, "the id of a pause of delivery")
-                        .orElse(""));
+                        .orElse(""),
+                fields.texts(APPLICATIONS),
+                backupIds(fields),
+                fields.text(KEEP_REPLACED, "1–100 characters").orElse(""));
         Optional<BackupPosition> backup = fields.read(
                 BACKUP,
                 "a position that 'reprise restore-point backup' read from a dump",
@@ -126,6 +143,43 @@ public final class RestorePointResource extends EngineResource {
         return ObjectQuery.read(call.semp(), COLUMNS)
                 .respond(row(call, "config", created))
                 .build();
+    }
+
+    private static Map<String, String> backupIds(JsonFields fields) {
+        String allowed = "the id that the backup's files report";
+        List<String> schemas = fields.texts(SCHEMAS);
+        Optional<String> id = fields.text(BACKUP_ID, allowed);
+        if (id.isPresent() || !schemas.isEmpty()) {
+            fields.require(BACKUP_ID, allowed);
+            fields.require(SCHEMAS, "the schemas of the backup's files");
+        }
+        return schemas.stream().distinct().collect(Collectors.toMap(schema -> schema, schema -> id.orElse("")));
+    }
+
+    @PUT
+    @Path("action/msgVpns/{vpn}/previewRestorePoint")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @RolesAllowed(Roles.ADMIN)
+    public Response preview(@BeanParam VpnCall call, InputStream json) {
+        JsonFields fields = JsonFields.ofBody(
+                call.semp().uri(),
+                json,
+                Set.of(APPLICATIONS, EndpointNameFields.QUEUES, EndpointNameFields.TOPIC_ENDPOINTS));
+        List<String> applications = fields.texts(APPLICATIONS);
+        EndpointNames others = EndpointNameFields.read(fields);
+        fields.problems().throwIfAny();
+        RestorePointPreview preview = points(call).preview(applications, others);
+        return SempResponses.done(
+                call.semp(),
+                Map.of(
+                        APPLICATIONS,
+                        preview.applications(),
+                        EndpointNameFields.QUEUES,
+                        preview.endpoints().queues(),
+                        EndpointNameFields.TOPIC_ENDPOINTS,
+                        preview.endpoints().topicEndpoints(),
+                        "warnings",
+                        preview.warnings()));
     }
 
     @DELETE

@@ -1,0 +1,64 @@
+package io.reprise.broker.engine.replay.point;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.feature.NodeApplications;
+import io.reprise.broker.model.spi.management.DeployedApplication;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * A message-driven bean of an application, on all the nodes that have it.
+ *
+ * @param endpoint empty if it is not active on a durable endpoint of this VPN
+ */
+public record ApplicationBean(
+        String application, String className, Optional<EndpointConfig> endpoint, Set<String> dataSources) {
+    /** Returns one for each bean and endpoint. A bean that only some nodes have activated counts as active. */
+    public static List<ApplicationBean> allOf(VpnCore core, NodeApplications.Answers nodes) {
+        Map<String, ApplicationBean> beans = new TreeMap<>();
+        for (DeployedApplication application : nodes.all().toList()) {
+            for (DeployedApplication.Bean found : application.beans()) {
+                ApplicationBean bean = new ApplicationBean(
+                        application.name(), found.className(), endpointOf(core, found), new TreeSet<>());
+                String key =
+                        bean.label() + bean.endpoint.map(EndpointConfig::label).orElse("");
+                beans.computeIfAbsent(key, absent -> bean).dataSources.addAll(found.dataSources());
+            }
+        }
+        Set<String> active = beans.values().stream()
+                .filter(bean -> bean.endpoint.isPresent())
+                .map(ApplicationBean::label)
+                .collect(Collectors.toSet());
+        return beans.values().stream()
+                .filter(bean -> bean.endpoint.isPresent() || !active.contains(bean.label()))
+                .toList();
+    }
+
+    private static Optional<EndpointConfig> endpointOf(VpnCore core, DeployedApplication.Bean bean) {
+        return bean.vpnName().equals(core.store().vpn())
+                ? Optional.ofNullable(core.directory().resolve(bean.kind(), bean.endpointName()))
+                        .filter(endpoint -> !endpoint.isTemporary())
+                : Optional.empty();
+    }
+
+    public String label() {
+        return className + " of " + application;
+    }
+
+    public boolean consumes(EndpointConfig other) {
+        return endpoint.filter(own -> own.id() == other.id()).isPresent();
+    }
+
+    /** Says why a recovery without its endpoint does not redo its work. */
+    public String describeOmission() {
+        return "Bean " + label()
+                + endpoint.map(own -> " consumes " + own.label() + ", which is not recovered.")
+                        .orElse(" is not active on a durable endpoint of this VPN, so its work is not redone.");
+    }
+}

@@ -1,0 +1,79 @@
+package io.reprise.broker.engine.replay.point;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.feature.NodeApplications;
+import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.error.ErrorText;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.replay.EndpointNames;
+import io.reprise.broker.model.replay.RestorePointPreview;
+import io.reprise.broker.model.spi.management.DeployedApplication;
+import java.util.List;
+
+/** Finds the endpoints of a new restore point from the names of its applications. Blocks on the other nodes. */
+final class ApplicationEndpoints {
+    private ApplicationEndpoints() {}
+
+    /** @param others the endpoints of further consumers */
+    static RestorePointPreview find(VpnEpoch epoch, List<String> given, EndpointNames others) {
+        VpnCore core = epoch.core();
+        if (given.isEmpty()) {
+            return new RestorePointPreview(given, ChosenEndpoints.canonical(core, others), List.of());
+        }
+        core.formatLevel().require(FormatLevel.FOUR, "A restore point for an application");
+        NodeApplications.Answers nodes = epoch.applications(List.of()).requireAll();
+        List<String> names =
+                given.stream().map(name -> fullName(name, nodes)).distinct().toList();
+        List<ApplicationBean> beans = ApplicationBean.allOf(core, nodes).stream()
+                .filter(bean -> names.contains(bean.application()))
+                .toList();
+        EndpointNames endpoints = ChosenEndpoints.namesOf(
+                        beans.stream().flatMap(bean -> bean.endpoint().stream()).toList())
+                .and(ChosenEndpoints.canonical(core, others));
+        if (endpoints.equals(EndpointNames.ALL)) {
+            throw new BrokerException(
+                    ErrorCode.NOT_ALLOWED,
+                    "No bean of " + String.join(" or ", names) + " is active on a durable endpoint of VPN '"
+                            + core.store().vpn() + "'. Name the endpoints of its consumers too");
+        }
+        return new RestorePointPreview(
+                names,
+                endpoints,
+                beans.stream()
+                        .filter(bean -> bean.endpoint().isEmpty())
+                        .map(ApplicationBean::describeOmission)
+                        .toList());
+    }
+
+    /** Also accepts {@code shop} and {@code target/shop.war} for {@code shop.war}. */
+    private static String fullName(String given, NodeApplications.Answers nodes) {
+        String name = given.substring(given.lastIndexOf('/') + 1).strip();
+        List<String> running = nodes.all()
+                .filter(DeployedApplication::running)
+                .map(DeployedApplication::name)
+                .distinct()
+                .sorted()
+                .toList();
+        List<String> matches = running.contains(name)
+                ? List.of(name)
+                : running.stream()
+                        .filter(full -> full.replaceFirst("\\.[ejw]ar$", "").equals(name))
+                        .toList();
+        if (matches.size() > 1) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER,
+                    "application '" + name + "'",
+                    "it is ambiguous",
+                    String.join(", ", matches));
+        }
+        return matches.stream()
+                .findAny()
+                .orElseThrow(() -> new BrokerException(
+                        ErrorCode.NOT_FOUND,
+                        "application '" + ErrorText.truncate(given)
+                                + "' does not run on any of the broker's servers. Running: "
+                                + (running.isEmpty() ? "none" : String.join(", ", running))));
+    }
+}

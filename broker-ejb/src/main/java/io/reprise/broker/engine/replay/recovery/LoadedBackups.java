@@ -1,0 +1,42 @@
+package io.reprise.broker.engine.replay.recovery;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.replay.point.StoredPoint;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.replay.RecoveryRisk;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Checks that the restore has loaded the files of the right point. Each file of {@code reprise restore-point backup} ends with a statement
+ * that writes its id into the table {@code loaded_backup}. Blocks on the database.
+ */
+final class LoadedBackups {
+    private LoadedBackups() {}
+
+    /** Throws {@code NOT_ALLOWED} if another file was loaded last. Returns a risk for each schema of which no file has ever reported. */
+    static List<RecoveryRisk> check(VpnCore core, StoredPoint point) {
+        List<RecoveryRisk> risks = new ArrayList<>();
+        new TreeMap<>(point.backupIds()).forEach((schema, expected) -> {
+            Optional<String> loaded = core.store().acks().loadedBackupId(schema);
+            if (loaded.isEmpty()) {
+                risks.add(
+                        new RecoveryRisk(
+                                RecoveryRisk.Kind.UNVERIFIED_BACKUP,
+                                schema,
+                                "The broker cannot tell which file was loaded into schema '" + schema
+                                        + "'. A file reports itself only if its database user may write to the broker's table loaded_backup."));
+            } else if (!loaded.get().equals(expected)) {
+                throw new BrokerException(
+                        ErrorCode.NOT_ALLOWED,
+                        "Schema '" + schema + "' was last loaded from the file of " + loaded.get()
+                                + ". Load the file of " + expected
+                                + ". If you have, it could not report itself: delete the schema's row from the broker's table loaded_backup");
+            }
+        });
+        return risks;
+    }
+}

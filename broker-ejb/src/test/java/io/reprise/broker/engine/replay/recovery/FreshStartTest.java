@@ -1,0 +1,181 @@
+package io.reprise.broker.engine.replay.recovery;
+
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static io.reprise.broker.engine.fixture.TestApplications.bean;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.fixture.TestApplications;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.replay.EndpointNames;
+import io.reprise.broker.model.replay.RecoveryOptions;
+import io.reprise.broker.model.replay.RecoveryPreview;
+import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryRisk;
+import io.reprise.broker.model.replay.RecoveryState;
+import io.reprise.broker.model.replay.RestorePointPreview;
+import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.spi.management.DeployedApplication;
+import io.reprise.broker.model.vpn.Caller;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FreshStartTest extends RecoveryFixture {
+    private TestApplications server() {
+        return TestApplications.of(broker.broker());
+    }
+
+    @BeforeEach
+    void deployTheShop() {
+        server().deploy("shop.war", bean("Orders", "q", "Shop"), bean("Returns", "r"));
+    }
+
+    private static RestorePointRequest pointOf(String application) {
+        return RestorePointRequest.named("app").ofApplications(List.of(application));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void nothingIsRedoneUntilTheApplicationHasStartedAfterTheRestore(boolean parallel) {
+        server().deploy("other.war");
+        assertThat(points().create(pointOf("target/shop")).endpoints()).isEqualTo(BOTH);
+        process("a");
+        long id = stop("app");
+        deployTheShop();
+
+        recoveries().redo(id, parallel ? PARALLEL : RecoveryOptions.DEFAULT);
+        broker.reopen(VPN);
+
+        assertThat(recoveries().get(id).reason()).startsWith("Waiting for shop.war to start");
+        assertThat(server().asked).containsExactly("shop.war");
+        server().failToDeploy("shop.war");
+        assertThat(recoveries().get(id).reason()).startsWith("Restart shop.war");
+        soon().until(() -> replays().status(EndpointKind.QUEUE, "q").replayedTxMsgs() == 1);
+        DeliverySession session = session("q");
+        assertThat(session.receive(Duration.ZERO)).isNull();
+        deployTheShop();
+        assertThat(recoveries().get(id).request().options().dropSends()).isTrue();
+        assertThat(redo(1, List.of(session))).containsExactly("a");
+        assertThat(await(id, RecoveryState.COMPLETE).risks())
+                .noneMatch(risk -> risk.kind() == RecoveryRisk.Kind.NOT_RESTARTED);
+    }
+
+    @Test
+    void aRecoveryWithoutWorkWaitsTooAndCanBeCancelled() {
+        points().create(pointOf("shop.war"));
+        long id = recoveries().redo(stop("app"), RecoveryOptions.DEFAULT).id();
+        finish(0);
+        server().booting = true;
+
+        assertThat(recoveries().get(id).reason()).contains("to list its applications");
+        assertThat(recoveries().cancel(id).state()).isEqualTo(RecoveryState.CANCELLED);
+        publish("q", "live");
+        assertThat(consume(1)).containsExactly("live");
+    }
+
+    @Test
+    void aSilentNodePreventsAnApplicationsPointAndItsRedo() {
+        points().create(pointOf("shop.war"));
+        server().booting = true;
+
+        assertThatThrownBy(() -> points().create(pointOf("shop.war").replacing()))
+                .hasMessageContaining("are unknown");
+        assertThatThrownBy(() -> recoveries().redo(stop("app"), RecoveryOptions.DEFAULT))
+                .hasMessageContaining("are unknown");
+    }
+
+    @Test
+    void anotherPointRestartsNothingAndNamesTheApplicationUnlessItsOwnerHasRestartedIt() {
+        assertThat(recoveries().preview(from("p")).risks())
+                .extracting(RecoveryRisk::subject)
+                .containsExactly("shop.war");
+        assertThat(await(recover(RecoveryOptions.DEFAULT), RecoveryState.COMPLETE)
+                        .risks())
+                .extracting(RecoveryRisk::subject)
+                .containsExactly("shop.war");
+
+        long id = stop("p");
+        deployTheShop();
+
+        assertThat(recoveries().preview(from("p")).risks()).isEmpty();
+        recoveries().redo(id, RecoveryOptions.DEFAULT);
+        assertThat(await(id, RecoveryState.COMPLETE).risks()).isEmpty();
+        assertThat(server().asked).isEmpty();
+    }
+
+    @Test
+    void namesTheBeansThatShareADatasourceOrMayDoSo() {
+        server().deploy("office.war", bean("Same", "r", "Shop"), bean("Other", "r", "Office"), bean("Idle", "r"));
+
+        assertThat(recoveries()
+                        .preview(new RecoveryRequest("p", EndpointNames.ofQueues("q"), RecoveryOptions.DEFAULT))
+                        .risks())
+                .filteredOn(risk -> risk.kind() == RecoveryRisk.Kind.UNRECOVERED_BEAN)
+                .extracting(RecoveryRisk::subject)
+                .containsExactly("Returns of shop.war", "Same of office.war");
+    }
+
+    @Test
+    void namedEndpointsAddToThoseOfTheBeans() {
+        server().deploy("shop.war", bean("Orders", "q"), DeployedApplication.Bean.withoutEndpoint("News"));
+        EndpointNames other = EndpointNames.ofQueues("r");
+        points().create(pointOf("shop.war"));
+
+        RestorePointPreview point = points().preview(List.of("shop"), other);
+        RecoveryPreview plan = recoveries().preview(new RecoveryRequest("app", other, RecoveryOptions.DEFAULT));
+
+        assertThat(point.endpoints()).isEqualTo(BOTH);
+        assertThat(point.warnings()).singleElement().asString().contains("News of shop.war");
+        assertThat(plan.endpoints()).hasSize(2);
+        assertThat(plan.risks()).extracting(RecoveryRisk::subject).containsExactly("queue 'r'", "News of shop.war");
+    }
+
+    @Test
+    void refusesAPointWhoseEndpointsAreUnknownOrNotPaused() {
+        server().deploy("shop.ear");
+        String pause = points().pause(EndpointNames.ofQueues("q"), Duration.ofMinutes(1))
+                .id();
+
+        assertThatThrownBy(() -> points().create(pointOf("typo.war")))
+                .hasMessageContaining("Running: shop.ear, shop.war");
+        assertThatThrownBy(() -> points().create(pointOf("shop"))).hasMessageContaining("ambiguous");
+        assertThatThrownBy(() -> points().create(pointOf("shop.ear"))).hasMessageContaining("No bean of shop.ear");
+        assertThatThrownBy(() -> points().create(pointOf("shop.war").during(pause)))
+                .hasMessageContaining("not those of the pause");
+    }
+
+    @Test
+    void everySchemaMustHaveBeenLoadedFromThePointsFile() {
+        points().create(new RestorePointRequest(
+                "dump", false, BOTH, "", List.of(), Map.of("a", "tuesday", "b", "tuesday"), ""));
+        broker.store(VPN).loadedBackupIds.putAll(Map.of("a", "tuesday", "b", "monday"));
+        long id = stop("dump");
+
+        assertThatThrownBy(() -> recoveries().redo(id, RecoveryOptions.DEFAULT))
+                .hasMessageContaining("'b' was last loaded from the file of monday");
+        broker.store(VPN).loadedBackupIds.remove("b");
+        assertThat(recoveries().redo(id, RecoveryOptions.DEFAULT).risks())
+                .extracting(RecoveryRisk::subject)
+                .contains("b")
+                .doesNotContain("a");
+    }
+
+    @Test
+    void anApplicationsPointNeedsTheFinalizedUpgrade() {
+        try (InMemoryBroker older = InMemoryBroker.startAt(FormatLevel.THREE)) {
+            assertThatThrownBy(() -> older.broker()
+                            .replay()
+                            .restorePoints(Caller.management(VPN))
+                            .create(pointOf("shop.war")))
+                    .hasMessageContaining("finalize");
+        }
+    }
+}
