@@ -78,11 +78,13 @@ public final class BackupCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         List<String> schemas = schemas();
         point.check(session);
+        BackupMark mark = BackupMark.of(brokerSchema, point.name, Instant.now());
+        Map<String, Object> request = requestFor(mark);
         try (BackupFiles files = new BackupFiles(folder)) {
             schemas.stream().map(files::fileOf).forEach(this::requireFree);
-            DumpPosition position = dump(schemas, files.open(schemas));
+            DumpPosition position = dump(schemas, files.open(schemas), mark);
             files.finish();
-            JsonObject created = createPoint(position, files);
+            JsonObject created = createPoint(request, position, files);
             List<String> names = files.names();
             session.print(
                     Fields.with(created, "files", names),
@@ -94,10 +96,19 @@ public final class BackupCommand implements Callable<Integer> {
         }
     }
 
+    private Map<String, Object> requestFor(BackupMark mark) {
+        Map<String, Object> request = Endpoint.request(point.endpoints());
+        if (FormatLevels.isReached(session, NewRestorePoint.FORMAT_LEVEL)) {
+            request.put("backupId", mark.id());
+            request.put("schemaNames", applicationSchemas);
+        }
+        return request;
+    }
+
     /** The files replace an earlier backup only once the point is stored, because that backup still has its own point. */
-    private JsonObject createPoint(DumpPosition position, BackupFiles files) {
+    private JsonObject createPoint(Map<String, Object> request, DumpPosition position, BackupFiles files) {
         try {
-            Map<String, Object> request = Endpoint.request(point.endpoints.list());
+
             request.put("backupPosition", position.result().format());
             JsonObject created = point.create(session, request);
             files.keep();
@@ -138,12 +149,12 @@ public final class BackupCommand implements Callable<Integer> {
         }
     }
 
-    private DumpPosition dump(List<String> schemas, Map<String, OutputStream> outputs)
+    private DumpPosition dump(List<String> schemas, Map<String, OutputStream> outputs, BackupMark mark)
             throws IOException, InterruptedException {
         DumpPosition position = new DumpPosition(brokerSchema, session.vpn(), Instant.now());
         Process process = startDump(schemas);
         try (InputStream dump = process.getInputStream()) {
-            Set<String> missing = new DumpSplitter(outputs, position).split(dump);
+            Set<String> missing = new DumpSplitter(outputs, position, mark::sqlFor).split(dump);
             if (process.waitFor() != 0) {
                 throw ExitCode.FAILED.failure(program + " failed with exit code " + process.exitValue()
                         + ". Nothing was stored. The broker's schema was taken to be '" + brokerSchema

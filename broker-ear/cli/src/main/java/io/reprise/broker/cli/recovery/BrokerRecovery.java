@@ -46,8 +46,7 @@ final class BrokerRecovery implements Recovery {
     }
 
     static boolean isSupported(Session session) {
-        return session.semp().listGlobal("/nodes").stream()
-                .anyMatch(node -> Fields.number(node, "formatLevel") >= FORMAT_LEVEL);
+        return FormatLevels.isReached(session, FORMAT_LEVEL);
     }
 
     @Override

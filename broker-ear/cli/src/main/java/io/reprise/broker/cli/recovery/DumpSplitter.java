@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ final class DumpSplitter {
 
     private final Map<String, ? extends OutputStream> outputs;
     private final DumpPosition position;
+    private final UnaryOperator<String> lastStatement;
     private final Set<String> missing;
 
     /** A line, or a part of a longer one. */
@@ -38,8 +40,14 @@ final class DumpSplitter {
     private @Nullable DumpRows rows;
     private boolean atLineStart = true;
     private boolean lineHasRows;
+    private boolean inFooter;
 
-    DumpSplitter(Map<String, ? extends OutputStream> outputsBySchema, DumpPosition position) {
+    /** @param lastStatement returns the SQL that a schema's stream gets before the footer */
+    DumpSplitter(
+            Map<String, ? extends OutputStream> outputsBySchema,
+            DumpPosition position,
+            UnaryOperator<String> lastStatement) {
+        this.lastStatement = lastStatement;
         this.outputs = outputsBySchema;
         this.position = position;
         this.targets = outputs.values();
@@ -76,7 +84,7 @@ final class DumpSplitter {
         }
     }
 
-    private void beginLine(String start) {
+    private void beginLine(String start) throws IOException {
         lineHasRows = ROWS.matcher(start).lookingAt();
         Matcher nextSchema = SCHEMA.matcher(start);
         Matcher nextTable = TABLE.matcher(start);
@@ -87,8 +95,18 @@ final class DumpSplitter {
         } else if (start.startsWith("UNLOCK TABLES;")) {
             rows = null;
         } else if (FOOTER.matcher(start).lookingAt()) {
-            targets = outputs.values();
+            beginFooter();
         }
+    }
+
+    private void beginFooter() throws IOException {
+        if (!inFooter) {
+            for (Map.Entry<String, ? extends OutputStream> output : outputs.entrySet()) {
+                output.getValue().write(lastStatement.apply(output.getKey()).getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        inFooter = true;
+        targets = outputs.values();
     }
 
     private void beginSchema(String name) {

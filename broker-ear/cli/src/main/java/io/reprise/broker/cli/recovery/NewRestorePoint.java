@@ -12,6 +12,8 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.replay.RestorePoints;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,9 @@ import picocli.CommandLine.Parameters;
 
 /** The arguments of the commands that create a restore point. */
 final class NewRestorePoint {
+
+    /** The level from which the broker knows applications and backup files, and can keep a replaced point. */
+    static final int FORMAT_LEVEL = 4;
 
     @Parameters(index = "0", paramLabel = "NAME")
     String name = "";
@@ -42,28 +47,85 @@ final class NewRestorePoint {
     @Nullable
     Integer keep;
 
+    @Option(
+            names = "--application",
+            paramLabel = "DEPLOYMENT",
+            description =
+                    "An application that uses the database, such as shop.war. The point is for its beans' endpoints, and a recovery restarts it. Repeatable.")
+    List<String> applications = new ArrayList<>();
+
     @Mixin
-    EndpointOptions endpoints = new EndpointOptions();
+    EndpointOptions named = new EndpointOptions();
+
+    private List<Endpoint> endpoints = List.of();
+    private boolean keepsEarlierPoints;
+    private String keepReplacedAs = "";
+
+    /** Returns the applications' endpoints and the named ones, once {@link #check} has found them. */
+    List<Endpoint> endpoints() {
+        return endpoints;
+    }
+
+    /** For a backup whose failure could go unnoticed, so that an earlier point may be the last good one. Call it before {@link #check}. */
+    void keepEarlierPoints() {
+        keepsEarlierPoints = true;
+    }
 
     /** Fails before a backup is taken, and perhaps an earlier one overwritten, for a point that the broker would refuse. */
     void check(Session session) {
-        try {
-            RestorePointRequest.named(name).requireValidName();
-        } catch (BrokerException invalid) {
-            throw ExitCode.USAGE.failure(String.valueOf(invalid.getMessage()));
-        }
+        requireValid(name);
         if (keep != null && keep > RestorePoints.MAX_POINTS) {
             throw ExitCode.USAGE.failure(
                     "--keep is " + keep + ", but a VPN has at most " + RestorePoints.MAX_POINTS + " restore points.");
         }
         LogCommands.require(session);
         List<JsonObject> points = session.semp().list(RestorePointCommands.POINTS);
+        endpoints = applications.isEmpty() ? named.list() : findEndpoints(session);
+        if (keepsEarlierPoints) {
+            preventDeletions(session, points);
+        }
         PointRetention retention = retention(session.semp(), points);
-        if (!replace && points.stream().anyMatch(this::hasSameName)) {
+        if (!replace && points.stream().anyMatch(point -> hasName(point, name))) {
             throw ExitCode.FAILED.failure("Restore point " + name + " exists. Choose another name, or add --replace.");
         }
         retention.requireRoom();
         retention.warning().ifPresent(session.terminal()::note);
+    }
+
+    private static void requireValid(String pointName) {
+        try {
+            RestorePointRequest.named(pointName).requireValidName();
+        } catch (BrokerException invalid) {
+            throw ExitCode.USAGE.failure(String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    private List<Endpoint> findEndpoints(Session session) {
+        if (!FormatLevels.isReached(session, FORMAT_LEVEL)) {
+            throw ExitCode.FAILED.failure("--application needs release 1.2. Upgrade all nodes, then run "
+                    + session.mention("upgrade finalize") + ".");
+        }
+        Map<String, Object> request = Endpoint.request(named.list());
+        request.put(RestorePointCommands.APPLICATIONS, applications);
+        JsonObject preview = session.semp().action("/previewRestorePoint", request);
+        preview.getJsonArray("warnings")
+                .getValuesAs(JsonString::getString)
+                .forEach(warning -> session.terminal().note("Warning: " + warning));
+        return Endpoint.listedIn(preview);
+    }
+
+    private void preventDeletions(Session session, List<JsonObject> points) {
+        if (keep != null) {
+            keep = null;
+            session.terminal().note("--keep therefore deletes no restore point.");
+        }
+        if (replace
+                && points.stream().anyMatch(point -> hasName(point, name))
+                && FormatLevels.isReached(session, FORMAT_LEVEL)) {
+            keepReplacedAs = name + ".previous";
+            requireValid(keepReplacedAs);
+            session.terminal().note("The replaced point therefore stays, as " + keepReplacedAs + ".");
+        }
     }
 
     JsonObject create(Session session, Map<String, Object> position) {
@@ -73,6 +135,12 @@ final class NewRestorePoint {
         Map<String, Object> request = new HashMap<>(position);
         request.put("restorePointName", name);
         request.put("replace", replace);
+        if (!applications.isEmpty()) {
+            request.put(RestorePointCommands.APPLICATIONS, applications);
+        }
+        if (!keepReplacedAs.isEmpty()) {
+            request.put("keepReplacedAs", keepReplacedAs);
+        }
         return session.semp().create(RestorePointCommands.POINTS, request);
     }
 
@@ -98,16 +166,18 @@ final class NewRestorePoint {
 
     /** Fails if an endpoint does not exist. */
     private PointRetention retention(Semp semp, List<JsonObject> points) {
-        Set<Endpoint> withoutAliases = endpoints.list().stream()
+        Set<Endpoint> withoutAliases = endpoints.stream()
                 .map(endpoint -> new Endpoint(endpoint.kind(), Endpoint.nameIn(semp.config(endpoint.path()))))
                 .collect(Collectors.toSet());
         return new PointRetention(
-                points.stream().filter(point -> !hasSameName(point)).toList(),
+                points.stream()
+                        .filter(point -> !hasName(point, keepReplacedAs.isEmpty() ? name : keepReplacedAs))
+                        .toList(),
                 withoutAliases,
                 keep == null ? Integer.MAX_VALUE : keep);
     }
 
-    private boolean hasSameName(JsonObject point) {
+    private static boolean hasName(JsonObject point, String name) {
         return Fields.text(point, "restorePointName").equals(name);
     }
 }

@@ -39,7 +39,8 @@ public final class RecoverCommand implements Callable<Integer> {
 
     @Option(
             names = "--drop-sends",
-            description = "Drop what consumers send in a redone transaction, because it was sent the first time.")
+            description =
+                    "Drop what consumers send in a redone transaction, because it was sent the first time. An application's point always does.")
     boolean dropSends;
 
     @Option(
@@ -87,7 +88,7 @@ public final class RecoverCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         checkOptions();
         if (restore != null) {
-            restore.warnOfUncheckedPipe(session.terminal()::note);
+            restore.warnOfHiddenFailures(session.terminal()::note);
         }
         List<Endpoint> endpoints = endpoints();
         Recovery recovery = recoveryOf(endpoints);
@@ -159,7 +160,13 @@ public final class RecoverCommand implements Callable<Integer> {
     /** It never defaults to all endpoints, because other applications would repeat work that they have not lost. */
     private List<Endpoint> endpoints() {
         JsonObject stored = session.semp().monitor(RestorePointCommands.path(point));
-        List<Endpoint> endpoints = named.list().isEmpty() ? Endpoint.listedIn(stored) : named.list();
+        boolean takesThoseOfThePoint = named.list().isEmpty()
+                || !RestorePointCommands.applicationsOf(stored).isEmpty();
+        List<Endpoint> endpoints = takesThoseOfThePoint
+                ? Stream.concat(Endpoint.listedIn(stored).stream(), named.list().stream())
+                        .distinct()
+                        .toList()
+                : named.list();
         if (endpoints.isEmpty()) {
             throw ExitCode.USAGE.failure("Restore point " + point
                     + " is for the whole VPN. Name the application's endpoints with --queue or --topic-endpoint.");

@@ -7,8 +7,11 @@ import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.Table;
+import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +24,13 @@ import picocli.CommandLine.Parameters;
 public record RestorePointCommands(Session session) {
 
     static final String POINTS = "/restorePoints";
+    static final String APPLICATIONS = "applicationNames";
+
+    static List<String> applicationsOf(JsonObject point) {
+        return point.get(APPLICATIONS) instanceof JsonArray names
+                ? names.getValuesAs(JsonString::getString)
+                : List.of();
+    }
 
     static String path(String name) {
         return POINTS + "/" + BrokerHttp.encode(name);
@@ -33,7 +43,7 @@ public record RestorePointCommands(Session session) {
                             names = "--exec",
                             paramLabel = "COMMAND",
                             description =
-                                    "Pause delivery on the named endpoints, or on all, while this shell command takes a snapshot.")
+                                    "Pause delivery on the point's endpoints, or on all, while this shell command takes a snapshot.")
                     @Nullable
                     ShellCommand snapshot,
             @Option(
@@ -47,19 +57,26 @@ public record RestorePointCommands(Session session) {
         if (snapshot == null && timeout != null) {
             throw ExitCode.USAGE.failure("--timeout needs --exec.");
         }
+        if (snapshot != null && !snapshot.reportsEveryFailure()) {
+            snapshot.warnOfHiddenFailures(session.terminal()::note);
+            point.keepEarlierPoints();
+        }
         point.check(session);
         JsonObject created = snapshot == null
-                ? point.create(session, Endpoint.request(point.endpoints.list()))
+                ? point.create(session, Endpoint.request(point.endpoints()))
                 : createDuring(snapshot, point, timeout == null ? Pause.DEFAULT_LIMIT : timeout);
-        session.print(created, "Created restore point " + point.name + ".");
+        session.print(
+                created,
+                "Created restore point " + point.name
+                        + (point.applications.isEmpty() ? "" : " for " + Endpoint.names(point.endpoints())) + ".");
         point.deleteSurplus(session);
     }
 
     /** The point is stored last, so that it exists only if the command succeeded and the pause held. */
     private JsonObject createDuring(ShellCommand snapshot, NewRestorePoint point, Duration limit)
             throws InterruptedException {
-        snapshot.warnOfUncheckedPipe(session.terminal()::note);
-        try (Pause pause = new Pause(session, point.endpoints.list(), limit)) {
+
+        try (Pause pause = new Pause(session, point.endpoints(), limit)) {
             pause.awaitDrained();
             snapshot.run(session, point.name, pause.remaining());
             return point.create(session, Map.of("deliveryPauseId", pause.id()));
@@ -80,7 +97,8 @@ public record RestorePointCommands(Session session) {
                         .column("AGE", point -> age(Duration.ofSeconds(Fields.number(point, "age"))))
                         .column("SOURCE", "source")
                         .column("COVERED", "covered")
-                        .column("ENDPOINTS", point -> Endpoint.names(Endpoint.listedIn(point))));
+                        .column("ENDPOINTS", point -> Endpoint.names(Endpoint.listedIn(point)))
+                        .column("APPLICATIONS", point -> String.join(", ", applicationsOf(point))));
     }
 
     private static String age(Duration age) {

@@ -5,9 +5,24 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The shells that can run a {@link ShellCommand}. By default, a shell ignores the failure of every program in a pipe but the last. */
+/**
+ * The shells that can run the line of an {@code --exec} option.
+ *
+ * <p>If the dump fails in {@code mariadb-dump shop | gzip > shop.gz}, an ordinary shell still exits with 0, because it reports only the last
+ * program of a pipe. The empty file would then get a restore point. A line is therefore run in these steps:
+ *
+ * <ol>
+ *   <li>{@link #choose} takes {@code sh} for a line without a pipe, and otherwise an installed shell that has {@code pipefail}.
+ *   <li>{@link ShellCommand} warns if the line can hide a failure even so.
+ *   <li>{@link #command} puts the line into that shell's script, which also sends its output to standard error.
+ * </ol>
+ */
 enum Shell {
-    /** Also remembers a failed pipe that other commands follow. It lets them run, unlike {@code set -e}, because they may clean up. */
+    /**
+     * In {@code dump | gzip > shop.gz; rm lock}, the first trap saves the exit code of the failed pipe, and the second exits with it after
+     * {@code rm} has run. The array holds that code and one for each program, so a pipe gives at least three. Bash runs no trap for a pipe
+     * before {@code &&}, so nothing is promised for lines with {@code ;}.
+     */
     BASH("bash", "-c", """
         exec 1>&2; set -o pipefail; \
         trap 'reprise_codes=("$?" "${PIPESTATUS[@]}"); [ ${#reprise_codes[@]} -lt 3 ] || reprise_failure=$reprise_codes' ERR; \

@@ -18,6 +18,7 @@ class DumpSplitterTest {
 
     private static final String HEADER = "/*!40101 SET NAMES utf8mb4 */;\n";
     private static final String FOOTER = "/*!40103 SET TIME_ZONE=@OLD_TIME_ZONE */;\n-- Dump completed";
+    private static final BackupMark MARK = BackupMark.of("reprise", "monday", Instant.EPOCH);
     private static final String STAMP = "0000000000000009";
 
     private static final String BROKER = """
@@ -44,7 +45,7 @@ class DumpSplitterTest {
 
     private DumpPosition split(String dump, String vpn) throws IOException {
         DumpPosition position = new DumpPosition("reprise", vpn, Instant.EPOCH);
-        assertThat(new DumpSplitter(Map.of("reprise", broker, "sh`öp", shop), position)
+        assertThat(new DumpSplitter(Map.of("reprise", broker, "sh`öp", shop), position, MARK::sqlFor)
                         .split(new ByteArrayInputStream(dump.getBytes(UTF_8))))
                 .isEmpty();
         return position;
@@ -60,7 +61,7 @@ class DumpSplitterTest {
         assertThat(position.format()).isEqualTo("-42:12:93,1:7:beef");
         assertThat(BackupPosition.parse(position.format())).contains(position);
         assertThat(broker.toString(UTF_8)).isEqualTo(HEADER + rows + FOOTER);
-        assertThat(shop.toString(UTF_8)).isEqualTo(HEADER + SHOP + FOOTER);
+        assertThat(shop.toString(UTF_8)).isEqualTo(HEADER + SHOP + MARK.sqlFor("sh`öp") + FOOTER);
     }
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ShellTest {
     @ParameterizedTest
@@ -35,15 +36,50 @@ class ShellTest {
     @ParameterizedTest
     @CsvSource({
         "dump | gzip, SH, 1",
-        "dump || report, SH, 0",
+        "dump && report, SH, 0",
+        "dump || report, SH, 1",
         "dump | gzip, SH_WITH_PIPEFAIL, 0",
         "dump | gzip, BASH, 0"
     })
-    void warnsOnlyOfAPipeThatNoShellCanCheck(String line, Shell installed, int warnings) {
+    void warnsOnlyOfALineThatTheShellCannotCheck(String line, Shell installed, int warnings) {
         List<String> notes = new ArrayList<>();
 
-        new ShellCommand(line, Shell.choose(line, installed::equals)).warnOfUncheckedPipe(notes::add);
+        new ShellCommand(line, Shell.choose(line, installed::equals)).warnOfHiddenFailures(notes::add);
 
         assertThat(notes).hasSize(warnings);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "dump 2>&1 | gzip > new.gz && mv new.gz shop.gz;",
+                "(cd /backup && dump) |\n gzip \\\n > a &&\n sync\n",
+                "mariadb -e 'FLUSH LOGS; DO 1' && psql -c \"CHECKPOINT; -- $USER's\"",
+                "dump > \"shop-$(date +%F).sql\"",
+                "find . -exec cp {} /backup \\; && sync"
+            })
+    void pipesJoinedByAndAreChecked(String line) {
+        assertThat(new ShellCommand(line, Shell.BASH).reportsEveryFailure()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "false | gzip > new.gz && mv new.gz shop.gz; rm -f lock",
+                "false\nsync",
+                "false || echo failed",
+                "false & wait",
+                "false &> log",
+                "true && ! false",
+                "echo $(false) > a",
+                "echo \"$(false)\" > \"a\"",
+                "echo `false`",
+                "gzip < <(false)",
+                "if false; then sync; fi",
+                "false # it's\ntrue # it's",
+                "echo 'a'; false; echo 'b'"
+            })
+    void otherLinesCanHideAFailure(String line) {
+        assertThat(new ShellCommand(line, Shell.BASH).reportsEveryFailure()).isFalse();
     }
 }
