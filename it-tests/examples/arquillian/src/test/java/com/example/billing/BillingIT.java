@@ -91,4 +91,13 @@ class BillingIT {
         assertEquals(List.of("coffee", "tea"), database.column("SELECT item FROM invoice ORDER BY item"));
         broker.assertThatMessage().withBody("billed coffee").wasPublishedTo("invoices", 1);
     }
+
+    @Test
+    @RunAsClient
+    void canBeRecovered(TestDatabase database) {
+        broker.rehearseRecovery("billing.war", database, () -> {
+            broker.sendToQueue("billing", "tea");
+            broker.sendToQueue("billing", "coffee");
+        });
+    }
 }

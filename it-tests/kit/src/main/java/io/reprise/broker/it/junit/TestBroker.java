@@ -1,6 +1,7 @@
 package io.reprise.broker.it.junit;
 
 import io.reprise.broker.it.junit.driver.BrokerDriver;
+import io.reprise.broker.it.junit.driver.DriverCall;
 import io.reprise.broker.it.junit.driver.MessageFilter;
 import io.reprise.broker.it.junit.driver.Polling;
 import java.time.Duration;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 public final class TestBroker {
     /** How long an assertion waits by default. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);
+
+    /** How long a recovery may take that redeploys the application. */
+    static final Duration RESTART_TIMEOUT = Duration.ofMinutes(2);
 
     private static final Set<Class<?>> PROPERTY_TYPES = Set.of(
             String.class, Boolean.class, Byte.class, Short.class, Integer.class, Long.class, Float.class, Double.class);
@@ -101,13 +105,48 @@ public final class TestBroker {
 
     /** As {@link #createRestorePoint(String)}, and runs a backup at exactly that position. Delivery is paused meanwhile. */
     public void createRestorePoint(String name, Runnable backup) {
+        createRestorePoint(name, List.of(), backup);
+    }
+
+    /**
+     * As {@link #createRestorePoint(String, Runnable)}, for the beans of a deployment such as {@code shop.war}. Its recovery redeploys the
+     * application, so the test must run as a client.
+     */
+    public void createRestorePoint(String name, String application, Runnable backup) {
+        if (System.getProperty(DriverCall.SECRET) != null) {
+            throw new IllegalStateException("A recovery redeploys " + application
+                    + ", so this test cannot run in the server. Add @RunAsClient to it");
+        }
+        createRestorePoint(name, List.of(application), backup);
+    }
+
+    private void createRestorePoint(String name, List<String> applications, Runnable backup) {
         String pause = driver.pauseDelivery(DEFAULT_TIMEOUT);
         try {
             backup.run();
-            driver.createRestorePoint(name, pause);
+            driver.createRestorePoint(name, pause, applications);
         } finally {
             driver.resumeDelivery(pause);
         }
+    }
+
+    /**
+     * Checks that an application can be recovered. It backs the database up, runs the traffic, waits until the beans have processed it, restores
+     * the backup, recovers, and compares all tables with what they were. The test must run as a client, and the VPN needs a replay log.
+     *
+     * @param application a deployment such as {@code shop.war}
+     * @param ignored tables, and columns as {@code table.column}, that may differ
+     * @throws AssertionError naming the columns that differ, and why the recovery was not complete
+     */
+    public void rehearseRecovery(String application, RestorableDatabase database, Runnable traffic, String... ignored) {
+        createRestorePoint(Rehearsal.POINT, application, database::backUp);
+        traffic.run();
+        new Rehearsal(driver, database, List.of(ignored)).recoverAndCompare();
+    }
+
+    /** Recovers from an application's point: stops delivery, runs the restore, redeploys the application, and redoes its work without the sends. */
+    public void recover(String point, Runnable restore) {
+        recover(point, List.of(), restore, true);
     }
 
     /**
@@ -121,7 +160,7 @@ public final class TestBroker {
     private void recover(String point, List<String> queues, Runnable restore, boolean dropSends) {
         long id = driver.beginRecovery(point, List.copyOf(queues), DEFAULT_TIMEOUT);
         restore.run();
-        driver.finishRecovery(id, dropSends, DEFAULT_TIMEOUT);
+        driver.finishRecovery(id, dropSends, queues.isEmpty() ? RESTART_TIMEOUT : DEFAULT_TIMEOUT);
     }
 
     /** As {@link #recover(String, List, Runnable)}, and drops what the consumers send in the redone transactions. */

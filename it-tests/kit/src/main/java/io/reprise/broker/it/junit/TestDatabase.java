@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * TestBroker#assertNothingLeft} or {@link MessageAssert#wasConsumed} first. A statement that fails throws {@link
  * IllegalStateException} with the reason.
  */
-public final class TestDatabase {
+public final class TestDatabase implements RestorableDatabase {
     /** The kit's own name of the datasource. The application's name is an alias of it. */
     static final String DATASOURCE = "RepriseTestApplication";
 
@@ -37,6 +37,7 @@ public final class TestDatabase {
     }
 
     /** Opens a connection, which the caller closes. */
+    @Override
     public Connection connect() throws SQLException {
         return connector.connect();
     }
@@ -71,11 +72,13 @@ public final class TestDatabase {
      * Copies the rows of all tables, replacing an earlier backup. Pass it to {@link TestBroker#createRestorePoint(String, Runnable)}, so
      * that no bean writes meanwhile.
      */
+    @Override
     public void backUp() {
         backup.save();
     }
 
     /** Replaces the rows of all tables with those of this test's latest {@link #backUp}. */
+    @Override
     public void restore() {
         if (!backup.restore()) {
             throw new IllegalStateException("There is no backup to restore. Call backUp() earlier in the same test");

@@ -45,6 +45,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out a test's calls on a broker in this JVM, which must be in test mode. Thread-safe. */
@@ -185,10 +186,36 @@ public final class EngineDriver implements BrokerDriver {
     }
 
     @Override
-    public void createRestorePoint(String name, String pauseId) {
+    public void createRestorePoint(String name, String pauseId, List<String> applications) {
         broker.replay()
                 .restorePoints(KIT)
-                .create(RestorePointRequest.named(name).replacing().during(pauseId));
+                .create(RestorePointRequest.named(name)
+                        .replacing()
+                        .during(pauseId)
+                        .ofApplications(applications));
+    }
+
+    @Override
+    public void awaitProcessed(String point, Duration timeout) {
+        EndpointNames names = broker.replay().restorePoints(KIT).get(point).endpoints();
+        Predicate<TestControl.Backlog> isOfPoint =
+                backlog -> (backlog.kind() == EndpointKind.QUEUE ? names.queues() : names.topicEndpoints())
+                        .contains(backlog.name());
+        if (!Polling.until(
+                timeout,
+                () -> control.backlogs(Broker.DEFAULT_VPN).endpoints().stream().noneMatch(isOfPoint))) {
+            throw new IllegalStateException(
+                    "The application still has messages after " + timeout.toMillis() + " ms.\n" + explainBacklogs());
+        }
+        // A bean's database can commit just after the broker, and a pause waits for that.
+        resumeDelivery(pauseDelivery(timeout));
+        RecoveryRequest request = new RecoveryRequest(point, names, RecoveryOptions.DEFAULT);
+        if (broker.replay().recoveries(KIT).preview(request).endpoints().stream()
+                .allMatch(part -> part.redoMsgs() + part.missingMsgs() == 0)) {
+            throw new IllegalStateException(
+                    "The application has consumed no message since the backup, so there is nothing to recover.\n"
+                            + explainBacklogs());
+        }
     }
 
     @Override

@@ -36,7 +36,10 @@ public interface BrokerDriver {
     /** Does nothing if the pause has ended. */
     void resumeDelivery(String pauseId);
 
-    void createRestorePoint(String name, String pauseId);
+    void createRestorePoint(String name, String pauseId, List<String> applications);
+
+    /** Waits until a point's endpoints are empty. Fails if they have consumed nothing since the point. */
+    void awaitProcessed(String point, Duration timeout);
 
     void replayFromRestorePoint(String queue, String name);
 
