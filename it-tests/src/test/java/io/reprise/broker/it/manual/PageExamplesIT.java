@@ -118,7 +118,7 @@ class PageExamplesIT extends ManagementSuite {
     }
 
     @Test
-    void recoveryByTimeAndThroughTheApiRunsOnTheTutorialsShop() throws Exception {
+    void recoveryByTimeRunsOnTheTutorialsShop() throws Exception {
         defineShop();
         backupTime = Instant.now().toString();
         List<List<Example>> blocks = PageExamples.from("docs/recovery.md", "## Recover without a restore point");

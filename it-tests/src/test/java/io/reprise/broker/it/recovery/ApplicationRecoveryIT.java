@@ -52,14 +52,14 @@ class ApplicationRecoveryIT {
     @BeforeAll
     static void deploy() throws Exception {
         bookings = new Bookings(SharedBroker.httpUri(), SharedBroker.database(), folder);
-        SharedBroker.management().deploy(Bookings.application());
+        Bookings.applications().forEach(SharedBroker.management()::deploy);
         bookings.send(20);
         bookings.assertTablesEqual();
     }
 
     @AfterAll
     static void undeploy() {
-        SharedBroker.management().undeploy(Bookings.ARCHIVE);
+        Bookings.applications().forEach(archive -> SharedBroker.management().undeploy(archive.getName()));
         bookings.close();
     }
 
@@ -86,7 +86,8 @@ class ApplicationRecoveryIT {
 
         for (String block : blocks) {
             bookings.send(15);
-            shell.run(block.replaceAll("\\b(shop|orders)\\b", block.contains("tuesday") ? SharedBooking.NAME : XA)
+            String bean = block.contains("tuesday") ? SharedBooking.NAME : XA;
+            shell.run(block.replaceAll("\\b(shop|orders)\\b", bean)
                     .replace("--broker-schema reprise", "--broker-schema " + bookings.brokerSchema()));
             bookings.assertTablesEqual();
         }
@@ -97,7 +98,7 @@ class ApplicationRecoveryIT {
         Path earlier = Files.writeString(backups.resolve("monday.sql.gz"), "the earlier backup");
         String failing = ManualPage.named("recovery.md")
                 .commands("restore-point create")
-                .replace("--queue orders", "--replace --queue " + XA)
+                .replace("--application shop.war", "--replace --queue " + XA)
                 .replace("shop", "misspelled");
 
         try (PageShell.Running shell =
@@ -128,6 +129,39 @@ class ApplicationRecoveryIT {
                 .content()
                 .contains("INSERT INTO");
         assertThat(earlier).hasContent("the earlier backup");
+    }
+
+    @Test
+    void theFileOfAnotherPointIsRefusedBeforeTheRedo() {
+        String bean = SharedBooking.NAME;
+        for (String day : List.of("mon", "tue")) {
+            bookings.backUp(bean, day);
+            bookings.send(5);
+            bookings.assertTablesEqual();
+        }
+
+        Cli.Result refused = bookings.cli.run(
+                "recover tue-" + bean + " --yes --exec",
+                "mariadb < '%s/%s.sql'".formatted(folder.resolve("mon"), bean));
+
+        assertThat(refused.exitCode()).isOne();
+        assertThat(refused.err()).contains("from the file of restore point 'mon-" + bean, "stays stopped");
+        assertThat(bookings.recover(bean, "tue")).isPositive();
+        bookings.assertTablesEqual();
+    }
+
+    @Test
+    void aFileThatCannotReportItselfLoadsAndIsCalledUnverified() throws InterruptedException {
+        PageShell shell = new PageShell(folder).with(bookings.environment);
+        bookings.backUp(SharedBooking.NAME, "silent");
+        shell.run("mariadb -e 'DELETE FROM " + bookings.brokerSchema() + ".loaded_backup'");
+
+        String result = shell.run(
+                "reprise recover silent-%1$s --yes --exec 'sed s/loaded_backup/absent/ silent/%1$s.sql | mariadb'"
+                        .formatted(SharedBooking.NAME));
+
+        assertThat(result).contains("cannot tell which file");
+        bookings.assertTablesEqual();
     }
 
     @Test

@@ -28,7 +28,6 @@ final class Bookings implements AutoCloseable {
 
     static final Duration LIMIT = Duration.ofMinutes(2);
     static final List<String> RESTORED = List.of(SharedBooking.NAME, XaBooking.NAME);
-    static final String ARCHIVE = "bookings.war";
 
     private static final List<String> ALL = List.of(SharedBooking.NAME, XaBooking.NAME, ReferenceBooking.NAME);
 
@@ -62,9 +61,17 @@ final class Bookings implements AutoCloseable {
         }
     }
 
-    static WebArchive application() {
-        return ShrinkWrap.create(WebArchive.class, ARCHIVE)
-                .addClasses(Booking.class, SharedBooking.class, XaBooking.class, ReferenceBooking.class)
+    /** Each bean is an application of its own, because their schemas are restored separately. */
+    static List<WebArchive> applications() {
+        return List.of(
+                application(SharedBooking.NAME, SharedBooking.class),
+                application(XaBooking.NAME, XaBooking.class),
+                application(ReferenceBooking.NAME, ReferenceBooking.class));
+    }
+
+    private static WebArchive application(String name, Class<?> bean) {
+        return ShrinkWrap.create(WebArchive.class, name + ".war")
+                .addClasses(Booking.class, bean)
                 .addAsWebInfResource(
                         new StringAsset(
                                 "<jboss xmlns='urn:jboss:1.0'><jboss-deployment-dependencies xmlns='urn:jboss:deployment-dependencies:1.0'><dependency name='"

@@ -29,7 +29,7 @@ class RecoveryCampaignIT {
         try (cluster) {
             cluster.start();
             try (Bookings bookings = new Bookings(cluster.node(1).server().httpUri(), schema, folder)) {
-                cluster.deploy(Bookings.application());
+                Bookings.applications().forEach(cluster::deploy);
                 bookings.send(30);
                 bookings.assertTablesEqual();
                 runRounds(bookings);

@@ -70,6 +70,19 @@ class RestorePointUpkeepIT {
     }
 
     @Test
+    void aLineThatCanHideAFailureDeletesNoEarlierPoint() {
+        createNights(1, 1);
+        String line = "false | cat && true; true";
+
+        Cli.Result added = cli.run("restore-point create night2 --queue orders --keep 1 --exec", line);
+        cli.run("restore-point create night1 --queue orders --replace --exec", line)
+                .ok();
+
+        assertThat(added.err()).contains("Warning: this command line", "--keep therefore deletes no");
+        assertThat(points()).containsExactlyInAnyOrder("other", "night1.previous", "night2", "night1");
+    }
+
+    @Test
     void destructiveCommandsNameThePointsThatTheyBreak() {
         createNights(1, 1);
         IntStream.range(0, 4)

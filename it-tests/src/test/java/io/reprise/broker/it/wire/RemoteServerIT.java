@@ -3,6 +3,7 @@ package io.reprise.broker.it.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.cli.Cli;
 import io.reprise.broker.it.process.JavaProcess;
 import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.server.ServerConfiguration;
@@ -90,7 +91,25 @@ class RemoteServerIT {
             }
 
             assertThat(browseOut(broker)).containsExactlyInAnyOrderElementsOf(sent);
+            assertThatARecoveryNamesTheSendsThatItCannotDrop(broker, client);
         }
+    }
+
+    private void assertThatARecoveryNamesTheSendsThatItCannotDrop(WildFlyServer broker, RepriseClient client) {
+        Cli cli = Cli.at(broker.httpUri(), ADMIN.name(), ADMIN.password());
+        cli.run("log create --quota 10").ok();
+        assertThat(cli.run("restore-point create remote --application shop.war").failed(5))
+                .contains("does not run on any");
+        cli.run("restore-point create remote --queue in --exec true").ok();
+        send(client, 5);
+        awaitRelayed(client);
+
+        String output = cli.run("recover remote --drop-sends --exec true --yes").ok();
+
+        assertThat(output.lines())
+                .as(output)
+                .filteredOn(line -> line.matches("At risk: .*'in'.*") && line.contains("send"))
+                .hasSize(2);
     }
 
     private static ServerSettings settings(String name, ServerConfiguration configuration) {

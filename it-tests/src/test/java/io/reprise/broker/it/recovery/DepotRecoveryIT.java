@@ -1,0 +1,155 @@
+package io.reprise.broker.it.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.it.cli.Cli;
+import io.reprise.broker.it.recovery.depot.InvoiceBean;
+import io.reprise.broker.it.recovery.depot.NoteBean;
+import io.reprise.broker.it.recovery.depot.ParcelBean;
+import io.reprise.broker.it.recovery.depot.PaymentBean;
+import io.reprise.broker.it.recovery.depot.ScanBean;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.jboss.as.controller.client.helpers.Operations;
+import org.jboss.dmr.ModelNode;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each recovery of the {@link Depot} ends with the right tables, or with a result that names the cause. */
+@Tag("system")
+class DepotRecoveryIT {
+    private static final String APPLICATION = "--application " + Depot.ARCHIVE;
+
+    @SuppressWarnings("NullAway.Init")
+    private static Depot depot;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
+        depot = new Depot(folder);
+        depot.start();
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        depot.close();
+    }
+
+    @BeforeEach
+    void reset() throws SQLException {
+        depot.reset();
+    }
+
+    @Test
+    void anApplicationWithACacheAndGeneratedIdsIsRecoveredOnEveryNode() throws SQLException {
+        depot.deploy(1, Depot.ARCHIVE, ParcelBean.class, NoteBean.class);
+        depot.process("parcels", 45);
+        depot.deploy(0, Depot.ARCHIVE, ParcelBean.class, NoteBean.class);
+        assertThat(depot.backUp(APPLICATION).ok()).contains("for notes, parcels.");
+        depot.process("parcels", 20);
+        depot.process("notes", 10);
+        List<String> events = depot.events();
+
+        String result = depot.recover("").ok();
+
+        assertThat(result).contains("Recovered. Messages redone: 30.").doesNotContainIgnoringCase("risk");
+        assertThat(depot.parcels()).isEqualTo(65);
+        assertThat(depot.events()).isEqualTo(events);
+        assertThat(depot.broker().depth("receipts")).isEqualTo(65);
+        depot.process("notes", 120);
+        assertThat(depot.events()).hasSize(195);
+    }
+
+    @Test
+    void aPointOfOneQueueNamesTheStaleApplicationAndTheOtherBeans() throws SQLException {
+        depot.deploy(0, Depot.ARCHIVE, ParcelBean.class);
+        depot.deploy(1, "office.ear", NoteBean.class);
+        depot.process("parcels", 45);
+        depot.backUp("--queue parcels").ok();
+        depot.process("parcels", 20);
+        depot.process("notes", 5);
+
+        String result = depot.recover("--drop-sends").ok();
+
+        assertThat(depot.parcels()).isEqualTo(85);
+        assertThat(depot.events()).hasSize(65);
+        assertInPlanAndResult(result, "depot.war has not been restarted on node1");
+        assertInPlanAndResult(result, "NoteBean of office.ear", "java:jboss/datasources/Depot");
+    }
+
+    @Test
+    void theRedoWaitsThroughAKillForANodeThatMayNotRedeploy() throws SQLException {
+        ModelNode setting = Operations.createAddress("system-property", "reprise.redeployOnRecovery");
+        ModelNode forbid = Operations.createAddOperation(setting);
+        forbid.get("value").set("false");
+        depot.server(1).call(forbid);
+        depot.deploy(1, Depot.ARCHIVE, ParcelBean.class);
+        depot.backUp("--application depot").ok();
+        depot.process("parcels", 20);
+
+        assertThat(depot.recover("--no-wait").ok()).contains("cannot redeploy depot.war on node2");
+        depot.cluster.node(0).server().kill();
+        depot.cluster.node(0).restart();
+
+        awaitLatestRecovery("Restart depot.war on node2");
+        assertThat(depot.parcels()).isZero();
+        depot.redeploy(1);
+        awaitLatestRecovery(" complete ");
+        depot.server(1).call(Operations.createRemoveOperation(setting));
+        assertThat(depot.parcels()).isEqualTo(20);
+    }
+
+    @Test
+    void aGeneratedKeyInAMessageIsReported() throws SQLException {
+        depot.deploy(0, "billing.ear", InvoiceBean.class, PaymentBean.class);
+        depot.backUp("--application billing.ear").ok();
+        depot.process("invoices", 6);
+        // As a transaction does that is rolled back.
+        depot.tables.execute("SELECT nextval('invoice_id_seq')");
+        depot.process("invoices", 4);
+
+        Cli.Result result = depot.recover("");
+
+        assertThat(depot.tables.column("SELECT id FROM invoice WHERE payer <> customer"))
+                .hasSize(4);
+        assertThat(result.exitCode()).isOne();
+        assertThat(result.out() + result.err()).contains("generated key").doesNotContain("Recovered");
+    }
+
+    @Test
+    void aBeanWhoseOrderIsUnknownIsNamed() throws SQLException {
+        depot.deploy(0, Depot.ARCHIVE, ScanBean.class);
+        depot.backUp(APPLICATION).ok();
+        depot.process("scans", 30);
+
+        String result = depot.recover("").ok();
+
+        assertThat(depot.events()).hasSize(30);
+        assertInPlanAndResult(result, "'scans'", "order");
+    }
+
+    private static void assertInPlanAndResult(String output, String... words) {
+        assertThat(output.lines())
+                .as(output)
+                .filteredOn(
+                        line -> line.startsWith("At risk") && Stream.of(words).allMatch(line::contains))
+                .hasSize(2);
+    }
+
+    private static void awaitLatestRecovery(String text) {
+        Awaitility.await()
+                .atMost(Depot.TIMEOUT)
+                .untilAsserted(() -> assertThat(
+                                depot.command().run("recovery list").ok().lines())
+                        .last()
+                        .asString()
+                        .contains(text));
+    }
+}
