@@ -36,6 +36,7 @@ record DurableSubscriptions(EndpointAdministration endpoints, CallScope scope) {
 
     /** Creates the subscription, or recreates it if its topic or selector differs. Fails if that would affect another consumer. */
     void subscribe(DurableSubscription request) {
+        SelectorParser.requireStorableLength(request.selector());
         EndpointView view = findOrCreate(request);
         if (AdoptedSubscriptions.isUnclaimed(view)) {
             AdoptedSubscriptions.claim(scope, view, request, isPrivate() ? Permission.NO_ACCESS : Permission.CONSUME);

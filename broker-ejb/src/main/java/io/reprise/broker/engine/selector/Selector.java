@@ -2,6 +2,7 @@ package io.reprise.broker.engine.selector;
 
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorText;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.selector.Equality;
 import io.reprise.broker.model.selector.Expression;
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * multiplying a string, do not match.
  */
 public final class Selector {
-    private static final int MAX_QUOTED_LENGTH = 1_000;
 
     private final String text;
     private final Expression expression;
@@ -32,8 +32,8 @@ public final class Selector {
         try {
             return new Selector(text, SelectorParser.parse(text));
         } catch (BrokerException e) {
-            String shown = text.length() > MAX_QUOTED_LENGTH ? text.substring(0, MAX_QUOTED_LENGTH) + "..." : text;
-            throw new BrokerException(e.code(), "selector \"" + shown + "\": " + e.getMessage(), e);
+
+            throw new BrokerException(e.code(), "selector \"" + ErrorText.truncate(text) + "\": " + e.getMessage(), e);
         }
     }
 

@@ -43,6 +43,9 @@ final class TemporarySteps {
             Optional.ofNullable(world.temporaries.get(slot)).ifPresent(old -> {
                 old.handle().close();
                 old.ended(world);
+                if (old.kind().isPrivate()) {
+                    sendLate(world, old);
+                }
             });
             String subscribed = kind == Kind.SUBSCRIPTION ? "own" + slot : "shared";
             TemporaryEndpoint handle =
@@ -122,6 +125,16 @@ final class TemporarySteps {
     private static void send(MessageVpn vpn, TemporaryDestination temporary, int number) {
         CommitOutcome outcome = vpn.commit(WorkUnit.publishing(temporary.message(number)));
         Violation.check(outcome instanceof CommitOutcome.Stored, "temporary send", "%s: %s", temporary, outcome);
+    }
+
+    /** A message for a deleted destination is refused, but does not fail a transaction. */
+    private static void sendLate(World world, TemporaryDestination deleted) {
+        MessageVpn vpn = world.deployment.owner().vpn(Broker.DEFAULT_VPN);
+        CommitOutcome alone = vpn.commit(WorkUnit.publishing(deleted.message(0)));
+        Violation.check(alone instanceof CommitOutcome.Rejected, "late send", "%s: %s", deleted, alone);
+        CommitOutcome transacted =
+                vpn.commit(WorkUnit.publishing(deleted.message(0)).transacted());
+        Violation.check(transacted instanceof CommitOutcome.Stored, "late commit", "%s: %s", deleted, transacted);
     }
 
     private static void checkContent(MessageVpn creator, TemporaryEndpoint endpoint, List<Integer> numbers) {

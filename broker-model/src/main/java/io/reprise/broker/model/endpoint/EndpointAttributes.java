@@ -5,6 +5,7 @@ import io.reprise.broker.model.endpoint.EndpointAttribute.Declaration;
 import io.reprise.broker.model.endpoint.EndpointAttribute.KindVariant;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.LargeBody;
+import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
 import io.reprise.broker.model.settings.SempDefaults;
@@ -203,7 +204,7 @@ public final class EndpointAttributes {
                     + "has the same value. If empty, nothing is replaced."));
     public static final EndpointAttribute<String> SELECTOR = declare(Declaration.of(
             "selector",
-            new AttributeType.Text(4_000),
+            new AttributeType.Text(SelectorParser.MAX_STORED_LENGTH),
             "",
             "",
             "Jakarta Messaging selector applied when messages are published. If empty, all messages are kept."));

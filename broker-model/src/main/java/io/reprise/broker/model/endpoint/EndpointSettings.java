@@ -1,6 +1,7 @@
 package io.reprise.broker.model.endpoint;
 
 import io.reprise.broker.model.message.LargeBody;
+import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.model.settings.InvalidSettingsException;
@@ -72,7 +73,7 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
 
     /**
      * Returns the settings for a temporary endpoint: those of {@link #clientCreated}, with a quota of 500 MB. A queue
-     * is non-exclusive and accepts large messages. Only the owner may use the endpoint, unless it is shared.
+     * is non-exclusive, respects priorities and accepts large messages. Only the owner may use the endpoint, unless it is shared.
      *
      * @param shared whether a topic endpoint is non-exclusive and open to up to 1000 consumers
      * @param selector selects the messages that a topic endpoint stores; empty for all
@@ -80,8 +81,11 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
     public static EndpointSettings temporary(EndpointKind kind, boolean shared, String selector) {
         EndpointSettings settings = clientCreated(kind).with(EndpointAttributes.MAX_SPOOL_USAGE, TEMPORARY_MB);
         if (kind == EndpointKind.QUEUE) {
-            return settings.withLargeMessages().with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE);
+            return settings.withLargeMessages()
+                    .with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true)
+                    .with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE);
         }
+        SelectorParser.requireStorableLength(selector);
         EndpointSettings withSelector = settings.with(EndpointAttributes.SELECTOR, selector);
         return shared ? withSelector.shared().with(EndpointAttributes.PERMISSION, Permission.CONSUME) : withSelector;
     }

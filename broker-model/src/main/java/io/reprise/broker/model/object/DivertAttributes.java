@@ -31,7 +31,7 @@ public final class DivertAttributes {
 
     public static final Attribute<String> SELECTOR = ALL.declare(
             "selector",
-            new AttributeType.Text(4_000),
+            new AttributeType.Text(SelectorParser.MAX_STORED_LENGTH),
             "",
             "",
             "Jakarta Messaging selector of the messages to divert. If empty, all are diverted.");

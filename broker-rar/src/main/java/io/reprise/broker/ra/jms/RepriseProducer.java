@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.jms;
 
-import io.reprise.broker.ra.jms.message.BinaryProperties;
+import io.reprise.broker.ra.jms.message.NonStandardProperties;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSProducer;
 import jakarta.jms.Message;
@@ -14,7 +14,7 @@ import org.apache.qpid.jms.JmsSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The producer of a context. It adds the {@link BinaryProperties}, which the client library refuses: the library keeps each of them
+ * The producer of a context. It adds the binary {@link NonStandardProperties}, which the client library refuses: the library keeps each of them
  * as a null, and the session fills in the value after the library has set the message's properties. One thread at a time.
  */
 public class RepriseProducer extends JmsProducer {
@@ -28,7 +28,7 @@ public class RepriseProducer extends JmsProducer {
 
     @Override
     public JMSProducer setProperty(String name, @Nullable Object value) {
-        if (value instanceof byte[] bytes && BinaryProperties.allows(name)) {
+        if (value instanceof byte[] bytes && NonStandardProperties.includes(name, value)) {
             binary.put(name, bytes.clone());
             return super.setProperty(name, (Object) null);
         }

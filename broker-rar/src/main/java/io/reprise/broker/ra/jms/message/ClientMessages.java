@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Every call of {@code acknowledge} acknowledges, not only the first on each message.
  *   <li>A bytes or stream message can be extended and sent again.
- *   <li>Those two also have the {@link StreamProperties}, and all have {@link BinaryProperties}.
+ *   <li>Those two also have the {@link StreamProperties}, and all have {@link NonStandardProperties}.
  *   <li>{@code isBodyAssignableTo} returns false for an object that cannot be deserialized.
  *   <li>Artemis's client gets an object's bytes; see {@link ArtemisObjects}.
  * </ul>
@@ -55,7 +55,7 @@ final class ClientMessages {
 
         @Override
         public void setObjectProperty(String name, Object value) throws JMSException {
-            if (!BinaryProperties.set(this, name, value)) {
+            if (!NonStandardProperties.set(this, name, value)) {
                 super.setObjectProperty(name, value);
             }
         }
@@ -80,7 +80,7 @@ final class ClientMessages {
 
         @Override
         public void setObjectProperty(String name, Object value) throws JMSException {
-            if (!BinaryProperties.set(this, name, value)) {
+            if (!NonStandardProperties.set(this, name, value)) {
                 super.setObjectProperty(name, value);
             }
         }
@@ -105,7 +105,7 @@ final class ClientMessages {
 
         @Override
         public void setObjectProperty(String name, Object value) throws JMSException {
-            if (!BinaryProperties.set(this, name, value)) {
+            if (!NonStandardProperties.set(this, name, value)) {
                 super.setObjectProperty(name, value);
             }
         }
@@ -132,7 +132,7 @@ final class ClientMessages {
 
         @Override
         public void setObjectProperty(String name, Object value) throws JMSException {
-            if (!StreamProperties.apply(this, name, value) && !BinaryProperties.set(this, name, value)) {
+            if (!StreamProperties.apply(this, name, value) && !NonStandardProperties.set(this, name, value)) {
                 super.setObjectProperty(name, value);
             }
         }
@@ -180,7 +180,7 @@ final class ClientMessages {
 
         @Override
         public void setObjectProperty(String name, Object value) throws JMSException {
-            if (!StreamProperties.apply(this, name, value) && !BinaryProperties.set(this, name, value)) {
+            if (!StreamProperties.apply(this, name, value) && !NonStandardProperties.set(this, name, value)) {
                 super.setObjectProperty(name, value);
             }
         }
@@ -228,7 +228,7 @@ final class ClientMessages {
 
         @Override
         public void setObjectProperty(String name, Object value) throws JMSException {
-            if (!BinaryProperties.set(this, name, value)) {
+            if (!NonStandardProperties.set(this, name, value)) {
                 super.setObjectProperty(name, value);
             }
         }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What is stored beside a message so that core consumers get exactly what was sent. The stored form is a version byte, the expiration
- * and the properties. Clients in the server keep their {@link BinaryProperties} in it too.
+ * and the properties. Clients in the server keep their {@link NonStandardProperties} in it too.
  *
  * @param expirationMillis the sender's {@code JMSExpiration}; the engine counts the time to live from its own commit
  * @param properties those that the stored message cannot represent, such as nulls and bytes, and the reply address as it was written

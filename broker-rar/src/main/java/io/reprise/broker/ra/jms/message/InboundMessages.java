@@ -37,7 +37,7 @@ public final class InboundMessages {
         Message stored = delivery.message();
         MessageHeaders headers = MessageHeaders.of(delivery, context);
         MessageProperties properties =
-                new MessageProperties(BinaryProperties.withOrdinary(stored), new ReceivedProperties(delivery));
+                new MessageProperties(NonStandardProperties.withOrdinary(stored), new ReceivedProperties(delivery));
         byte[] body = stored.largeBody() == null ? stored.body() : MessageFacade.NO_BYTES;
         JmsMessage message = switch (stored.bodyKind()) {
             case NONE -> new ClientMessages.Empty(new MessageFacade(headers, properties));

@@ -75,7 +75,7 @@ final class MessageProperties {
     /** Sets a property. A null value removes it, which readers cannot distinguish from a stored null. */
     void set(String name, @Nullable Object value) throws MessageFormatException {
         JmsMessagePropertySupport.checkPropertyNameIsValid(name, true);
-        if (value instanceof Character) {
+        if (value instanceof Character && !NonStandardProperties.includes(name, value)) {
             throw new MessageFormatException(
                     "property " + name + ": a Character; allowed: Boolean, Byte, Short, Integer,"
                             + " Long, Float, Double, String [JMS 3.1 §3.5.4]");

@@ -65,7 +65,7 @@ public final class OutboundMessages {
                 .retained(Boolean.parseBoolean(String.valueOf(properties.get(VendorProperty.RETAINED.propertyName()))))
                 .closure((String) properties.get(VendorProperty.CLOSURE.propertyName()))
                 .publisher(stamp(properties));
-        BinaryProperties.store(properties.toStore(), builder);
+        NonStandardProperties.store(properties.toStore(), builder);
     }
 
     /** Returns the delivery time: 0 if the message is not delayed, {@code Long.MAX_VALUE} after an overflow. */

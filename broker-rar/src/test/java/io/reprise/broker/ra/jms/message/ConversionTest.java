@@ -394,8 +394,12 @@ final class ConversionTest {
     }
 
     @Test
-    void characterPropertyIsRejected() {
-        assertThatThrownBy(() -> factory.createMessage().setObjectProperty("c", 'x'))
+    void characterPropertyIsKeptUnlessTheBrokerInterpretsIt() throws JMSException {
+        var message = factory.createMessage();
+        message.setObjectProperty("c", 'x');
+
+        assertThat(roundTrip(message).getObjectProperty("c")).isEqualTo('x');
+        assertThatThrownBy(() -> factory.createMessage().setObjectProperty("_AMQ_GROUP_ID", 'x'))
                 .isInstanceOf(MessageFormatException.class);
     }
 }

@@ -12,64 +12,70 @@ import org.apache.qpid.jms.message.JmsMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Properties of type {@code byte[]}, which Artemis allows. They are stored in the {@link CoreEnvelope}, like those of remote Artemis
- * clients, so selectors and other protocols do not see them.
+ * Properties of type {@code byte[]} or Character, which Artemis allows and Camel sets. They are stored in the {@link CoreEnvelope},
+ * like those of remote Artemis clients, so selectors and other protocols do not see them.
  */
-public final class BinaryProperties {
+public final class NonStandardProperties {
     /** The names of headers, and of properties that the broker or its client library interprets. */
     private static final Pattern INTERPRETED = Pattern.compile("JMS[^_]|JMS_Reprise_|JMS_AMQ|_+AMQ");
 
-    private BinaryProperties() {}
+    private NonStandardProperties() {}
 
-    /** Returns whether a property of this name may be binary. */
-    public static boolean allows(@Nullable String name) {
-        return name != null
-                && !name.isEmpty()
-                && (name.equals(KeyProperties.ARTEMIS_DUPLICATE_ID)
-                        || !INTERPRETED.matcher(name).lookingAt());
+    /** Returns whether this is such a property. */
+    public static boolean includes(@Nullable String name, @Nullable Object value) {
+        if (!(value instanceof byte[] || value instanceof Character) || name == null || name.isEmpty()) {
+            return false;
+        }
+        return name.equals(KeyProperties.ARTEMIS_DUPLICATE_ID)
+                ? value instanceof byte[]
+                : !INTERPRETED.matcher(name).lookingAt();
     }
 
     /** Returns false for a value that is left to the client library, which also reports a read-only message. */
     static boolean set(JmsMessage message, String name, @Nullable Object value) throws JMSException {
-        if (value instanceof byte[] bytes && allows(name) && !message.isReadOnly() && !message.isReadOnlyProperties()) {
+        if (value instanceof byte[] bytes
+                && includes(name, value)
+                && !message.isReadOnly()
+                && !message.isReadOnlyProperties()) {
             message.getFacade().setProperty(name, bytes.clone());
             return true;
         }
         return false;
     }
 
-    /** Returns a stored message's ordinary and binary properties. */
+    /** Returns a stored message's ordinary and non-standard properties. */
     static Map<String, Object> withOrdinary(Message stored) {
         if (stored.envelope() == null) {
             return stored.properties();
         }
         Map<String, Object> all = new LinkedHashMap<>(stored.properties());
         CoreEnvelope.of(stored).properties().forEach((name, value) -> {
-            if (value instanceof byte[] && allows(name)) {
+            if (includes(name, value)) {
                 all.putIfAbsent(name, value);
             }
         });
         return all;
     }
 
-    /** Gives a message its properties, with the binary ones in the envelope. A duplicate id is compared as text. */
+    /** Gives a message its properties, with the non-standard ones in the envelope. A duplicate id is compared as text. */
     static void store(Map<String, Object> properties, MessageBuilder builder) {
-        if (properties.isEmpty() || properties.values().stream().noneMatch(byte[].class::isInstance)) {
+        if (properties.isEmpty()
+                || properties.entrySet().stream().noneMatch(each -> includes(each.getKey(), each.getValue()))) {
             builder.properties(properties);
             return;
         }
         Map<String, Object> ordinary = new LinkedHashMap<>();
-        Map<String, @Nullable Object> binary = new LinkedHashMap<>();
+        Map<String, @Nullable Object> enveloped = new LinkedHashMap<>();
         properties.forEach((name, value) -> {
-            if (value instanceof byte[]) {
-                binary.put(name, value);
+            if (includes(name, value)) {
+                enveloped.put(name, value);
             } else {
                 ordinary.put(name, value);
             }
         });
-        if (binary.get(KeyProperties.ARTEMIS_DUPLICATE_ID) instanceof byte[] id) {
+        if (enveloped.get(KeyProperties.ARTEMIS_DUPLICATE_ID) instanceof byte[] id) {
             ordinary.put(KeyProperties.ARTEMIS_DUPLICATE_ID, Base64.getEncoder().encodeToString(id));
         }
-        builder.properties(ordinary).envelope(new CoreEnvelope(0, binary).store());
+        builder.properties(ordinary).envelope(new CoreEnvelope(0, enveloped).store());
     }
 }
