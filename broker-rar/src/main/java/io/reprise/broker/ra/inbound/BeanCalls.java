@@ -11,7 +11,6 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +80,7 @@ final class BeanCalls {
                 .toList();
     }
 
-    Set<String> usedResources() {
-        return resources.names();
+    UsedResources usedResources() {
+        return resources;
     }
 }

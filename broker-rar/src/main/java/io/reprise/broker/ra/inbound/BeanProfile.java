@@ -1,21 +1,23 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.ra.server.UsedResources;
 import io.reprise.broker.ra.shared.SharingSettings;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * What the production checklist needs to know of a bean.
  *
- * @param usedResources the JNDI names that its transactions have used so far
+ * @param sharedResource the name under which its shared datasource takes part in transactions; empty if it has none
+ * @param usedResources those that its transactions have used so far
  */
 record BeanProfile(
         String activation,
         ResolvedDestination destination,
         ActivationSettings settings,
         Optional<SharingSettings> sharing,
-        Set<String> usedResources) {
+        String sharedResource,
+        UsedResources usedResources) {
     String className() {
         return activation.replaceFirst("#\\d+$", "");
     }
@@ -27,7 +29,7 @@ record BeanProfile(
     /** Includes the shared datasource if the bean names it. That of the server need not be one that the bean uses. */
     Stream<String> resources() {
         return Stream.concat(
-                usedResources.stream(),
+                usedResources.names().stream(),
                 settings
                         .delivery()
                         .sharedDataSource()

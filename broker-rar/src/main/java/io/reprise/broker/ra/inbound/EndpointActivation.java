@@ -153,6 +153,10 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                 endpoint.destination(),
                 settings,
                 presenters.sharedDataSource().map(SharedDataSource::settings),
+                presenters
+                        .sharedDataSource()
+                        .map(SharedDataSource::resourceName)
+                        .orElse(""),
                 calls.usedResources());
     }
 

@@ -2,9 +2,11 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.spi.management.AdviceCode;
 import io.reprise.broker.model.spi.management.Checklist.Report;
+import io.reprise.broker.ra.environment.ServerTransactions;
 import io.reprise.broker.ra.server.ConfiguredPools;
 import io.reprise.broker.ra.server.NarayanaLog;
 import io.reprise.broker.ra.server.ServerPool;
+import io.reprise.broker.ra.server.UsedResources;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,8 @@ record PoolAdvice(List<BeanProfile> beans, Report report) {
         checkBeanPools();
         checkRecovery();
         checkPrepare();
+        checkAtomicity();
+        ConfiguredPools.mariaDbXaOfAgroal().forEach(name -> reportSwitchover(name, "It belongs to datasources-agroal"));
         Set<String> names = new TreeSet<>(ConfiguredPools.dataSources());
         beans.stream().flatMap(BeanProfile::resources).forEach(names::add);
         Set<String> inMemory = ConfiguredPools.inMemoryDataSources();
@@ -27,12 +31,49 @@ record PoolAdvice(List<BeanProfile> beans, Report report) {
             Optional<ServerPool> pool = ConfiguredPools.named(name);
             if (pool.isPresent()) {
                 checkSize(name, pool.get().maxSize());
+                checkDriver(name, pool.get().xaDriverClass());
                 String missing = pool.get().missingValidation();
                 if (!missing.isEmpty() && !inMemory.contains(name)) {
                     report.add(AdviceCode.DATASOURCE_UNVALIDATED, name, "It lacks " + missing + ".");
                 }
             }
         }
+    }
+
+    private void checkAtomicity() {
+        Set<String> ofAgroal = ConfiguredPools.nonXaOfAgroal();
+        for (BeanProfile bean : beans) {
+            UsedResources used = bean.usedResources();
+            used.names().stream()
+                    .filter(name -> used.nonXaNames().contains(name) || ofAgroal.contains(name))
+                    .filter(name -> !name.equals(bean.sharedResource()))
+                    .forEach(name -> report.add(
+                            AdviceCode.DATASOURCE_NOT_ATOMIC,
+                            bean.className(),
+                            name + " is neither XA nor shared, so a crash can repeat the bean's writes."));
+        }
+        if (!beans.isEmpty()) {
+            ConfiguredPools.dataSourcesWithoutJta()
+                    .forEach(name -> report.add(
+                            AdviceCode.DATASOURCE_NOT_ATOMIC,
+                            name,
+                            "It has jta=false. If a bean writes through it, each redelivery repeats those writes."));
+        }
+    }
+
+    private void checkDriver(String name, String xaDriverClass) {
+        if (xaDriverClass.startsWith("com.mysql.")) {
+            reportSwitchover(name, "It uses MySQL's driver");
+        } else if (xaDriverClass.startsWith("org.mariadb.") && !ServerTransactions.HOOK_CONNECTIONS.read()) {
+            reportSwitchover(name, ServerTransactions.HOOK_CONNECTIONS.name() + " is false");
+        }
+    }
+
+    private void reportSwitchover(String name, String cause) {
+        report.add(
+                AdviceCode.SWITCHOVER_UNPROTECTED,
+                name,
+                cause + ", so a switchover to a MariaDB replica can lose the rows of an acknowledged message.");
     }
 
     private void checkSize(String name, int connections) {
