@@ -11,6 +11,10 @@ import io.reprise.broker.engine.replay.feed.ReplayPlan;
 import io.reprise.broker.engine.replay.feed.ReplaySelection;
 import io.reprise.broker.engine.replay.feed.StartingRoutes;
 import io.reprise.broker.engine.replay.point.ConsumedMessages;
+import io.reprise.broker.engine.replay.point.PointCoverage;
+import io.reprise.broker.engine.replay.point.StoredPoint;
+import io.reprise.broker.engine.replay.recovery.LossRecorder;
+import io.reprise.broker.engine.replay.recovery.RecoveryCatalog;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.replay.ReplayPreview;
@@ -22,7 +26,7 @@ import java.util.Set;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /** Computes the preview of a replay from the metadata of the whole replay log. Not thread-safe. */
-public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator) {
+public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator, RecoveryCatalog recoveries) {
 
     /** The endpoint's messages, without the copies of a running replay, which a new one would cancel. */
     private record Backlog(long messages, Map<Long, Integer> aliasesByRoot) {}
@@ -40,7 +44,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
         Backlog backlog = core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
                 .map((EndpointState found) -> new Backlog(found.publishedMessages(), found.aliasesByRoot()))
                 .orElse(new Backlog(0, Map.of())));
-        long matching = 0;
+        Roaring64Bitmap matching = new Roaring64Bitmap();
         long logged = 0;
         long replayed = 0;
         long from = 0;
@@ -56,7 +60,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 boolean selected = (inRange || retried > 0) && selection.selects(slot, waiting, retried > 0);
                 logged += own + (selected ? retried : 0);
                 if (inRange && selected) {
-                    matching++;
+                    matching.addLong(slot.msgId());
                     replayed += own + retried;
                 }
             }
@@ -66,12 +70,29 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
         long removed = plan.scope().keepsBacklog() ? 0 : backlog.messages();
         return new ReplayPreview(
                 range,
-                matching,
+                matching.getLongCardinality(),
                 removed,
                 Math.max(0, removed - logged),
                 topicFilterEnabled,
                 Math.max(0, removed - replayed),
-                backlog.messages() - removed + core.holdings(endpoint).incoming());
+                backlog.messages() - removed + core.holdings(endpoint).incoming(),
+                0,
+                0,
+                "",
+                brokenPoints(endpoint, plan, matching));
+    }
+
+    /** Names the covered restore points that the replay would break. Clients may not list points, and get no names. */
+    private List<String> brokenPoints(EndpointConfig endpoint, ReplayPlan plan, Roaring64Bitmap replayedMsgIds) {
+        if (plan.byClient()) {
+            return List.of();
+        }
+        PointCoverage coverage = recoveries.points().coverage();
+        List<StoredPoint> covered = coverage.coveredFor(endpoint);
+        List<StoredPoint> broken = plan.scope().rollForward() == null
+                ? coverage.needingAny(covered, endpoint, replayedMsgIds)
+                : new LossRecorder(core, recoveries, endpoint, plan, false).wouldBreak(covered);
+        return broken.stream().map(StoredPoint::name).toList();
     }
 
     /** Returns the counts for a replay of consumed messages. It reads the log only for a selector. */
@@ -86,12 +107,12 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 .map(found -> removeWaiting(found, wanted)
                         + core.holdings(endpoint, state).incoming())
                 .orElse(0L));
-        long matching = plan.scope().selector().isEmpty()
-                ? wanted.getLongCardinality()
-                : count(plan, new ReplaySelection(core, endpoint, List.of(), plan.scope(), wanted::contains));
+        Roaring64Bitmap matching = plan.scope().selector().isEmpty()
+                ? wanted
+                : select(plan, new ReplaySelection(core, endpoint, List.of(), plan.scope(), wanted::contains));
         return new ReplayPreview(
                 range,
-                matching,
+                matching.getLongCardinality(),
                 0,
                 0,
                 topicFilterEnabled,
@@ -99,7 +120,8 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 kept,
                 consumed.missing(),
                 consumed.unrecordedBeforeMillis(),
-                consumed.lostWork());
+                consumed.lostWork(),
+                brokenPoints(endpoint, plan, matching));
     }
 
     /** Removes the published ids of the endpoint's own messages from a set, and returns how many messages it has. */
@@ -110,13 +132,13 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
         return endpoint.publishedMessages();
     }
 
-    private long count(ReplayPlan plan, ReplaySelection selection) {
-        long matching = 0;
+    private Roaring64Bitmap select(ReplayPlan plan, ReplaySelection selection) {
+        Roaring64Bitmap matching = new Roaring64Bitmap();
         for (long from = plan.fromMsgId(); from < plan.throughMsgId(); ) {
             LogReader.Page page = log.after(from, plan.throughMsgId());
-            matching += page.slots().stream()
+            page.slots().stream()
                     .filter(slot -> selection.selects(slot, Set.of(), false))
-                    .count();
+                    .forEach(slot -> matching.addLong(slot.msgId()));
             from = page.scannedThroughMsgId();
         }
         return matching;

@@ -43,7 +43,6 @@ import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.replay.Recoveries;
-import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -211,7 +210,8 @@ public class ReplayService extends Feature<Replay> implements Replay {
         VpnCore core = replayAccess.core();
         ReplayLogConfig config = core.directory().replayLog();
         ReplayPlan plan = replayAccess.locator().locate(config, endpoint, "", request, replayAccess.byClient());
-        ReplayPreviewer previewer = new ReplayPreviewer(core, replayAccess.log(), replayAccess.locator());
+        ReplayPreviewer previewer =
+                new ReplayPreviewer(core, replayAccess.log(), replayAccess.locator(), replayAccess.recoveries());
         boolean isFiltered = config != null && config.settings().topicFilterEnabled();
         return request.consumed()
                 .map(period -> ConsumedMessages.find(core, replayAccess.points(), endpoint, period))
@@ -223,9 +223,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
     public void cancel(Caller caller, EndpointKind kind, String endpointName) {
         VpnCore core = requireAdministrator(caller, "cancelling a replay").core();
         EndpointConfig endpoint = core.endpoint(kind, endpointName);
-        CommitOutcome outcome = new ReplayDecider(core)
-                .end(endpoint.id(), 0, ReplayFailure.CANCELLED)
-                .await();
+        CommitOutcome outcome = new ReplayDecider(core).cancel(endpoint.id()).await();
         if (outcome instanceof CommitOutcome.Rejected rejected && rejected.code() == ErrorCode.REPLAY_NOT_RUNNING) {
             throw new BrokerException(ErrorCode.REPLAY_NOT_RUNNING, "no replay of " + endpoint.label() + " is running");
         }

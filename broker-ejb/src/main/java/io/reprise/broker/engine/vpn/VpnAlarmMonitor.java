@@ -4,6 +4,7 @@ import io.reprise.broker.engine.history.HistoryWriter;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.replay.point.RestorePointCatalog;
+import io.reprise.broker.engine.replay.recovery.RecoveryCatalog;
 import io.reprise.broker.engine.state.VpnSummary;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
@@ -97,6 +98,9 @@ final class VpnAlarmMonitor implements BackgroundTask {
                 ? ""
                 : ownedVpn.state(RestorePointCatalog.class).describeRisk();
         setAlarm(AlarmCode.RESTORE_POINT_AT_RISK, !pointAtRisk.isEmpty(), pointAtRisk);
+        String failedRecoveries =
+                ownedVpn == null ? "" : ownedVpn.state(RecoveryCatalog.class).describeFailures();
+        setAlarm(AlarmCode.RECOVERY_FAILED, !failedRecoveries.isEmpty(), failedRecoveries);
         if (ownedVpn != null) {
             spools.check(ownedVpn.core());
         }

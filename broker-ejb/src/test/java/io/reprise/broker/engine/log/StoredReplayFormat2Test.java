@@ -2,9 +2,13 @@ package io.reprise.broker.engine.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.log.Consumption.Commit;
+import io.reprise.broker.engine.log.Consumption.Sends;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.topic.TopicName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -66,6 +70,18 @@ class StoredReplayFormat2Test {
                 new Effect.BranchPrepared(
                         new BranchId(1, new byte[] {1}, new byte[] {2}),
                         new Effect.PreparedWork(List.of(), List.of(), List.of(), true, consumed)));
+    }
+
+    @Test
+    void theDigestOfSendsKeepsItsFunctionAndFormat() throws IOException {
+        Message sent =
+                Message.to(TopicName.of("t")).build().withBody(new byte[] {7}).withProperties(Map.of("n", 41));
+        Sends sends = new Sends(Sends.Kind.SENT, 2, SendsDigest.of(List.of(sent)));
+        List<Consumption> consumed = List.of(
+                new Consumption(300, 899, 500L << 20, 0, null, new Commit(true, false, true), sends),
+                new Consumption(300, 7, (500L << 20) + 3, 0, null, new Commit(false, true, false), null));
+
+        assertStoredAs("effect-27-format-4.hex", new Effect.Consumed(TIME, consumed));
     }
 
     @Test

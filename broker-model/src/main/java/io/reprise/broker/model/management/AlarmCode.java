@@ -175,7 +175,7 @@ public enum AlarmCode {
     @SinceLevel(2)
     RESTORE_POINT_AT_RISK(
             "VPN",
-            "The replay log will soon trim, or has trimmed, messages that a recovery from the newest restore point needs, or that point is not covered for another reason.",
+            "The replay log will soon trim, or has trimmed, messages that a recovery from an endpoint's newest restore point needs, or that point is not covered for another reason.",
             "Take a new backup with a restore point, or let the replay log keep more. Delete the points that you no longer need."),
     @SinceLevel(2)
     MESSAGE_SKIPPED(
@@ -238,7 +238,12 @@ public enum AlarmCode {
     JTS_UNSUPPORTED(
             "server",
             "The server uses JTS, which Reprise does not support. After a crash, a bean's rows can be written twice.",
-            "Set `jts` to `false` in the `transactions` subsystem, and restart the server.");
+            "Set `jts` to `false` in the `transactions` subsystem, and restart the server."),
+    @SinceLevel(4)
+    RECOVERY_FAILED(
+            "VPN",
+            "The recovery of an application's database has failed. Its endpoints deliver nothing.",
+            "Fix the cause that the detail names, and repeat `reprise recover` with its restore. To resume delivery without the work, run `reprise recovery cancel`.");
 
     private final String scope;
     private final String text;
@@ -275,6 +280,7 @@ public enum AlarmCode {
                     ACTIVATION_PAUSED,
                     ACTIVATION_UNBOUND,
                     REST_CONSUMER_DOWN,
+                    RECOVERY_FAILED,
                     REDELIVERY_UNBOUNDED,
                     CONSUMERS_LOST -> Severity.CRITICAL;
             default -> Severity.WARNING;

@@ -1,6 +1,7 @@
 package io.reprise.broker.model.replay;
 
 import io.reprise.broker.model.forwarding.SinceLevel;
+import java.util.List;
 
 /**
  * The result of a dry run of a replay. The counts are exact at the time of the preview.
@@ -18,6 +19,7 @@ import io.reprise.broker.model.forwarding.SinceLevel;
  *     {@link ConsumedPeriod}; otherwise 0
  * @param lostWork why the restore point has a gap, if it lies between an unfinished recovery or replay and a redo from an older
  *     point; otherwise empty
+ * @param brokenRestorePoints the covered restore points that would no longer be covered after the replay; empty for a client
  */
 public record ReplayPreview(
         ReplayRange range,
@@ -29,7 +31,34 @@ public record ReplayPreview(
         long keptMsgs,
         @SinceLevel(2) long missingMsgs,
         @SinceLevel(2) long unrecordedBeforeMillis,
-        @SinceLevel(3) String lostWork) {
+        @SinceLevel(3) String lostWork,
+        @SinceLevel(value = 4, optional = true) List<String> brokenRestorePoints) {
+
+    /** A preview of a replay that breaks no restore point. */
+    public ReplayPreview(
+            ReplayRange range,
+            long matchingMsgs,
+            long removedMsgs,
+            long removedNotLoggedMsgs,
+            boolean topicFilterEnabled,
+            long discardedMsgs,
+            long keptMsgs,
+            long missingMsgs,
+            long unrecordedBeforeMillis,
+            String lostWork) {
+        this(
+                range,
+                matchingMsgs,
+                removedMsgs,
+                removedNotLoggedMsgs,
+                topicFilterEnabled,
+                discardedMsgs,
+                keptMsgs,
+                missingMsgs,
+                unrecordedBeforeMillis,
+                lostWork,
+                List.of());
+    }
 
     /** A preview without lost work. */
     public ReplayPreview(
@@ -75,5 +104,10 @@ public record ReplayPreview(
             long removedNotLoggedMsgs,
             boolean topicFilterEnabled) {
         this(range, matchingMsgs, removedMsgs, removedNotLoggedMsgs, topicFilterEnabled, removedNotLoggedMsgs, 0);
+    }
+
+    /** Whether the start needs {@link ConsumedPeriod#acceptGap}. */
+    public boolean hasGap() {
+        return missingMsgs > 0 || unrecordedBeforeMillis != 0 || !lostWork.isEmpty();
     }
 }

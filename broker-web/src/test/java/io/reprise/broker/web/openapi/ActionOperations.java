@@ -77,7 +77,7 @@ final class ActionOperations {
                                 "ReplayActions.cancel",
                                 "Cancels the running replay and restores the unacknowledged backlog.")
                         .accepts("CancelReplay", EMPTY)
-                        .failsWith(ErrorCode.REPLAY_NOT_RUNNING),
+                        .failsWith(ErrorCode.REPLAY_NOT_RUNNING, ErrorCode.NOT_ALLOWED),
                 Description.of("ReplayActions.copy", "Copies one message from the replay log to the {endpoint}.")
                         .accepts("CopyMsgFromReplayLog", "{'replicationGroupMsgId':'{replicationGroupMsgId}'}")
                         .returns("CopiedMsg")
@@ -361,6 +361,11 @@ final class ActionOperations {
                 .text(
                         "lostWork",
                         "With dryRun: why the restore point needs acceptGap, if it lies between an unfinished recovery or replay and a redo from an older point; otherwise empty.")
+                .flag("hasGap", "With dryRun: whether the start needs acceptGap.")
+                .add(
+                        "brokenRestorePointNames",
+                        new ArraySchema().items(new StringSchema()),
+                        "With dryRun: the restore points that the replay would leave uncovered. Empty for a client.")
                 .text("summary", "With dryRun: the counts in words.")
                 .flag("topicFilterEnabled", "With dryRun: whether the log has a topic filter.")
                 .text("topicFilterRemark", "With dryRun: what the filter means for the replay.")

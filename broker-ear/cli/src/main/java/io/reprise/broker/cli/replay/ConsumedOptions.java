@@ -63,9 +63,12 @@ public final class ConsumedOptions {
         }
     }
 
+    /** A broker before 1.2 gives only the causes. */
     public static boolean hasGap(JsonObject plan) {
-        return Fields.number(plan, "missingMsgCount") > 0
-                || Fields.number(plan, "unrecordedBeforeTime") > 0
-                || !Fields.text(plan, "lostWork").isEmpty();
+        return plan.getBoolean(
+                "hasGap",
+                Fields.number(plan, "missingMsgCount") > 0
+                        || Fields.number(plan, "unrecordedBeforeTime") > 0
+                        || !Fields.text(plan, "lostWork").isEmpty());
     }
 }

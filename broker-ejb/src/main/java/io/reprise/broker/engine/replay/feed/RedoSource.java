@@ -19,8 +19,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Supplies the batches of a replay that follows the order of consumption [LOG.md L45]. It runs ahead of the stored position, so it must be
- * discarded if a batch is not stored. Blocks on the database. Not thread-safe.
+ * Supplies the batches of a replay that follows the order of consumption [LOG.md L45]. Its {@link ReplayFeeder} repeats these steps:
+ *
+ * <ol>
+ *   <li>{@link #next} takes the next acknowledgements in their original order, and looks up their messages in the replay log.
+ *   <li>The feeder stores that batch, which adds copies of the messages to the endpoint. They are hidden from consumers.
+ *   <li>{@link #stored} tells the endpoint the order of the copies, so that it can deliver them.
+ * </ol>
+ *
+ * <p>For example, a bean consumed messages 9, 4 and 7, and the endpoint has room for two. The first batch holds 4 and 9, because a backlog
+ * is stored by id. Step 3 then puts 9 before 4. That order is kept only in memory, so after a restart the constructor supplies it again.
+ *
+ * <p>It runs ahead of the stored position, so it must be discarded if a batch is not stored. Blocks on the database. Not thread-safe.
  */
 final class RedoSource {
 

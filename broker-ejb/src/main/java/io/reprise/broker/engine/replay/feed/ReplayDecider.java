@@ -431,6 +431,24 @@ public final class ReplayDecider {
         }
     }
 
+    /** Cancels the running replay, unless a recovery holds the endpoint, which would then fail. */
+    public PendingOutcome cancel(long endpointId) {
+        return core.decide(0, (operation, draft) -> {
+            Optional<RecoveryGate> recovery = Optional.ofNullable(
+                            core.dispatch().endpoint(endpointId))
+                    .flatMap(dispatch -> dispatch.redo().gate());
+            if (recovery.isEmpty()) {
+                return end(endpointId, 0, ReplayFailure.CANCELLED, operation, draft);
+            }
+            operation.settle(new Rejected(
+                    ErrorCode.NOT_ALLOWED,
+                    "Cannot cancel a replay to " + core.dispatch().label(endpointId) + " during "
+                            + recovery.get().label()
+                            + ". An administrator can give that up with 'reprise recovery cancel'"));
+            return true;
+        });
+    }
+
     /** Ends a replay; generation 0 means the running one. Completion ({@code NONE}) is rejected while copies remain. */
     public PendingOutcome end(long endpointId, int generation, ReplayFailure failure) {
         return core.decide(0, (operation, draft) -> end(endpointId, generation, failure, operation, draft));

@@ -10,6 +10,7 @@ import io.reprise.broker.engine.replay.feed.LogReader;
 import io.reprise.broker.engine.state.AckBlockCodec;
 import io.reprise.broker.engine.state.LoggedIndex;
 import io.reprise.broker.model.replay.RestorePoint;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
@@ -27,8 +29,10 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
  * the {@link RepeatedAcks}. Without points it does nothing. Thread-safe; only {@link #risk} and {@link #firstNeededCommitNo} never wait for the database.
  */
 public final class PointCoverage implements BackgroundTask {
-    /** The share of the log's quota, and of its age limit, that the newest point may need without an alarm. */
+    /** The share of the log's quota, and of its age limit, that an endpoint's newest point may need without an alarm. */
     private static final int WARNING_PERCENT = 70;
+
+    private static final int MAX_REPORTED_RISKS = 5;
 
     private final VpnCore core;
     private final Supplier<List<StoredPoint>> points;
@@ -110,8 +114,47 @@ public final class PointCoverage implements BackgroundTask {
         endpoints.noteDeletions();
         repeats.follow(all.stream().filter(this::canRedoAll).toList(), lastCommitNo)
                 .forEach(point -> needsOf(point).hasRepeats = true);
-        risk = all.isEmpty() ? "" : riskTo(all.get(all.size() - 1));
+        risk = newestOfEachEndpoint(all).stream()
+                .map(this::riskTo)
+                .filter(text -> !text.isEmpty())
+                .limit(MAX_REPORTED_RISKS)
+                .collect(Collectors.joining("; "));
         return all;
+    }
+
+    /** Returns them newest first. The newest of all counts even if its endpoints have been deleted. */
+    private List<StoredPoint> newestOfEachEndpoint(List<StoredPoint> all) {
+        if (all.size() <= 1) {
+            return all;
+        }
+        List<StoredPoint> newest = new ArrayList<>();
+        List<EndpointConfig> withoutPoint = new ArrayList<>(core.directory().all());
+        for (int n = all.size() - 1; n >= 0; n--) {
+            if (withoutPoint.removeIf(all.get(n)::isFor) || newest.isEmpty()) {
+                newest.add(all.get(n));
+            }
+        }
+        return newest;
+    }
+
+    /** Returns the covered points that were taken for an endpoint, oldest first. */
+    public synchronized List<StoredPoint> coveredFor(EndpointConfig endpoint) {
+        return refresh().stream()
+                .filter(point -> point.isFor(endpoint) && isCovered(point))
+                .toList();
+    }
+
+    /** Returns the points, given oldest first, since which the endpoint has acknowledged one of these messages. */
+    public List<StoredPoint> needingAny(List<StoredPoint> among, EndpointConfig endpoint, Roaring64Bitmap msgIds) {
+        List<StoredPoint> unaffected = new ArrayList<>(among);
+        if (!among.isEmpty()) {
+            new AckReader(core).visit(new CommitRange(among.get(0).commitNo() + 1, Long.MAX_VALUE), (group, msgId) -> {
+                if (group.endpointId() == endpoint.id() && msgIds.contains(msgId)) {
+                    unaffected.removeIf(point -> group.isLostAfter(point.commitNo()));
+                }
+            });
+        }
+        return among.stream().filter(point -> !unaffected.contains(point)).toList();
     }
 
     /** Names the points without a gap whose endpoints have since acknowledged a message up to this id, or are among those given. */

@@ -77,12 +77,13 @@ final class PointEndpoints {
     }
 
     boolean wasRecreated(StoredPoint point, EndpointConfig endpoint) {
-        long laterMillis = endpoint.createdMillis() - point.position().timeMillis();
-        if (laterMillis > 0 && !point.endpoints().equals(EndpointNames.ALL) && point.isFor(endpoint)) {
+        if (endpoint.createdMillis() <= point.position().timeMillis()) {
+            return false;
+        }
+        if (!point.endpoints().equals(EndpointNames.ALL) && point.isFor(endpoint)) {
             return true;
         }
-        return laterMillis >= 0
-                && !endpoint.belongsToSession()
+        return !endpoint.belongsToSession()
                 && deleted.headMap(endpoint.id()).values().stream()
                         .filter(orphan -> orphan.commitNo() > point.commitNo())
                         .anyMatch(orphan -> endpoint.routingFilters().stream()

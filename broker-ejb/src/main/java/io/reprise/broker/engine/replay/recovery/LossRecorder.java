@@ -9,6 +9,7 @@ import io.reprise.broker.engine.replay.feed.AckReader;
 import io.reprise.broker.engine.replay.feed.LogReader;
 import io.reprise.broker.engine.replay.feed.ReplayDecider;
 import io.reprise.broker.engine.replay.feed.ReplayPlan;
+import io.reprise.broker.engine.replay.point.StoredPoint;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.EndpointSummary;
@@ -23,8 +24,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans what the start of one replay changes about its endpoint's {@link LostWork}. Both are stored together, so a refused start changes
- * nothing, and a crash cannot separate them [LOG.md L48].
+ * Keeps an endpoint's {@link LostWork} up to date when a replay starts [LOG.md L48].
+ *
+ * <p>For example, a recovery from Monday's point is cancelled halfway. Tuesday's backup lacks the other half, just as the tables do, so
+ * Tuesday's point is still right. On Wednesday, a second recovery from Monday's point brings that half back. From then on, Tuesday's
+ * backup and point would lose it again, so that point must no longer count as covered. Each start therefore takes these steps:
+ *
+ * <ol>
+ *   <li>If the endpoint's last replay was from a point and did not finish, it records that loss.
+ *   <li>If the new replay is from a point, it marks the losses since that point as superseded.
+ *   <li>If that replay leaves out work itself, through a selector or a gap, it records a new loss.
+ * </ol>
+ *
+ * <p>These rows are stored together with the start, so a refused start changes nothing, and a crash cannot separate them.
  */
 public final class LossRecorder implements ReplayDecider.StoredWithStart {
     private final VpnCore core;
@@ -68,12 +80,26 @@ public final class LossRecorder implements ReplayDecider.StoredWithStart {
 
     @Override
     public Optional<ConfigurationPlan> plan(EndpointState before, long commitNo) {
+        List<StoredRecovery> changed = changes(EndpointSummary.of(before), commitNo);
+        return changed.isEmpty() ? Optional.empty() : Optional.of(catalog.planStoring(changed));
+    }
+
+    /** Returns those of the points that a start would now leave uncovered. */
+    public List<StoredPoint> wouldBreak(List<StoredPoint> points) {
+        List<StoredRecovery> changed = changes(core.dispatchOf(endpoint).storedSummary(), Long.MAX_VALUE);
+        return points.stream()
+                .filter(point ->
+                        changed.stream().map(LostWork::new).anyMatch(lost -> lost.breaks(point, endpoint.id())))
+                .toList();
+    }
+
+    private List<StoredRecovery> changes(EndpointSummary before, long commitNo) {
         if (!core.formatLevel().allows(FormatLevel.THREE)) {
-            return Optional.empty();
+            return List.of();
         }
         long id = catalog.nextSingleReplayId();
         Map<Long, StoredRecovery> changed = new HashMap<>();
-        unfinished(EndpointSummary.of(before))
+        unfinished(before)
                 .ifPresent(last -> changed.put(id, StoredRecovery.ofSingleReplay(id, endpoint, last.beganCommitNo())));
         if (rollForward != null) {
             for (LostWork lost : Stream.concat(
@@ -87,7 +113,7 @@ public final class LossRecorder implements ReplayDecider.StoredWithStart {
                 changed.put(id - 1, StoredRecovery.ofSingleReplay(id - 1, endpoint, commitNo));
             }
         }
-        return changed.isEmpty() ? Optional.empty() : Optional.of(catalog.planStoring(List.copyOf(changed.values())));
+        return List.copyOf(changed.values());
     }
 
     /** Returns the last replay if it was a single one from a point and left work undone. The endpoint forgets it at this start. */

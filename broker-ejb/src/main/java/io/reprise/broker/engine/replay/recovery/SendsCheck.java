@@ -87,7 +87,9 @@ final class SendsCheck {
     }
 
     private Progress withDifferences(Progress outcome) {
-        boolean batchesDiffer = !regrouped.sum.equals(SendsDigest.NOTHING);
+        // Without all of its messages, a batch cannot add up. Such a recovery is incomplete anyway.
+        boolean batchesDiffer =
+                outcome.missing() + outcome.skipped() == 0 && !regrouped.sum.equals(SendsDigest.NOTHING);
         Consumption first = exact.first == null && batchesDiffer ? regrouped.first : exact.first;
         if (first == null) {
             return outcome;

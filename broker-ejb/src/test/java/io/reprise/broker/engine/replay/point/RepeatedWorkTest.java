@@ -36,6 +36,8 @@ class RepeatedWorkTest extends RecoveryFixture {
         points().create(RestorePointRequest.named("other queue").of(EndpointNames.ofQueues("r")));
         process("a");
         create("between");
+        assertThat(brokenBy(ReplayRequest.from(new ReplayStart.Beginning()))).containsExactly("p");
+        assertThat(brokenBy(ReplayRequest.since("p"))).isEmpty();
         replayTheLog();
         if (takeover) {
             broker.reopen(VPN);
@@ -47,6 +49,18 @@ class RepeatedWorkTest extends RecoveryFixture {
         assertThat(covered()).isEmpty();
         soon().until(() -> broker.ownerAlarms().isActive(AlarmCode.RESTORE_POINT_AT_RISK, VPN, ""));
         create("after");
+        soon().until(() -> !broker.ownerAlarms().isActive(AlarmCode.RESTORE_POINT_AT_RISK, VPN, ""));
+    }
+
+    @Test
+    void anotherApplicationsNewerPointDoesNotClearTheAlarm() {
+        process("a");
+        points().create(RestorePointRequest.named("other queue").of(EndpointNames.ofQueues("r")));
+
+        replayTheLog();
+
+        soon().until(() -> broker.ownerAlarms().isActive(AlarmCode.RESTORE_POINT_AT_RISK, VPN, ""));
+        points().create(RestorePointRequest.named("own").of(EndpointNames.ofQueues("q")));
         soon().until(() -> !broker.ownerAlarms().isActive(AlarmCode.RESTORE_POINT_AT_RISK, VPN, ""));
     }
 
@@ -153,5 +167,9 @@ class RepeatedWorkTest extends RecoveryFixture {
 
     private void replayTheLog() {
         replay(ReplayRequest.from(new ReplayStart.Beginning()));
+    }
+
+    private List<String> brokenBy(ReplayRequest request) {
+        return replays().preview(EndpointKind.QUEUE, "q", request).brokenRestorePoints();
     }
 }

@@ -53,6 +53,10 @@ class LostWorkTest extends RecoveryFixture {
         loseTheWork(ending);
         points().create(RestorePointRequest.named("other queue").of(EndpointNames.ofQueues("dead")));
         create("lacking");
+        assertThat(replays()
+                        .preview(EndpointKind.QUEUE, "q", ReplayRequest.since("p"))
+                        .brokenRestorePoints())
+                .containsExactly("lacking");
         recoverFully("p", 1);
         broker.reopen(VPN);
 
@@ -275,7 +279,7 @@ class LostWorkTest extends RecoveryFixture {
             case CANCELLED_DURING_THE_REDO -> recoveries().cancel(recover(RecoveryOptions.DEFAULT));
             case FAILED -> {
                 long id = recover(RecoveryOptions.DEFAULT);
-                replays().cancel(EndpointKind.QUEUE, "q");
+                failTheReplay();
                 recoveries().cancel(await(id, RecoveryState.FAILED).id());
             }
             case SKIPPED -> {

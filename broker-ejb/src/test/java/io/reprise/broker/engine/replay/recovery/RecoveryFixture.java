@@ -3,8 +3,12 @@ package io.reprise.broker.engine.replay.recovery;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.replay.feed.ReplayDecider;
 import io.reprise.broker.engine.replay.point.RestorePointFixture;
+import io.reprise.broker.engine.vpn.EngineBroker;
+import io.reprise.broker.engine.vpn.EngineInternals;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
@@ -22,6 +26,7 @@ import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryRequest;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
+import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.replay.RestorePoint;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.spi.SlotLease;
@@ -29,6 +34,7 @@ import io.reprise.broker.model.vpn.Caller;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -142,5 +148,14 @@ public abstract class RecoveryFixture extends RestorePointFixture {
                 .forEach(queue -> broker.administration()
                         .createEndpoint(EndpointKind.QUEUE, queue, TestVpn.queue(), TestVpn.filters(queue)));
         backUp();
+    }
+
+    /** Ends the replay to {@code q} as a trimmed log does. */
+    protected void failTheReplay() {
+        VpnCore core = Objects.requireNonNull(EngineInternals.core((EngineBroker) broker.broker(), VPN));
+        new ReplayDecider(core)
+                .end(core.endpoint(EndpointKind.QUEUE, "q").id(), 0, ReplayFailure.MESSAGE_UNAVAILABLE)
+                .await()
+                .orThrow();
     }
 }

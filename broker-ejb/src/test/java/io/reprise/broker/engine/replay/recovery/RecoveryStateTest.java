@@ -185,17 +185,54 @@ class RecoveryStateTest extends RecoveryFixture {
     }
 
     @Test
-    void aCancelledReplayFailsItAndAllItsEndpointsStayStopped() {
+    void itsReplaysCannotBeCancelledOnTheirOwn() {
+        process("a");
+        long id = recover(RecoveryOptions.DEFAULT);
+
+        assertThatThrownBy(() -> replays().cancel(EndpointKind.QUEUE, "q"))
+                .hasMessageContaining("reprise recovery cancel");
+
+        assertThat(redo(1)).containsExactly("a");
+        await(id, RecoveryState.COMPLETE);
+    }
+
+    @Test
+    void aMessageThatOnlyLacksAConsumerIsNotReportedAsFailed() {
+        process("a");
+        long id = recover(RecoveryOptions.DEFAULT);
+        soon().until(() -> recoveries().get(id).blockingMsgId() > 0);
+        assertThat(recoveries().get(id).blockingMsgFailed()).isFalse();
+
+        broker.broker().vpn(VPN).fail(take("q", 1).get(0)).await();
+
+        soon().until(() -> recoveries().get(id).blockingMsgFailed());
+    }
+
+    @Test
+    void aQueueCreatedJustBeforeItsPointDoesNotReplaceOneDeletedLater() {
+        broker.administration().createEndpoint(EndpointKind.QUEUE, "audit", TestVpn.queue(), TestVpn.filters("q"));
+        points().create(RestorePointRequest.named("audit").of(EndpointNames.ofQueues("audit")));
+        process("a");
+
+        broker.administration().deleteEndpoint(EndpointKind.QUEUE, "q", -1);
+
+        assertThat(covered()).containsExactly("audit");
+    }
+
+    @Test
+    void aFailedReplayFailsItWithAnAlarmAndAllItsEndpointsStayStopped() {
         process("a");
         publish("r", "b", "waiting");
         acknowledge(take("r", 1).get(0));
         long id = recover(RecoveryOptions.DEFAULT);
 
-        replays().cancel(EndpointKind.QUEUE, "q");
+        failTheReplay();
 
         assertThat(session("r").receive(Duration.ZERO)).isNull();
-        assertThat(await(id, RecoveryState.FAILED).reason()).contains("queue 'q'", "cancelled");
+        assertThat(await(id, RecoveryState.FAILED).reason()).contains("queue 'q'");
+        soon().until(() -> broker.ownerAlarms().isActive(AlarmCode.RECOVERY_FAILED, VPN, ""));
         recover(RecoveryOptions.DEFAULT);
+        soon().until(() -> !broker.ownerAlarms().isActive(AlarmCode.RECOVERY_FAILED, VPN, ""));
         assertThat(redo(3)).containsExactly("a", "b", "waiting");
     }
 

@@ -1,9 +1,13 @@
 package io.reprise.broker.engine.replay.recovery;
 
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.log.SendsDigest;
 import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.erasure.ErasureCriteria;
+import io.reprise.broker.model.erasure.ErasureState;
+import io.reprise.broker.model.erasure.Erasures;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
@@ -13,6 +17,7 @@ import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.spi.BodyUpload;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Caller;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -190,5 +195,25 @@ class SendsCheckTest extends RecoveryFixture {
 
         assertThat(streamed.largeBody()).isNotNull();
         assertThat(SendsDigest.of(List.of(streamed))).isEqualTo(SendsDigest.of(List.of(whole)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"payments,COMPLETE,2", "q,INCOMPLETE,1"})
+    void anErasedOutputOrInputIsNoDifference(String topic, RecoveryState state, int redone) {
+        publish("q", "a", "b");
+        long first = commit(2, payment("1"), payment("2"));
+        Erasures erasures = broker.broker().replay().erasures(Caller.management(VPN));
+        String erasure = erasures.start(
+                        new ErasureCriteria("", topic, topic.equals("q") ? List.of(Long.toString(first)) : List.of()),
+                        false,
+                        "ann")
+                .id();
+        soon().until(() -> erasures.find(erasure).orElseThrow().state() == ErasureState.COMPLETE);
+        broker.reopen(VPN);
+        long id = recover(RecoveryOptions.DROP_SENDS);
+
+        commit(redone, Arrays.copyOf(new Message[] {payment("2"), payment("1")}, redone));
+
+        assertThat(await(id, state).differingTransactions()).isZero();
     }
 }

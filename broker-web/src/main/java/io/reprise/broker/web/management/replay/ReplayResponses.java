@@ -3,6 +3,7 @@ package io.reprise.broker.web.management.replay;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.spi.BrokenPoints;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -39,6 +40,8 @@ final class ReplayResponses {
         result.put("missingMsgCount", preview.missingMsgs());
         result.put("unrecordedBeforeTime", (preview.unrecordedBeforeMillis() + 999) / 1_000);
         result.put("lostWork", preview.lostWork());
+        result.put("hasGap", preview.hasGap());
+        result.put("brokenRestorePointNames", preview.brokenRestorePoints());
         result.put("summary", summary(preview));
         result.put("topicFilterEnabled", preview.topicFilterEnabled());
         result.put(
@@ -71,6 +74,8 @@ final class ReplayResponses {
         if (!preview.lostWork().isEmpty()) {
             text.append(" Warning: " + preview.lostWork() + ".");
         }
+        BrokenPoints.describe(preview.brokenRestorePoints())
+                .ifPresent(warning -> text.append(" " + warning + ", so take a new backup afterwards."));
         return text.toString();
     }
 
