@@ -45,6 +45,7 @@ public final class DeliveryPauseResource extends EngineResource {
                     .text(ID, DeliveryPause::id)
                     .text("state", pause -> pause.drained() ? "paused" : "draining")
                     .number("openMsgCount", DeliveryPause::openMsgs)
+                    .text("waitingFor", DeliveryPause::waitingFor)
                     .number("remainingTime", pause -> pause.remaining().toSeconds()),
             DeliveryPause::endpoints);
 
