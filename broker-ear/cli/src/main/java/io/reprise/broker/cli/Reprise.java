@@ -11,6 +11,7 @@ import io.reprise.broker.cli.connection.ContextCommands;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.definition.DefinitionCommands;
 import io.reprise.broker.cli.endpoint.DeadLetterCommands;
+import io.reprise.broker.cli.endpoint.DefaultsCommands;
 import io.reprise.broker.cli.endpoint.QueueCommands;
 import io.reprise.broker.cli.endpoint.RouteCommand;
 import io.reprise.broker.cli.endpoint.TopicEndpointCommands;
@@ -178,6 +179,7 @@ public final class Reprise {
                 Branch.of(new UpgradeCommands(session)),
                 Branch.of(new QueueCommands(session)),
                 Branch.of(new TopicEndpointCommands(session)),
+                Branch.of(new DefaultsCommands(session)),
                 Branch.of(
                         new MessageCommands(session),
                         new SearchCommand(session),

@@ -19,6 +19,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.AnnotatedDelivery;
+import io.reprise.broker.model.spi.consumer.DeliveryEnding;
 import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Optional;
@@ -77,6 +78,7 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
     private volatile @Nullable Runnable onOutcome;
 
     private volatile @Nullable DeliveryFailure failure;
+    private volatile Optional<DeliveryEnding> reportedEnding = Optional.empty();
     private volatile @Nullable FailureVerdict verdict;
     private volatile String outage = "";
     private volatile boolean probe;
@@ -222,8 +224,24 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
 
     @Override
     public void recordFailure(DeliveryFailure failure) {
-        this.failure = failure;
-        failures().record(msgId(), failure);
+        reportedEnding = DeliveryEnding.of(failure);
+        if (reportedEnding.isEmpty()) {
+            this.failure = failure;
+            failures().record(msgId(), failure);
+        }
+    }
+
+    private DeliveryEnding ending() {
+        if (rejected) {
+            return DeliveryEnding.REJECTED;
+        }
+        if (strikesAfterLoss.isPresent()) {
+            return DeliveryEnding.CONNECTION_LOST;
+        }
+        if (enlisted) {
+            return DeliveryEnding.ROLLED_BACK;
+        }
+        return reportedEnding.orElse(session.isClosed() ? DeliveryEnding.CLOSED : DeliveryEnding.FAILED);
     }
 
     /** Returns what the consumer threw in this attempt, if that is known. */
@@ -526,6 +544,11 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
             release();
         } else if (transition(Settlement.PRESENTED, Settlement.FAILING)) {
             rejected = reject;
+            failures()
+                    .recordEnding(
+                            slot,
+                            claimInfo.attempts(),
+                            ending().by(session.flow().clientName()));
             session.markFailed(this);
             reportOutcome();
             return session.storeFailedAttempt(this);

@@ -113,4 +113,31 @@ class LastFailureTest {
         assertThat(entryBytes).isLessThan(Math.min(15_000, failure.maxStoredBytes()));
         assertThat(messages(DMQ).after(0, 1).get(0).lastFailure()).contains(failure);
     }
+
+    @Test
+    void withoutAnExceptionTheCauseSaysHowTheClientEndedTheDelivery() {
+        closeWithMessage("q");
+        assertThat(lastFailure("q").orElseThrow()).matches("Client '.+' was closed without acknowledging the message");
+
+        broker.vpn.reject(TestVpn.next(broker.consume("q"))).await().orThrow();
+        closeWithMessage(DMQ);
+
+        assertThat(lastFailure(DMQ).orElseThrow()).endsWith("rejected the message");
+    }
+
+    @Test
+    void anEndingDoesNotHideAnException() {
+        fail("first");
+
+        closeWithMessage("q");
+
+        assertThat(lastFailure(DMQ)).contains("first");
+    }
+
+    private void closeWithMessage(String queue) {
+        try (DeliverySession session = broker.consume(queue)) {
+            TestVpn.next(session);
+        }
+        broker.awaitCommitter();
+    }
 }

@@ -6,10 +6,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Why a delivery failed: the exception that a consumer threw, or a webhook's answer. It may quote the payload, so it is as private as
+ * Why a delivery failed: the exception that a consumer threw, a webhook's answer, or else how the client ended it.
+ * It may quote the payload, so it is as private as
  * the payload. The constructor bounds every part, so that the failures of 1,000 messages fit into one log entry.
  *
- * @param exceptionClass the class name, cut to 200 characters; empty for a webhook
+ * @param exceptionClass the class name, cut to 200 characters; empty if no exception is known
  * @param message the exception's message, or what went wrong with a webhook, cut to 500 characters; empty if there is none
  * @param frames the top of the exception's stack, one frame per line; the exception and its causes share 3,000 bytes
  * @param causes the chain of causes, outermost first; of more than four, the first three and the root cause are kept

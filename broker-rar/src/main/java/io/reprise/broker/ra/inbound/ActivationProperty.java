@@ -71,7 +71,7 @@ public enum ActivationProperty {
             "reconnectAttempts"),
     SETUP_INTERVAL(
             "setupInterval",
-            "milliseconds, or an ISO 8601 duration such as `PT5S`",
+            "milliseconds, or a duration such as `5s` or `PT5S`",
             "2000",
             "Interval between those attempts."),
     USER(
@@ -118,7 +118,7 @@ public enum ActivationProperty {
             "Sets `deadMsgQueue` of the bean's queue or durable subscription. Changing it requires the rights of the endpoint's owner."),
     TRANSACTION_TIMEOUT(
             "transactionTimeout",
-            "seconds, or an ISO 8601 duration such as `PT30S`; 0 is the server's default",
+            "seconds, or a duration such as `30s` or `PT30S`; 0 is the server's default",
             "0",
             "The timeout of a delivery's transaction."),
     MAX_MESSAGES_PER_TRANSACTION(
@@ -139,7 +139,10 @@ public enum ActivationProperty {
             "Whether the bean [waits while its shared datasource is unusable](../shared-transactions.md#if-the-datasource-is-unusable), instead of committing without it. Recommended.",
             "sharedDatasourceRequired"),
     STOP_TIMEOUT(
-            "stopTimeout", "milliseconds, or ISO 8601", "30000", "How long undeploying waits for running deliveries."),
+            "stopTimeout",
+            "milliseconds, or a duration",
+            "30000",
+            "How long undeploying waits for running deliveries."),
     DESERIALIZATION_ALLOW_LIST(
             "deserializationAllowList",
             "classes and packages, separated by commas; `*`",
@@ -172,7 +175,7 @@ public enum ActivationProperty {
                     + " two messages. 0 disables pausing."),
     FAILURE_PAUSE_INTERVAL(
             "failurePauseInterval",
-            "milliseconds, or an ISO 8601 duration such as `PT5M`; 0 means no limit",
+            "milliseconds, or a duration such as `1s` or `PT1S`; 0 means no limit",
             "0",
             "Time between the [probes](../redelivery.md#outages) of a paused bean. With 0, a bean is probed every 10 s"
                     + " after a recognised outage, and otherwise waits for an administrator."),
@@ -215,7 +218,7 @@ public enum ActivationProperty {
                     + "instead of the snapshot."),
     CONFLATE(
             LiveSubscriptionSpec.CONFLATE,
-            "milliseconds, or an ISO 8601 duration such as `PT0.5S`; 0 disables it",
+            "milliseconds, or a duration such as `0.5s`; 0 disables it",
             "0",
             "A live subscriber gets at most the newest message of each subject in each such interval."),
     PARTITION_COUNT("partitionCount", Support.NOT_BUILT),

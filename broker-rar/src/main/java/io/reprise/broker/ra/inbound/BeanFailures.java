@@ -2,19 +2,13 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.delivery.DeliveryFailure.Cause;
-import io.reprise.broker.model.logging.StackFrames;
+import io.reprise.broker.ra.jms.ExceptionChains;
 import jakarta.resource.ResourceException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
-import javax.transaction.xa.XAException;
-import org.jspecify.annotations.Nullable;
 
-/** Describes the bean's own exception, without the container's wrappers. An exception's methods are application code, and may throw. */
+/** Describes the bean's own exception, without the container's wrappers. */
 final class BeanFailures {
-    private static final int MAX_DEPTH = 50;
-    private static final int MAX_FRAMES = 12;
+
     private static final List<String> BEAN_WRAPPERS = List.of("jakarta.ejb.");
     private static final List<String> COMMIT_WRAPPERS =
             List.of("jakarta.resource.", "jakarta.transaction.", "javax.transaction.xa.", "org.jboss.jca.");
@@ -22,78 +16,23 @@ final class BeanFailures {
     private BeanFailures() {}
 
     static DeliveryFailure describe(Throwable thrown) {
-        List<Throwable> chain = chain(thrown);
+        List<Throwable> chain = ExceptionChains.of(thrown);
         Throwable last = chain.get(chain.size() - 1);
         // Only afterDelivery can throw this checked exception.
         List<String> wrappers = thrown instanceof ResourceException ? COMMIT_WRAPPERS : BEAN_WRAPPERS;
-        return of(chain.stream()
+        return ExceptionChains.describe(chain.stream()
                 .dropWhile(each -> each != last
                         && wrappers.stream().anyMatch(each.getClass().getName()::startsWith))
-                .map(each -> new Cause(each.getClass().getName(), messageOf(each), framesOf(each)))
                 .toList());
     }
 
     /** Returns a batch's failure without the texts that may quote one of its messages, which an erasure of that message would miss. */
     static DeliveryFailure forBatch(DeliveryFailure failure) {
-        return of(failure.chain().stream()
+        return ExceptionChains.toFailure(failure.chain().stream()
                 .map(each -> new Cause(
                         each.exceptionClass(),
                         each.exceptionClass().equals(RollbackCause.EXCEPTION_CLASS) ? each.message() : "",
                         ""))
                 .toList());
-    }
-
-    /** Returns an exception followed by its causes, with the container's wrappers. */
-    static List<Throwable> chain(Throwable thrown) {
-        List<Throwable> chain = new ArrayList<>();
-        for (Throwable next = thrown; next != null && chain.size() < MAX_DEPTH; next = causeOf(next)) {
-            if (containsSame(chain, next)) {
-                break;
-            }
-            chain.add(next);
-        }
-        return chain;
-    }
-
-    private static DeliveryFailure of(List<Cause> chain) {
-        Cause first = chain.get(0);
-        return new DeliveryFailure(
-                first.exceptionClass(), first.message(), first.frames(), chain.subList(1, chain.size()), 0, "");
-    }
-
-    private static boolean containsSame(List<Throwable> chain, Throwable thrown) {
-        return chain.stream().anyMatch(each -> each == thrown);
-    }
-
-    /** The transaction manager attaches the error of a resource as a suppressed exception [WILDFLY.md 55]. */
-    private static @Nullable Throwable causeOf(Throwable thrown) {
-        try {
-            Throwable cause = thrown.getCause();
-            return cause != null
-                    ? cause
-                    : Stream.of(thrown.getSuppressed())
-                            .filter(XAException.class::isInstance)
-                            .findFirst()
-                            .orElse(null);
-        } catch (RuntimeException broken) {
-            return null;
-        }
-    }
-
-    private static String messageOf(Throwable thrown) {
-        try {
-            return Objects.requireNonNullElse(
-                    thrown.getMessage(), thrown instanceof XAException error ? "XA error code " + error.errorCode : "");
-        } catch (RuntimeException broken) {
-            return "getMessage() threw " + broken.getClass().getName();
-        }
-    }
-
-    private static String framesOf(Throwable thrown) {
-        try {
-            return StackFrames.format(thrown.getStackTrace(), MAX_FRAMES);
-        } catch (RuntimeException broken) {
-            return "";
-        }
     }
 }

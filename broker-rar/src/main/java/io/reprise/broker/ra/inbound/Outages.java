@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.ra.jms.ExceptionChains;
 import io.reprise.broker.ra.server.LostConnection;
 import io.reprise.broker.ra.server.ReadOnlyServer;
 import io.reprise.broker.ra.shared.SharedDataSource;
@@ -20,7 +21,7 @@ record Outages(OutageExceptions exceptions, Optional<SharedDataSource> sharedDat
      * @param first the first delivery of the failed transaction
      */
     Optional<String> find(Delivery first, Throwable failure) {
-        List<Throwable> causes = BeanFailures.chain(failure);
+        List<Throwable> causes = ExceptionChains.of(failure);
         // The datasource comes first, because it also closes broken connections.
         return sharedDataSource
                 .flatMap(dataSource -> dataSource.findOutage(causes, first.msgId()))

@@ -6,6 +6,7 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.DeliveryEnding;
 import io.reprise.broker.ra.jms.message.BodilessMessage;
 import io.reprise.broker.ra.jms.message.InboundMessages;
 import io.reprise.broker.ra.jms.message.InputBody;
@@ -272,7 +273,8 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
             SessionWork work = session(sessionId).work();
             switch (type) {
                 case ACCEPTED -> work.acknowledgeAll();
-                case SESSION_SHUTDOWN, RELEASED, MODIFIED_FAILED -> work.recover();
+                case SESSION_SHUTDOWN -> work.recover(DeliveryEnding.CLOSED);
+                case RELEASED, MODIFIED_FAILED -> work.recover(DeliveryEnding.RECOVERED);
                 case REJECTED, MODIFIED_FAILED_UNDELIVERABLE, DELIVERED ->
                     throw JmsErrors.notSupported("acknowledgement " + type);
             }
@@ -319,7 +321,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
 
     @Override
     public void recover(JmsSessionId sessionId, AsyncResult request) {
-        run(request, () -> session(sessionId).work().recover());
+        run(request, () -> session(sessionId).work().recover(DeliveryEnding.RECOVERED));
     }
 
     @Override

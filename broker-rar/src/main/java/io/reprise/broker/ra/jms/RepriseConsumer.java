@@ -1,14 +1,18 @@
 package io.reprise.broker.ra.jms;
 
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.ra.jms.session.ClientDelivery;
 import io.reprise.broker.ra.jms.session.StartGate;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
 import jakarta.jms.Queue;
 import jakarta.jms.QueueReceiver;
 import jakarta.jms.Topic;
 import jakarta.jms.TopicSubscriber;
 import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.JmsMessageConsumer;
+import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, TopicSubscriber {
     private final StartGate.Receiver receiver;
+
+    /** The library asks for a listener's next message only after the listener has returned, so this is the one that it gets. */
+    private volatile @Nullable Delivery latest;
 
     RepriseConsumer(
             RepriseSession session,
@@ -61,6 +68,47 @@ class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, Topic
     public boolean getNoLocal() throws JMSException {
         checkClosed();
         return isNoLocal();
+    }
+
+    @Override
+    public void onInboundMessage(JmsInboundMessageDispatch envelope) {
+        latest = envelope.getConsumerInfo().isListener() && envelope.getProviderHint() instanceof ClientDelivery next
+                ? next.delivery()
+                : null;
+        super.onInboundMessage(envelope);
+    }
+
+    @Override
+    public void setMessageListener(@Nullable MessageListener listener) throws JMSException {
+        super.setMessageListener(listener == null ? null : new FailureRecorder(listener));
+    }
+
+    @Override
+    public @Nullable MessageListener getMessageListener() throws JMSException {
+        return super.getMessageListener() instanceof FailureRecorder recorder ? recorder.listener : null;
+    }
+
+    /** Records what a listener throws, which the library would discard. */
+    private final class FailureRecorder implements MessageListener {
+        private final MessageListener listener;
+
+        FailureRecorder(MessageListener listener) {
+            this.listener = listener;
+        }
+
+        @Override
+        public void onMessage(Message message) {
+            Delivery delivery = latest;
+            latest = null;
+            try {
+                listener.onMessage(message);
+            } catch (RuntimeException thrown) {
+                if (delivery != null) {
+                    delivery.recordFailure(ExceptionChains.describe(ExceptionChains.of(thrown)));
+                }
+                throw thrown;
+            }
+        }
     }
 
     /** Starts only if the connection is started. Qpid JMS also calls this after a rollback on a stopped connection. */

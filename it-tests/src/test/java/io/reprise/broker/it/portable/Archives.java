@@ -1,5 +1,6 @@
 package io.reprise.broker.it.portable;
 
+import io.reprise.broker.it.fixture.SpringLibraries;
 import io.reprise.broker.it.portable.app.ConfiguredBean;
 import io.reprise.broker.it.portable.app.ConfiguredServlet;
 import io.reprise.broker.it.portable.app.DeadLetterBean;
@@ -26,8 +27,6 @@ import io.reprise.broker.it.portable.app.ScenarioServlet;
 import io.reprise.broker.it.portable.app.SpringServlet;
 import io.reprise.broker.it.portable.app.StartupSender;
 import io.reprise.broker.it.portable.app.StartupServlet;
-import java.io.File;
-import java.util.stream.Stream;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.EmptyAsset;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
@@ -79,11 +78,7 @@ public final class Archives {
     }
 
     static WebArchive spring() {
-        File[] libraries = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .map(File::new)
-                .filter(file -> file.getName().matches("(spring|micrometer)-.*\\.jar"))
-                .toArray(File[]::new);
-        return war("spring", SpringServlet.class).addAsLibraries(libraries);
+        return war("spring", SpringServlet.class).addAsLibraries(SpringLibraries.files());
     }
 
     static WebArchive ownFactory() {

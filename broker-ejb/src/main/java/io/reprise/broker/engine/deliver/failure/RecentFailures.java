@@ -2,6 +2,7 @@ package io.reprise.broker.engine.deliver.failure;
 
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.spi.consumer.DeliveryEnding;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +34,15 @@ public final class RecentFailures {
         storedBytes += failure.maxStoredBytes();
         while (byMsgId.size() > MAX_MESSAGES || storedBytes > MAX_STORED_BYTES) {
             forget(byMsgId.keySet().iterator().next());
+        }
+    }
+
+    /** Records a {@link DeliveryEnding}, unless it would hide an exception, or the cause with which the message was dead-lettered. */
+    public synchronized void recordEnding(MessageSlot slot, int attempts, DeliveryFailure ending) {
+        DeliveryFailure known = of(slot, attempts);
+        if (slot.deadLetter() == null
+                && (known == null || DeliveryEnding.of(known).isPresent())) {
+            record(slot.msgId(), ending);
         }
     }
 

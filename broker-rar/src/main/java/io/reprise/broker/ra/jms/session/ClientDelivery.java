@@ -3,6 +3,7 @@ package io.reprise.broker.ra.jms.session;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.consumer.DeliveryEnding;
 import io.reprise.broker.ra.jms.message.LargeBodies;
 import io.reprise.broker.ra.live.LiveDelivery;
 
@@ -78,6 +79,16 @@ public final class ClientDelivery {
         if (markSettled() != State.SETTLED) {
             link.settled(this);
         }
+    }
+
+    /** Tells the engine why the delivery is about to fail. */
+    void explain(DeliveryEnding ending) {
+        delivery.recordFailure(ending.report());
+    }
+
+    void rollBack() {
+        explain(DeliveryEnding.ROLLED_BACK);
+        fail();
     }
 
     /** Returns the message to its endpoint and counts a failed attempt. */

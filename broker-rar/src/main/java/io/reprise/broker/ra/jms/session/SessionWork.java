@@ -9,6 +9,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.DeliveryEnding;
 import io.reprise.broker.ra.jms.session.ClientDelivery.State;
 import jakarta.jms.JMSException;
 import java.util.ArrayList;
@@ -264,8 +265,11 @@ public final class SessionWork {
     }
 
     /** Fails all unacknowledged deliveries, so that they are redelivered [JMS 3.1 §6.2.11]. */
-    public void recover() {
-        copyPresented().forEach(this::fail);
+    public void recover(DeliveryEnding ending) {
+        for (ClientDelivery delivery : copyPresented()) {
+            delivery.explain(ending);
+            fail(delivery);
+        }
     }
 
     /** Commits the local transaction. If it is not stored, its sends are discarded and its deliveries fail. */
@@ -281,7 +285,7 @@ public final class SessionWork {
             deliveries = endTransaction();
         }
         CommitOutcome outcome = unit.isEmpty() ? new CommitOutcome.Stored(0, 0) : vpn.commit(unit);
-        deliveries.forEach(outcome instanceof CommitOutcome.Stored ? ClientDelivery::settle : ClientDelivery::fail);
+        deliveries.forEach(outcome instanceof CommitOutcome.Stored ? ClientDelivery::settle : ClientDelivery::rollBack);
         return outcome;
     }
 
@@ -312,7 +316,7 @@ public final class SessionWork {
         }
         live.forEach(ConsumerLink::releaseBuffered);
         deliveries.stream().map(ClientDelivery::link).distinct().forEach(ConsumerLink::releaseBuffered);
-        deliveries.forEach(ClientDelivery::fail);
+        deliveries.forEach(ClientDelivery::rollBack);
     }
 
     /**
@@ -322,7 +326,7 @@ public final class SessionWork {
      */
     public void close() {
         rollbackAtClose();
-        recover();
+        recover(DeliveryEnding.CLOSED);
         for (Map.Entry<PendingOutcome, ClientDelivery> pending :
                 copyPendingAcknowledgements().entrySet()) {
             if (!(pending.getKey().await() instanceof CommitOutcome.Stored)) {

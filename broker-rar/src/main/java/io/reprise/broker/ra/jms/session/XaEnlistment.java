@@ -52,7 +52,7 @@ public final class XaEnlistment {
      * its commit was rejected or has an unknown outcome.
      */
     public void failDeliveries(WorkUnit unit) {
-        removeDeliveries(unit).forEach(ClientDelivery::fail);
+        removeDeliveries(unit).forEach(ClientDelivery::rollBack);
     }
 
     /**

@@ -47,11 +47,17 @@ final class ServerEnvironment {
 
     /** @param booted is called before the broker is deployed, and must see to the server's end */
     static TestEnvironment start(Consumer<WildFlyServer> booted) {
+        return start(
+                ApplicationUser.withGeneratedPassword(
+                        "suite", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client"),
+                booted);
+    }
+
+    static TestEnvironment start(ApplicationUser user, Consumer<WildFlyServer> booted) {
         WildFlyHome home = WildFlyHome.fromBuild();
         Path ear = BrokerEar.file();
         TestFiles files = TestFiles.ofThisJvm();
-        ApplicationUser user = ApplicationUser.withGeneratedPassword(
-                "suite", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
+
         String secret = UUID.randomUUID().toString();
         ApplicationSchema schema = new ApplicationSchema();
         WildFlyServer server = WildFlyServer.create(settings(schema)

@@ -1,0 +1,170 @@
+package io.reprise.broker.cli.endpoint;
+
+import io.reprise.broker.cli.argument.Count;
+import io.reprise.broker.cli.argument.Durations;
+import io.reprise.broker.cli.connection.Session;
+import io.reprise.broker.cli.terminal.ExitCode;
+import io.reprise.broker.cli.terminal.Fields;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.management.RetryDefaults;
+import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.work.ExponentialBackoff;
+import jakarta.json.JsonObject;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "defaults",
+        description = "Show or set how the VPN's new queues and subscriptions retry failed messages.")
+public record DefaultsCommands(Session session) {
+
+    @Command(description = "Show the retry defaults.")
+    void show() {
+        print(current());
+    }
+
+    @Command(description = "Set the retry defaults. An endpoint's own settings come first.")
+    void set(
+            @Option(
+                            names = "--production",
+                            description = "Retry with growing delays for two hours. The other options adjust that.")
+                    boolean production,
+            @Option(
+                            names = "--max-deliveries",
+                            paramLabel = "N",
+                            converter = Count.class,
+                            description = "The deliveries before a message is dead-lettered.")
+                    @Nullable
+                    Integer deliveries,
+            @Option(
+                            names = "--first-delay",
+                            paramLabel = "DURATION",
+                            description = "The delay after the first failure, which then doubles.")
+                    @Nullable
+                    Duration firstDelay,
+            @Option(names = "--max-delay", paramLabel = "DURATION", description = "The longest delay.") @Nullable
+                    Duration maxDelay,
+            @Option(
+                            names = "--existing",
+                            description = "Also change the existing endpoints that have no redelivery delay.")
+                    boolean existing) {
+        if (!production && !existing && deliveries == null && firstDelay == null && maxDelay == null) {
+            throw ExitCode.USAGE.failure("Give --production, or the values to set. See 'reprise defaults set --help'.");
+        }
+        RetryDefaults base = production ? RetryDefaults.PRODUCTION : current();
+        RetryDefaults wanted = new RetryDefaults(
+                deliveries == null ? base.maxRedelivery() : deliveries,
+                Objects.requireNonNullElse(firstDelay, base.firstDelay()),
+                Objects.requireNonNullElse(maxDelay, base.maxDelay()));
+        print(store(wanted));
+        Map<Endpoint, Map<String, Object>> missing = missingOnExisting(wanted);
+        if (existing) {
+            missing.forEach((endpoint, attributes) -> {
+                session.semp().change(endpoint.path(), attributes);
+                session.terminal().note("Changed " + endpoint.describe() + ".");
+            });
+        } else if (!missing.isEmpty()) {
+            session.terminal()
+                    .note("Existing endpoints without these defaults: " + missing.size()
+                            + ". Add --existing to change them too.");
+        }
+    }
+
+    @Command(description = "Remove the retry defaults. Existing endpoints keep their settings.")
+    void clear() {
+        print(store(RetryDefaults.NONE));
+    }
+
+    private RetryDefaults current() {
+        return read(session.semp().config(""));
+    }
+
+    private RetryDefaults store(RetryDefaults defaults) {
+        return read(session.semp().change("", defaults.vpnAttributes()));
+    }
+
+    private static RetryDefaults read(JsonObject vpn) {
+        Map<String, Object> values = new HashMap<>(RetryDefaults.NONE.vpnAttributes());
+        values.replaceAll((name, none) -> Fields.number(vpn, name));
+        return RetryDefaults.of(VpnSettings.DEFAULTS.with(values));
+    }
+
+    private Map<Endpoint, Map<String, Object>> missingOnExisting(RetryDefaults defaults) {
+        Map<Endpoint, Map<String, Object>> missing = new LinkedHashMap<>();
+        for (Endpoint.Kind kind : Endpoint.Kind.values()) {
+            session.semp().list("/" + kind.collection).stream()
+                    // A queue without a dead message queue would delete a message at its new limit.
+                    .filter(row ->
+                            !Fields.text(row, "deadMsgQueue").isEmpty() && !row.getBoolean("redeliveryDelayEnabled"))
+                    .map(row -> new Endpoint(kind, Fields.text(row, kind.nameField)))
+                    .filter(endpoint -> !endpoint.name().startsWith("#"))
+                    .forEach(endpoint -> missing.put(endpoint, missingOn(endpoint, defaults)));
+        }
+        missing.values().removeIf(Map::isEmpty);
+        return missing;
+    }
+
+    private Map<String, Object> missingOn(Endpoint endpoint, RetryDefaults defaults) {
+        Map<String, Object> attributes = defaults.endpointAttributes(endpoint.name());
+        for (JsonObject setting : session.semp().list(endpoint.path() + "/settings")) {
+            String name = Fields.text(setting, "settingName");
+            if (!isBuiltIn(setting)
+                    || Fields.text(setting, "settingValue").equals(String.valueOf(attributes.get(name)))) {
+                attributes.remove(name);
+            }
+        }
+        return attributes;
+    }
+
+    private static boolean isBuiltIn(JsonObject setting) {
+        return switch (Fields.text(setting, "settingSource")) {
+            case "default", "declaration" -> true;
+            case "creation" ->
+                Fields.text(setting, "settingValue").equals(Integer.toString(EndpointSettings.STANDARD_DELIVERIES));
+            default -> false;
+        };
+    }
+
+    private void print(RetryDefaults defaults) {
+        session.print(
+                Fields.object(new TreeMap<>(defaults.vpnAttributes())),
+                defaults.equals(RetryDefaults.NONE)
+                        ? "VPN '" + session.vpn() + "' has no retry defaults."
+                        : "New endpoints of VPN '" + session.vpn() + "' "
+                                + describe(defaults.initialSettings(EndpointKind.QUEUE, "")) + ".");
+    }
+
+    private static String describe(EndpointSettings settings) {
+        int limit = settings.maxRedelivery();
+        String deliveries = limit == 0 ? "keep their built-in limit" : "deliver a message up to " + limit + " times";
+        if (!settings.redeliveryDelayEnabled()) {
+            return deliveries + ", without a delay";
+        }
+        long maxMillis = settings.redeliveryDelayMaxInterval().toMillis();
+        var backoff = new ExponentialBackoff(
+                settings.redeliveryDelayInitialInterval().toMillis(),
+                settings.redeliveryDelayMultiplierPercent() / 100.0,
+                maxMillis);
+        return deliveries
+                + (limit == 0
+                        ? ""
+                        : " in "
+                                + format(LongStream.range(1, limit)
+                                        .map(backoff::millisAfter)
+                                        .sum())) + ", with delays from " + format(backoff.millisAfter(1)) + " to "
+                + format(maxMillis);
+    }
+
+    private static String format(long millis) {
+        return millis % 1_000 == 0 || millis > 60_000 ? Durations.format(millis / 1_000) : millis + "ms";
+    }
+}
