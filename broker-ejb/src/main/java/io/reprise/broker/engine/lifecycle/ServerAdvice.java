@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.lifecycle;
 
 import io.reprise.broker.engine.server.ServerInternals;
+import io.reprise.broker.model.settings.SystemProperties;
 import io.reprise.broker.model.spi.management.AdviceCode;
 import io.reprise.broker.model.spi.management.Checklist;
 import io.reprise.broker.model.spi.management.Checklist.Report;
@@ -13,6 +14,10 @@ final class ServerAdvice implements Checklist.Check {
 
     @Override
     public void run(String vpnName, Report report) throws NamingException, ReflectiveOperationException {
+        for (String name : SystemProperties.unknownIn(System.getProperties())) {
+            report.add(
+                    AdviceCode.UNKNOWN_PROPERTY, name, "The broker ignores it." + SystemProperties.suggestionFor(name));
+        }
         long heapMebibytes = Runtime.getRuntime().maxMemory() >> 20;
         if (heapMebibytes < MIN_HEAP_MEBIBYTES) {
             report.add(AdviceCode.SMALL_HEAP, "WildFly", "Its heap has " + heapMebibytes + " MiB.");

@@ -91,6 +91,7 @@ public final class AttributeList {
      * @throws InvalidSettingsException naming every unknown name and invalid value
      */
     public AttributeValues readProperties(String prefix, Map<?, ?> properties) {
+        SystemProperties.addMembers(byName.keySet());
         Map<String, Object> values = new TreeMap<>();
         properties.forEach((key, value) -> {
             if (key instanceof String name && name.startsWith(prefix)) {
@@ -105,9 +106,19 @@ public final class AttributeList {
         byFormerName.forEach((formerName, attribute) -> rename(formerName, attribute, values, problems));
         AttributeValues read = defaults().with(values, problems);
         if (!problems.isEmpty()) {
-            throw new InvalidSettingsException(objectType, problems);
+            throw new InvalidSettingsException(
+                    objectType, problems.stream().map(this::withSuggestion).toList());
         }
         return read;
+    }
+
+    private AttributeProblem withSuggestion(AttributeProblem problem) {
+        String name = problem.attribute();
+        String question =
+                byName.containsKey(name) || byFormerName.containsKey(name) ? "" : SystemProperties.suggestionFor(name);
+        return question.isEmpty()
+                ? problem
+                : new AttributeProblem(problem.code(), name, problem.value(), problem.allowed() + "." + question);
     }
 
     private static void rename(

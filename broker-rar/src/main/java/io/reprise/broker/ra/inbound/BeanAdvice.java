@@ -37,6 +37,7 @@ public final class BeanAdvice {
 
     private void check(String vpn, Report report) {
         checkSharing("senders", SharingSettings.ofSenders(), report);
+        checkExceptionNames(vpn, report);
         for (BeanProfile bean : beans()) {
             // A live subscriber has no redelivery.
             if (bean.destination().vpnName().equals(vpn)
@@ -51,6 +52,19 @@ public final class BeanAdvice {
                 }
             }
         }
+    }
+
+    /** The server's list may name the exceptions of several applications, so it is enough that one bean can load a class. */
+    private void checkExceptionNames(String vpn, Report report) {
+        List<BeanProfile> beans = beans();
+        beans.stream()
+                .filter(bean -> bean.destination().vpnName().equals(vpn))
+                .flatMap(bean -> bean.unknownExceptions().stream())
+                .filter(name -> beans.stream().noneMatch(bean -> bean.loadsOutageException(name)))
+                .forEach(name -> report.add(
+                        AdviceCode.UNKNOWN_OUTAGE_EXCEPTION,
+                        name,
+                        "No bean can load an exception of this name." + OutageExceptions.suggestionFor(name)));
     }
 
     private static void checkSharing(String subject, Optional<SharingSettings> sharing, Report report) {

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.ra.server.UsedResources;
 import io.reprise.broker.ra.shared.SharingSettings;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
  *
  * @param sharedResource the name under which its shared datasource takes part in transactions; empty if it has none
  * @param usedResources those that its transactions have used so far
+ * @param unknownExceptions the outage exceptions that it cannot load
  */
 record BeanProfile(
         String activation,
@@ -17,9 +19,14 @@ record BeanProfile(
         ActivationSettings settings,
         Optional<SharingSettings> sharing,
         String sharedResource,
-        UsedResources usedResources) {
+        UsedResources usedResources,
+        List<String> unknownExceptions) {
     String className() {
         return activation.replaceFirst("#\\d+$", "");
+    }
+
+    boolean loadsOutageException(String name) {
+        return settings.pause().outageExceptions().names().contains(name) && !unknownExceptions.contains(name);
     }
 
     int sessions() {

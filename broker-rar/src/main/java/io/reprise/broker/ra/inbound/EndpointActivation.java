@@ -157,7 +157,8 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                         .sharedDataSource()
                         .map(SharedDataSource::resourceName)
                         .orElse(""),
-                calls.usedResources());
+                calls.usedResources(),
+                presenters.unknownToBean(settings.pause().outageExceptions()));
     }
 
     private void stop(FlowDelivery stopping) {

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.error.DidYouMean;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -15,6 +16,28 @@ public record OutageExceptions(List<String> names) {
 
     private static final String IDENTIFIER = "\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*";
     private static final Pattern CLASS_NAME = Pattern.compile(IDENTIFIER + "(\\." + IDENTIFIER + "){1,50}");
+
+    /** The candidates for a misspelled name, because a class loader cannot list its classes. */
+    private static final List<String> COMMON = List.of(
+            "java.io.IOException",
+            "java.net.ConnectException",
+            "java.net.NoRouteToHostException",
+            "java.net.SocketException",
+            "java.net.SocketTimeoutException",
+            "java.net.UnknownHostException",
+            "java.net.http.HttpConnectTimeoutException",
+            "java.net.http.HttpTimeoutException",
+            "java.sql.SQLNonTransientConnectionException",
+            "java.sql.SQLRecoverableException",
+            "java.sql.SQLTransientConnectionException",
+            "java.util.concurrent.TimeoutException",
+            "jakarta.ws.rs.ProcessingException",
+            "jakarta.ws.rs.ServiceUnavailableException");
+
+    /** Returns a question that starts with a space, or nothing if no common exception has a similar name. */
+    static String suggestionFor(String unknown) {
+        return COMMON.contains(unknown) ? "" : DidYouMean.ofQualified(unknown, COMMON);
+    }
 
     /** @throws IllegalArgumentException if a part is not a fully qualified class name */
     static OutageExceptions parse(String text) {

@@ -9,6 +9,7 @@ import io.reprise.broker.ra.shared.SharingSettings;
 import io.reprise.broker.ra.xa.VpnAccess;
 import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +70,11 @@ final class PresenterFactory {
                     + (sharing.isEmpty() ? "the bean has no sharedDataSource" : obstacle) + "; allowed: false");
         }
         return Optional.empty();
+    }
+
+    List<String> unknownToBean(OutageExceptions exceptions) {
+        Class<?> bean = factory.getEndpointClass();
+        return bean == null ? List.of() : exceptions.unknownTo(bean.getClassLoader());
     }
 
     String module() {

@@ -31,8 +31,12 @@ public record WebSettings(
             number("reprise.web.maxConsumersPerUser", 1, 100_000, 100, "HTTP consumers per user and VPN.");
     public static final Attribute<Long> MAX_UNSETTLED_MESSAGES =
             number("reprise.web.maxUnsettledMessages", 1, 100_000, 1_000, "Unsettled messages per consumer.");
-    public static final Attribute<Long> MAX_UNSETTLED_MEGABYTES =
-            number("reprise.web.maxUnsettledMegabytes", 1, 1_000, 50, "Their size in MB. The last one may exceed it.");
+    public static final Attribute<Long> MAX_UNSETTLED_MEGABYTES = ALL.declare(
+            "reprise.web.maxUnsettledMegabytes",
+            new AttributeType.Whole(1, 1_000),
+            "MB",
+            50L,
+            "Their size. The last one may exceed it.");
 
     private static final Attribute<String> ALLOWED_TARGETS =
             ALL.declare(AllowedTargets.NAME, ANY_TEXT, "", "", "Hosts and address ranges that webhooks may post to.");

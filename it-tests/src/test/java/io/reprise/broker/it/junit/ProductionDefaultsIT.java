@@ -15,17 +15,21 @@ import jakarta.jms.Session;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** Takes a bean, a Spring listener and core clients through an outage on the kit's server, whose clock a test can advance. */
 @Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before the test
 class ProductionDefaultsIT {
     private static final List<String> DECLARED = List.of("bean", "spring", "core");
@@ -40,7 +44,7 @@ class ProductionDefaultsIT {
     private RepriseClient client;
     private Cli cli;
 
-    @BeforeEach
+    @BeforeAll
     void start() {
         ApplicationUser user = ApplicationUser.withGeneratedPassword("suite", "reprise-admin", "reprise-client");
         environment = ServerEnvironment.start(user, booted -> server = booted);
@@ -49,6 +53,11 @@ class ProductionDefaultsIT {
     }
 
     @AfterEach
+    void undeploy() {
+        server.management().undeploy("mail.war");
+    }
+
+    @AfterAll
     void stop() {
         server.close();
     }
@@ -71,7 +80,8 @@ class ProductionDefaultsIT {
             assertThat(cli.run("queue show spring").ok()).contains("consumer-failing");
             assertThat(cli.run("queue show ordered").ok()).contains("blocked", "7 waiting behind it");
 
-            repairService();
+            setProperty(Mailer.SERVICE_UP, "true");
+            serviceUp = true;
             environment.driver().advance(Duration.ofMinutes(5));
 
             for (String queue : List.of("bean", "spring", "core", "ordered")) {
@@ -83,6 +93,25 @@ class ProductionDefaultsIT {
         }
         assertThat(client.depth(DEAD)).isZero();
         assertThat(seenInOrder).isSorted().containsAll(MAILS);
+    }
+
+    @Test
+    void misspelledOutageSettingsGiveAdvice() {
+        Map<String, String> mistakes =
+                Map.of("reprise.failurePauseIntervall", "1s", "reprise.outageExceptions", "java.io.SocketException");
+        assertThat(cli.run("status").out()).doesNotContain("unknown-");
+        mistakes.forEach(this::setProperty);
+        try {
+            deploy();
+
+            assertThat(cli.run("status").out())
+                    .contains(
+                            "Did you mean 'reprise.failurePauseInterval'?", "Did you mean 'java.net.SocketException'?");
+        } finally {
+            mistakes.keySet()
+                    .forEach(name -> server.management()
+                            .call(Operations.createRemoveOperation(Operations.createAddress("system-property", name))));
+        }
     }
 
     private void failWithoutDefaults() throws JMSException {
@@ -117,12 +146,16 @@ class ProductionDefaultsIT {
                 .isEqualTo(cli.run("defaults show").ok());
     }
 
-    private Connection startConsumers() throws JMSException {
+    private void deploy() {
         server.management()
                 .deploy(ShrinkWrap.create(WebArchive.class, "mail.war")
                         .addClasses(MailConsumers.class, Mailer.class)
                         .addAsLibraries(SpringLibraries.files()));
         await().atMost(TIMEOUT).until(() -> DECLARED.stream().allMatch(client::hasQueue));
+    }
+
+    private Connection startConsumers() throws JMSException {
+        deploy();
         DECLARED.forEach(queue -> MAILS.forEach(mail -> client.sendToQueue(queue, mail)));
         Connection core = ((ConnectionFactory) environment.factory().get()).createConnection();
         listen(core, "core", new ArrayList<>());
@@ -154,10 +187,9 @@ class ProductionDefaultsIT {
                         .containsExactly(8L, 8L, 8L, 1L));
     }
 
-    private void repairService() {
-        var add = Operations.createAddOperation(Operations.createAddress("system-property", Mailer.SERVICE_UP));
-        add.get("value").set("true");
+    private void setProperty(String name, String value) {
+        var add = Operations.createAddOperation(Operations.createAddress("system-property", name));
+        add.get("value").set(value);
         server.management().call(add);
-        serviceUp = true;
     }
 }

@@ -4,8 +4,8 @@ import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
-import io.reprise.broker.cli.terminal.Suggestions;
 import io.reprise.broker.cli.terminal.Table;
+import io.reprise.broker.model.error.DidYouMean;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +77,7 @@ public record BeanCommands(Session session) {
                 .toList();
         if (matching.isEmpty()) {
             throw ExitCode.NOT_FOUND.failure("VPN '" + session.vpn() + "' has no bean '" + bean + "' on this server."
-                    + Suggestions.of(
+                    + DidYouMean.of(
                             bean,
                             all.stream()
                                     .flatMap(BeanCommands::spellings)

@@ -3,10 +3,10 @@ package io.reprise.broker.cli.connection;
 import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
-import io.reprise.broker.cli.terminal.Suggestions;
 import io.reprise.broker.cli.terminal.Terminal;
 import io.reprise.broker.cli.terminal.TextFile;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.DidYouMean;
 import io.reprise.broker.model.json.StrictJson;
 import jakarta.json.Json;
 import jakarta.json.JsonException;
@@ -113,7 +113,7 @@ final class ContextFile {
         for (String key : object.keySet()) {
             if (!keys.contains(key)) {
                 throw invalid(label + " has the unknown key \"" + key + "\"; allowed: " + String.join(", ", keys) + "."
-                        + Suggestions.of(key, keys));
+                        + DidYouMean.of(key, keys));
             }
         }
     }
@@ -142,7 +142,7 @@ final class ContextFile {
     SavedContext require(String name) {
         SavedContext context = contexts.get(name);
         if (context == null) {
-            throw invalid("there is no context '" + name + "'." + Suggestions.of(name, contexts.keySet()));
+            throw invalid("there is no context '" + name + "'." + DidYouMean.of(name, contexts.keySet()));
         }
         return context;
     }

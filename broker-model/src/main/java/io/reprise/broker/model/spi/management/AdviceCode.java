@@ -40,6 +40,10 @@ public enum AdviceCode {
     LISTENER_WITHOUT_TLS("Use TLS on each listener that other hosts reach.", "listeners.md#tls-and-other-hosts"),
     NO_REPLAY_LOG("Create a replay log, and keep it enabled.", "replay.md#create-a-replay-log"),
     NO_RECENT_RESTORE_POINT("Take each backup of an application with a restore point.", "recovery.md#back-up"),
+    UNKNOWN_PROPERTY("Correct or remove the system property.", "reference/system-properties.md"),
+    UNKNOWN_OUTAGE_EXCEPTION(
+            "Correct the name in outageExceptions, or name a superclass that the bean can load.",
+            "redelivery.md#outages"),
     NOT_CHECKED("Ask again when the cause is gone, or check these items yourself.", "production.md");
 
     private final String whatToDo;

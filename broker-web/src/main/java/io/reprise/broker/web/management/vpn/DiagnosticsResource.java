@@ -1,6 +1,7 @@
 package io.reprise.broker.web.management.vpn;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.settings.SystemProperties;
 import io.reprise.broker.model.spi.management.DatabaseLatency;
 import io.reprise.broker.model.spi.management.DatabaseSettings;
 import io.reprise.broker.model.spi.management.ServerHooks;
@@ -33,9 +34,9 @@ public final class DiagnosticsResource extends EngineResource {
     private static final int MAX_THREADS = 2_000;
     private static final int MAX_FRAMES = 100;
 
-    /** Only known families, because other system properties may hold passwords. */
+    /** Only these of the platform, because other system properties may hold passwords. */
     private static final Pattern REPORTED_PROPERTIES = Pattern.compile(
-            "reprise\\.((engine|wire|web|upgrade)\\.|sharedDataSource).*|java\\.(version|vendor|vm\\.name)|os\\.(name|version|arch)|user\\.timezone|jboss\\.node\\.name");
+            "java\\.(version|vendor|vm\\.name)|os\\.(name|version|arch)|user\\.timezone|jboss\\.node\\.name");
 
     @GET
     @Path("monitor/diagnostics")
@@ -73,7 +74,7 @@ public final class DiagnosticsResource extends EngineResource {
     }
 
     private static Map<String, String> systemProperties() {
-        Map<String, String> values = new TreeMap<>();
+        Map<String, String> values = new TreeMap<>(SystemProperties.report(System.getProperties()));
         System.getProperties().stringPropertyNames().stream()
                 .filter(REPORTED_PROPERTIES.asMatchPredicate())
                 .forEach(name -> values.put(name, System.getProperty(name, "")));
