@@ -47,11 +47,30 @@ test("a guided recovery waits for open work, and redoes what was consumed since 
   await ui.field("The database has been restored").check();
   await ui.button("Redo the work").click();
   await ui.sees("there is no consumer");
-  await expect(ui.button("Skip the message")).toBeVisible();
+  await ui.sees("At risk: A consumer of queue 'bookkeeping'");
+  await ui.button("Show the message").click();
+  await expect(ui.dialog).toContainText("lost work");
+  await expect(ui.dialog).toContainText("This message has not failed");
+  await ui.inspect("recovery-message");
+  await ui.button("Skip the message", ui.dialog).click();
+  await expect(ui.dialog).toContainText("The database will lack its work");
+  await ui.confirm("Cancel");
   await consume("lost work");
   await ui.sees("dead-lettered while the database was broken");
+
+  // An HTTP consumer cannot send in its transaction, so the response gets the difference here.
+  await page.route("**/recoveries/*", async (route) => {
+    const data = await call("GET", route.request().url().split("/reprise/")[1]);
+    await route.fulfill({ json: { data: { ...data, state: "incomplete", differingTransactionCount: 1 } } });
+  });
+  await page.reload();
+  await ui.sees("The redo differs from the original");
+  await page.unrouteAll({ behavior: "wait" });
   await ui.link("Done").click();
   await ui.sees("complete");
+  const dryRun = await call("PUT", "SEMP/v2/action/msgVpns/default/queues/bookkeeping/startReplay", '{"dryRun":true}');
+  expect(dryRun.brokenRestorePointNames).toEqual(["nightly"]);
+  expect(dryRun.summary).toContain("This breaks restore point 'nightly'");
   await ui.button("Delete", ui.row("nightly")).click();
   await ui.confirm("Delete");
   await ui.sees("No restore points");

@@ -6,10 +6,11 @@ import { refresh, usePolling } from "../../state/polling.js";
 import { link, route, setQuery } from "../../state/route.js";
 import { button, Field, Form, linkButton } from "../../ui/controls.js";
 import { Card, hint, notice } from "../../ui/layout.js";
-import { confirmChange } from "../../ui/overlays.js";
+import { confirmChange, Dialog, openDialog } from "../../ui/overlays.js";
 import { whenLoaded } from "../../ui/states.js";
 import { buttonColumn, numberColumn, Table, textColumn, timeColumn } from "../../ui/table.js";
 import { acceptGapField } from "./gap.js";
+import { LoggedMessage } from "./logged.js";
 
 const STEP_TITLES = ["Choose the endpoints", "Stop delivery", "Restore the database", "Redo the work"];
 
@@ -50,7 +51,7 @@ export function RunningRecovery({ id }) {
       return stepCard(restorePoint, 2, notice("warning", `Do not restore yet. ${reason}`, abandonButton(recovery)));
     return state === "stopped"
       ? stepCard(restorePoint, 3, h(Restore, { recovery }))
-      : stepCard(restorePoint, 4, progress(recovery));
+      : stepCard(restorePoint, 4, [progress(recovery), risks(recovery)]);
   });
 }
 
@@ -138,11 +139,16 @@ function Restore({ recovery }) {
 function progress(recovery) {
   const { state, reason } = recovery;
   const count = `Messages redone: ${recovery.redoneMsgCount} of ${recovery.totalMsgCount}.`;
+  if (recovery.differingTransactionCount > 0)
+    return notice("bad", `The redo differs from the original. ${count} ${reason}`, [
+      showButton(recovery.firstDifferingMsgId),
+      toList("Done"),
+    ]);
   switch (state) {
     case "redoing":
       return [
         notice("info", count, abandonButton(recovery)),
-        reason && notice("warning", reason, recovery.blockingMsgId > 0 && skipButton(recovery)),
+        reason && notice("warning", reason, recovery.blockingMsgId > 0 && blockingMessageButton(recovery)),
       ];
     case "failed":
       return notice(
@@ -160,6 +166,15 @@ function progress(recovery) {
       return notice("warning", `The recovery is ${state}. ${count} ${reason}`, toList("Done"));
   }
 }
+
+/** @type {(planOrRecovery: {risks?: Row[]}) => Children} */
+const risks = (subject) => subject.risks?.map(({ text }) => notice("warning", `At risk: ${text}`));
+
+/** @type {(msgId: number, action?: Children) => Children} */
+const showButton = (msgId, action) =>
+  button("Show the message", () =>
+    openDialog(h(Dialog, { title: `Message ${msgId}`, wide: true }, action, h(LoggedMessage, { msgId }))),
+  );
 
 /** @param {Row} request */
 const usePreview = (request) => usePolling(() => previewRecovery(request), request);
@@ -181,21 +196,26 @@ function plan(preview) {
     h(Table, { rows, columns, rowKey: "index" }),
     gaps.map((row) => notice("bad", `${row.name}: ${row.gap}.`)),
     notice("warning", preview.warnings.join(" ")),
+    risks(preview),
     gaps.length > 0 && acceptGapField(),
   ];
 }
 
 /** @param {Row} recovery */
-function skipButton(recovery) {
+function blockingMessageButton(recovery) {
   const msgId = recovery.blockingMsgId;
   async function run() {
     const { skippedMsgCount } = await steerRecovery(recovery, "skip", { msgId });
     return skippedMsgCount > recovery.skippedMsgCount ? "Skipped." : "It is skipped only if its running attempt fails.";
   }
+  const advice = recovery.blockingMsgFailed
+    ? "Skip it only if the message itself is at fault."
+    : "This message has not failed, so the next one may wait for the same reason.";
   const body = "The database will lack its work.";
-  return button("Skip the message", () =>
+  const skip = button("Skip the message", () =>
     confirmChange({ title: `Skip message ${msgId}?`, body, submit: "Skip", danger: true, run }),
   );
+  return showButton(msgId, notice("warning", advice, skip));
 }
 
 /** @param {Row} recovery */

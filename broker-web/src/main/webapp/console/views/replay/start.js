@@ -11,7 +11,7 @@ import { localInput, number, plural, time } from "../../ui/format.js";
 import { Card, code, facts, notice, stats } from "../../ui/layout.js";
 import { confirmChange } from "../../ui/overlays.js";
 import { isReplaying } from "../endpoints/status.js";
-import { acceptGapField, hasGap } from "./gap.js";
+import { acceptGapField } from "./gap.js";
 import { Timeline } from "./timeline.js";
 
 const PRESET_SECONDS = { "Last 15 minutes": 900, "Last hour": 3600, "Last 24 hours": 86_400, "Whole log": undefined };
@@ -197,7 +197,7 @@ async function preview({ collection, name }, request) {
       "To be replayed": number(counts.matchingMsgCount),
       ...(request.keepBacklog ? { Kept: number(counts.keptMsgCount) } : { "Never delivered": number(lost) }),
     }),
-    notice(lost > 0 || hasGap(counts) ? "bad" : "neutral", counts.summary),
+    notice(lost > 0 || counts.hasGap || counts.brokenRestorePointNames?.length > 0 ? "bad" : "neutral", counts.summary),
     facts({
       "First message": time(counts.fromTime),
       End: !byConsumption && (request.toTime ? time(request.toTime) : "The newest message"),
@@ -214,11 +214,11 @@ async function preview({ collection, name }, request) {
       ),
     isReplaying(endpoint) && notice("warning", "This cancels the replay that is running."),
     counts.topicFilterRemark && notice("info", counts.topicFilterRemark),
-    hasGap(counts) && acceptGapField(),
+    counts.hasGap && acceptGapField(),
     lost > 0 && h(Field, { type: "checkbox", required: true, label: `Discard ${plural(lost, "message")}` }),
   ];
   async function run() {
-    await act(path, "startReplay", { ...request, acceptGap: hasGap(counts) });
+    await act(path, "startReplay", { ...request, acceptGap: counts.hasGap });
     location.assign(progress);
     return `Started a replay to ${name}.`;
   }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.replay.ConsumedPeriod;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -19,8 +20,15 @@ final class ConsumedSelection implements Invariant {
      *
      * @param recoveryTick when the recovery began that replayed the message; 0 for other deliveries
      * @param orderTick when its transaction began to commit
+     * @param outputs what its transaction sent, if it was the first acknowledgement in that
      */
-    record Ack(ConfirmedMessage sent, long timeMillis, long recoveryTick, long tick, long orderTick) {
+    record Ack(
+            ConfirmedMessage sent,
+            long timeMillis,
+            long recoveryTick,
+            long tick,
+            long orderTick,
+            List<Message> outputs) {
         boolean isBetween(long fromMillis, long toMillis) {
             long marginMillis = ConsumedPeriod.MARGIN.toMillis();
             return timeMillis >= fromMillis - marginMillis && timeMillis <= toMillis + marginMillis;

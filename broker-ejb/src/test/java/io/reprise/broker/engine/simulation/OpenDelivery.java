@@ -2,6 +2,8 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.RedeliveryPolicy;
+import io.reprise.broker.model.message.Message;
+import java.util.List;
 
 /**
  * A delivery that a client has not settled. Each method records the effect of one outcome on the message in the ledger.
@@ -20,6 +22,9 @@ final class OpenDelivery {
 
     /** Whether the message was sent alone, because the broker suspects it of causing an earlier failure. */
     boolean probe;
+
+    /** What its transaction sends, if it is the first acknowledgement in that. */
+    List<Message> outputs = List.of();
 
     private boolean prepared;
     private long preparedTick;
@@ -52,7 +57,7 @@ final class OpenDelivery {
         Ledger ledger = copy.endpoint.ledger;
         long tick = ++ledger.tick;
         copy.endpoint.acks.add(new ConsumedSelection.Ack(
-                copy.sent, ledger.nowMillis(), recoveryTick, tick, prepared ? preparedTick : tick));
+                copy.sent, ledger.nowMillis(), recoveryTick, tick, prepared ? preparedTick : tick, outputs));
         if (!ignored) {
             copy.endpoint.remove(copy);
         }

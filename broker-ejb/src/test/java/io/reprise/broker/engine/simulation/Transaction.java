@@ -108,6 +108,7 @@ final class Transaction {
             routes.get(send)
                     .forEach((endpoint, expiry) -> KeySteps.arrive(ExpectedCopy.published(endpoint, sent, expiry)));
         }
+        acknowledged.stream().findFirst().ifPresent(first -> first.outputs = unit.publishes());
         acknowledged.forEach(OpenDelivery::acknowledged);
     }
 
