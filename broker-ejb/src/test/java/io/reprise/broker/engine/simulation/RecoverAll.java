@@ -6,11 +6,14 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.Recoveries;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryRisk;
+import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.vpn.Broker;
@@ -29,7 +32,7 @@ import java.util.stream.Stream;
 
 /**
  * Recovers all drained endpoints with two consumers each. They must get what the trace consumed, one message at a time, in the order in
- * which its transactions began to commit.
+ * which its transactions began to commit. They send the same again, and in half of the runs one more message, which the result must report.
  */
 record RecoverAll(long seed) implements Step {
 
@@ -40,7 +43,7 @@ record RecoverAll(long seed) implements Step {
 
     private static final String APPLICATION = "shop.war";
 
-    private record Work(EndpointLedger endpoint, ConfirmedMessage sent) {}
+    private record Work(EndpointLedger endpoint, ConfirmedMessage sent, List<Message> outputs) {}
 
     @Override
     public void apply(World world) {
@@ -57,7 +60,7 @@ record RecoverAll(long seed) implements Step {
         List.copyOf(world.clients.values()).forEach(client -> ConsumerSteps.close(world, client));
         world.awaitEngine();
         Recoveries recoveries = world.deployment.spi(1).replay().recoveries(Caller.management(Broker.DEFAULT_VPN));
-        RecoveryOptions options = new RecoveryOptions(false, false, true, 0);
+        RecoveryOptions options = new RecoveryOptions(true, false, true, 0);
         RecoveryRequest request = new RecoveryRequest(
                 POINT,
                 new EndpointNames(names(world, EndpointKind.QUEUE), names(world, EndpointKind.TOPIC_ENDPOINT)),
@@ -66,10 +69,13 @@ record RecoverAll(long seed) implements Step {
         ConsumedSteps.points(world).create(RestorePointRequest.named(LACKING));
         long id = recoveries.begin(request).id();
         recoveries.redo(id, options);
-        redo(world, expected(world, pointTick));
+        List<Work> expected = expected(world, pointTick);
+        long differingMsgId = addAnOutputSometimes(expected);
+        redo(world, expected);
         world.awaitEngine();
         RecoveryStatus status = recoveries.get(id);
         Violation.check(status.state().hasEnded() && status.skippedMsgs() == 0, "recovery not ended", "%s", status);
+        checkComparison(status, differingMsgId);
         Violation.check(
                 !ConsumedSteps.points(world).get(LACKING).covered(),
                 "restore point",
@@ -108,6 +114,19 @@ record RecoverAll(long seed) implements Step {
         ConsumedSteps.points(world).delete(APPLICATION);
     }
 
+    /** A difference in a batch of an incomplete recovery may come from its missing messages, and is then reported as a risk. */
+    private static void checkComparison(RecoveryStatus status, long differingMsgId) {
+        boolean unchecked = status.risks().stream().anyMatch(risk -> risk.kind() == RecoveryRisk.Kind.UNCHECKED_WORK);
+        boolean asExpected = unchecked
+                ? differingMsgId != 0
+                        && status.state() == RecoveryState.INCOMPLETE
+                        && status.differingTransactions() == 0
+                : status.firstDifferingMsgId() == differingMsgId
+                        && status.differingTransactions() == Long.signum(differingMsgId);
+        Violation.check(
+                asExpected, "dropped sends", "expected a difference at message %d, but got %s", differingMsgId, status);
+    }
+
     private static List<String> names(World world, EndpointKind kind) {
         return world.ledger.endpoints().stream()
                 .filter(endpoint -> endpoint.kind() == kind)
@@ -121,9 +140,22 @@ record RecoverAll(long seed) implements Step {
         for (EndpointLedger endpoint : world.ledger.endpoints()) {
             endpoint.acks.stream()
                     .filter(ack -> ack.isLostAfter(pointTick) && logged.contains(ack.sent()))
-                    .forEach(ack -> byOrder.put(ack.orderTick(), new Work(endpoint, ack.sent())));
+                    .forEach(ack -> byOrder.put(
+                            ack.orderTick(), new Work(endpoint, ack.sent(), new ArrayList<>(ack.outputs()))));
         }
-        return byOrder.values().stream().distinct().toList();
+        Map<List<Object>, Work> firstOfEach = new LinkedHashMap<>();
+        byOrder.values().forEach(work -> firstOfEach.putIfAbsent(List.of(work.endpoint(), work.sent()), work));
+        return List.copyOf(firstOfEach.values());
+    }
+
+    /** Returns the id of the message whose work now differs, or 0. */
+    private long addAnOutputSometimes(List<Work> expected) {
+        int index = new Random(seed).nextInt(2 * expected.size() + 1);
+        if (index >= expected.size()) {
+            return 0;
+        }
+        expected.get(index).outputs().add(Send.plain(0).build(0));
+        return expected.get(index).sent().msgId();
     }
 
     private void redo(World world, List<Work> expected) {
@@ -157,12 +189,14 @@ record RecoverAll(long seed) implements Step {
                     work.endpoint().name,
                     open.keySet());
             open.keySet()
-                    .forEach(delivery ->
-                            vpn.commit(WorkUnit.acknowledging(delivery)).orThrow());
+                    .forEach(delivery -> vpn.commit(
+                                    WorkUnit.acknowledging(delivery).withPublishes(work.outputs()))
+                            .orThrow());
             long tick = ++world.ledger.tick;
             work.endpoint()
                     .acks
-                    .add(new ConsumedSelection.Ack(work.sent(), world.ledger.nowMillis(), beganTick, tick, tick));
+                    .add(new ConsumedSelection.Ack(
+                            work.sent(), world.ledger.nowMillis(), beganTick, tick, tick, List.of()));
         }
         flows.forEach(Flow::close);
     }

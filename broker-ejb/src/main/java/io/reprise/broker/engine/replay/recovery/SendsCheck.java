@@ -10,6 +10,7 @@ import io.reprise.broker.engine.replay.feed.LogReader;
 import io.reprise.broker.engine.replay.recovery.StoredRecovery.Progress;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.RecoveryRisk;
+import io.reprise.broker.model.replay.RecoveryState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -60,15 +61,19 @@ final class SendsCheck {
         }
         boolean isRecorded = LogReader.translatingReadFailures(
                 () -> new AckReader(core).visitInDetail(recovery.commits(), (group, consumed) -> add(consumed)));
-        return withDifferences(
-                isRecorded
-                        ? outcome
-                        : outcome.withRisks(
-                                List.of(
-                                        new RecoveryRisk(
-                                                RecoveryRisk.Kind.UNCHECKED_WORK,
-                                                recovery.request().restorePoint(),
-                                                "Some dropped sends were not compared, because the record of acknowledgements is trimmed or damaged."))));
+        Progress checked =
+                isRecorded ? outcome : unchecked(outcome, "the record of acknowledgements is trimmed or damaged");
+        boolean batchesDiffer = !regrouped.sum.equals(SendsDigest.NOTHING);
+        return batchesDiffer && outcome.state() == RecoveryState.INCOMPLETE
+                ? withDifferences(unchecked(checked, "they were sent in batches, which may lack messages now"), false)
+                : withDifferences(checked, batchesDiffer);
+    }
+
+    private Progress unchecked(Progress outcome, String cause) {
+        return outcome.withRisks(List.of(new RecoveryRisk(
+                RecoveryRisk.Kind.UNCHECKED_WORK,
+                recovery.request().restorePoint(),
+                "Some dropped sends could not be compared, because " + cause + ".")));
     }
 
     private void add(Consumption consumed) {
@@ -86,10 +91,7 @@ final class SendsCheck {
                 && endpoint.storedSummary().replay().scope().recoveryCommitNo() == consumed.recoveryCommitNo();
     }
 
-    private Progress withDifferences(Progress outcome) {
-        // Without all of its messages, a batch cannot add up. Such a recovery is incomplete anyway.
-        boolean batchesDiffer =
-                outcome.missing() + outcome.skipped() == 0 && !regrouped.sum.equals(SendsDigest.NOTHING);
+    private Progress withDifferences(Progress outcome, boolean batchesDiffer) {
         Consumption first = exact.first == null && batchesDiffer ? regrouped.first : exact.first;
         if (first == null) {
             return outcome;

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.log.CommitRange;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.store.RecoveryRow;
 import java.util.HexFormat;
@@ -36,5 +37,14 @@ class StoredRecoveryTest {
         assertThat(HexFormat.of().formatHex(restarting.toRow("vpn").content()))
                 .endsWith("000000010161010173016f472fc553");
         assertThat(StoredRecovery.of(restarting.toRow("vpn"))).isEqualTo(restarting);
+
+        StoredRecovery judged = recovery.with(
+                recovery.progress()
+                        .withDiffering(new StoredRecovery.DifferingSends(14, 899))
+                        .withRisks(List.of(new RecoveryRisk(RecoveryRisk.Kind.UNCONTROLLED_SENDS, "q", "t"))),
+                600);
+        assertThat(HexFormat.of().formatHex(judged.toRow("vpn").content()))
+                .contains("bc05" + "0e8307" + "010401710174");
+        assertThat(StoredRecovery.of(judged.toRow("vpn"))).isEqualTo(judged);
     }
 }
