@@ -91,6 +91,7 @@ record DurableSubscriptions(EndpointAdministration endpoints, CallScope scope) {
             recreate(view, request);
         } else if (!view.settings().selector().equals(request.selector())) {
             requireUnused(view.name());
+            requireNoRecovery(view);
             changeSelector(view, request.selector());
             logRecreated(view, "selector");
         }
@@ -147,6 +148,20 @@ record DurableSubscriptions(EndpointAdministration endpoints, CallScope scope) {
         endpoints.changeEndpoint(EndpointKind.TOPIC_ENDPOINT, view.name(), newSettings, view.version());
         cancelReplay(view);
         endpoints.purge(EndpointKind.TOPIC_ENDPOINT, view.name());
+    }
+
+    /** A recovery's replay cannot be cancelled, so the change would stop halfway. */
+    private void requireNoRecovery(EndpointView view) {
+        VpnCore core = scope.core();
+        core.dispatchOf(core.endpoint(EndpointKind.TOPIC_ENDPOINT, view.name()))
+                .redo()
+                .gate()
+                .ifPresent(recovery -> {
+                    throw new BrokerException(
+                            ErrorCode.NOT_ALLOWED,
+                            "Cannot change the selector of subscription '" + view.name() + "' during "
+                                    + recovery.label());
+                });
     }
 
     /** A replay would go on with the old selector, and hides messages from the purge. */

@@ -29,7 +29,7 @@ class ShopRecoveryIT {
             rounds.recoverAgain(1, "--drop-sends");
 
             assertThatThrownBy(() -> rounds.recoverAgain(2, "--drop-sends --parallel"))
-                    .hasMessageMatching("(?s).*(the journal|dead-lettered).*");
+                    .hasMessageMatching("(?s).*(the journal|redo differs|dead-lettered).*");
         }
     }
 

@@ -8,6 +8,7 @@ import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.format.FormatLevel;
@@ -24,11 +25,14 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Caller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -293,6 +297,22 @@ class RecoveryStateTest extends RecoveryFixture {
         recover(RecoveryOptions.DEFAULT);
 
         assertThat(redo(4)).containsExactly("1", "2", "3", "4");
+    }
+
+    @Test
+    void aSubscriberCannotChangeItsSelectorMeanwhile() {
+        Consumer<String> subscribe = selector -> broker.broker()
+                .routing()
+                .subscribe(
+                        Caller.management(VPN),
+                        new DurableSubscription(
+                                "s", TopicFilter.of("t"), selector, DurableSubscription.Sharing.ANY, true));
+        subscribe.accept("n = 1");
+        recoveries().begin(new RecoveryRequest("p", new EndpointNames(List.of(), List.of("s")), PARALLEL));
+
+        assertThatThrownBy(() -> subscribe.accept("n = 2")).hasMessageContainingAll("selector", "during recovery 1");
+
+        subscribe.accept("n = 1");
     }
 
     @Test
