@@ -1,3 +1,4 @@
+import { route } from "../state/route.js";
 import { Store } from "../state/store.js";
 import { ApiError, authentication, requestJson } from "./http.js";
 import { leaveForProvider, randomText, takeProviderAnswer } from "./single-sign-on.js";
@@ -34,10 +35,18 @@ function adopt(state) {
   return state;
 }
 
+/** @type {(permission: Permission, suffix: string) => boolean} */
+const hasRole = (permission, suffix) =>
+  ["reprise-admin", ...ROLES[permission]].some((role) => session.value.roles?.includes(role + suffix));
+
 /** @param {Permission} permission */
-export function can(permission) {
-  return ["reprise-admin", ...ROLES[permission]].some((role) => session.value.roles?.includes(role));
-}
+export const canOnServer = (permission) => hasRole(permission, "");
+
+/** @param {Permission} permission */
+export const can = (permission, vpn = route.value.vpn) => canOnServer(permission) || hasRole(permission, `@${vpn}`);
+
+/** The VPNs that the user's roles name. */
+export const ownVpns = () => (session.value.roles ?? []).flatMap((role) => /@(.+)/.exec(role)?.[1] ?? []);
 
 export async function restoreSession() {
   let failure;

@@ -24,6 +24,7 @@ import { Replay } from "./replay/log.js";
  * @property {import("../ui/icons.js").IconName} icon
  * @property {import("preact").FunctionComponent<{name: string}>} view gets the address's next segment
  * @property {import("../api/session.js").Permission} [needs] "monitor" unless given
+ * @property {boolean} [serverWide] whether a role for the current VPN is not enough
  */
 
 /** @type {(kind: Kind) => Section["view"]} */
@@ -57,6 +58,6 @@ export const SECTIONS = {
     { id: "transactions", title: "Transactions", icon: "exchange", view: Transactions },
     { id: "retention", title: "Retention", icon: "tray", view: Retention },
     { id: "vpns", title: "VPNs", icon: "grid", view: Vpns },
-    { id: "cluster", title: "Cluster", icon: "servers", view: Cluster },
+    { id: "cluster", title: "Cluster", icon: "servers", view: Cluster, serverWide: true },
   ],
 };

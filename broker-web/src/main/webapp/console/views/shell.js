@@ -2,7 +2,7 @@ import { h } from "preact";
 import { useErrorBoundary, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { request } from "../api/http.js";
 import { list, read } from "../api/semp.js";
-import { can, session, signOut } from "../api/session.js";
+import { can, canOnServer, ownVpns, session, signOut } from "../api/session.js";
 import { usePolling } from "../state/polling.js";
 import { link, route } from "../state/route.js";
 import { useStore } from "../state/store.js";
@@ -16,7 +16,7 @@ import { Alarms } from "./alarms.js";
 import { SECTIONS } from "./sections.js";
 
 /** @param {import("./sections.js").Section} section */
-const isAllowed = ({ needs = "monitor" }) => can(needs);
+const isAllowed = ({ needs = "monitor", serverWide }) => (serverWide ? canOnServer(needs) : can(needs));
 
 /** A client may not list VPNs, so its request only checks that the server responds. */
 async function loadVpnNames() {
@@ -28,7 +28,11 @@ async function loadVpnNames() {
 export function Shell() {
   const { vpn, name, section: requested } = useStore(route);
   const section = requested === "overview" && !can("monitor") && can("message") ? "try" : requested;
-  const vpns = usePolling(loadVpnNames, "vpns");
+  const vpns = usePolling(loadVpnNames, `vpns ${can("monitor")}`);
+  useLayoutEffect(() => {
+    const [own] = ownVpns();
+    if (own && !route.value.path && !can("monitor")) location.replace(link(["overview"], {}, own));
+  }, [vpn]);
   const offline = vpns.error?.isOutage;
   const [menuOpen, setMenuOpen] = useState(false);
   const main = useRef(/** @type {HTMLElement | null} */ (null));
@@ -90,7 +94,9 @@ function Content({ id, name }) {
 /** @param {string[]} names */
 function vpnSwitcher(names) {
   const { vpn, section } = route.value;
-  const options = can("monitor") ? Object.fromEntries([...names, vpn].map((name) => [name, name])) : undefined;
+  const options = can("monitor")
+    ? Object.fromEntries([...names, ...ownVpns(), vpn].map((name) => [name, name]))
+    : undefined;
   /** @param {Event} event */
   const onChange = (event) => location.assign(link([section], {}, valueOf(event)));
   return h(Field, { label: "VPN", options, onChange, ...(options ? { value: vpn } : { key: vpn, defaultValue: vpn }) });

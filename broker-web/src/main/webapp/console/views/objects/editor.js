@@ -1,8 +1,9 @@
 import { h } from "preact";
+import { VPNS } from "../../api/kinds.js";
 import { useState } from "preact/hooks";
 import { declaredAttributes } from "../../api/schema.js";
 import { child, configure } from "../../api/semp.js";
-import { can } from "../../api/session.js";
+import { can, canOnServer } from "../../api/session.js";
 import { usePolling } from "../../state/polling.js";
 import { button, Field, valueOf } from "../../ui/controls.js";
 import { NONE, number, parseSeconds, words } from "../../ui/format.js";
@@ -19,9 +20,12 @@ const objectPath = ({ kind, path }, object) => child(path, (kind.idPrefix ?? "")
 /** @param {Kind} kind */
 const useAttributes = (kind) => usePolling(() => declaredAttributes(kind), kind.schema, { once: true });
 
+/** @param {Kind} kind */
+const mayCreateAndDelete = (kind) => (kind === VPNS ? canOnServer("configure") : can("configure"));
+
 /** @param {Target} target */
 export const createButton = (target) =>
-  can("configure") && button(`New ${target.kind.noun}`, () => openDialog(h(Editor, target)), { class: "primary" });
+  mayCreateAndDelete(target.kind) && button(`New ${target.kind.noun}`, () => openDialog(h(Editor, target)), { class: "primary" });
 
 /** @type {(target: Target, object: Row) => Children} */
 export const editButton = (target, object) =>
@@ -49,7 +53,7 @@ export function deleteButton(target, object, onDeleted) {
       run,
     });
   }
-  return can("configure") && button("Delete", () => perform(ask), { class: "danger" });
+  return mayCreateAndDelete(target.kind) && button("Delete", () => perform(ask), { class: "danger" });
 }
 
 /**

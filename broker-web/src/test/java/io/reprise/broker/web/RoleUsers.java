@@ -8,11 +8,13 @@ import io.undertow.security.idm.PasswordCredential;
 import java.security.Principal;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The test users, all with the password {@code secret}. Each role has a user of the same name. In addition, {@code
- * browser} is a monitor who may see payloads, and {@code guest} has only another application's role.
+ * browser} is a monitor who may see payloads, and {@code guest} has only another application's role. A name with {@code @} lists the user's roles, as in {@code admin@hr,client}.
  */
 final class RoleUsers implements IdentityManager {
     static final String PASSWORD = "secret";
@@ -33,6 +35,9 @@ final class RoleUsers implements IdentityManager {
 
         @Override
         public Set<String> getRoles() {
+            if (name.contains("@")) {
+                return Stream.of(name.split(",")).map("reprise-"::concat).collect(Collectors.toSet());
+            }
             return ROLES.getOrDefault(name, Set.of());
         }
     }
@@ -46,7 +51,7 @@ final class RoleUsers implements IdentityManager {
     public @Nullable Account verify(String id, Credential credential) {
         boolean passwordMatches = credential instanceof PasswordCredential password
                 && PASSWORD.equals(String.valueOf(password.getPassword()));
-        return passwordMatches && ROLES.containsKey(id) ? new User(id) : null;
+        return passwordMatches && (ROLES.containsKey(id) || id.contains("@")) ? new User(id) : null;
     }
 
     @Override

@@ -96,7 +96,7 @@ record AccessRules(
         if (client.username().equals(ClientIdentity.DEFAULT_USERNAME)) {
             return !client.anonymousDefault();
         }
-        return objects.find(ObjectName.of(ObjectKind.CLIENT_USERNAME, client.username())) != null;
+        return client.vpnRole() || objects.find(ObjectName.of(ObjectKind.CLIENT_USERNAME, client.username())) != null;
     }
 
     private static AttributeValues userSettings(ObjectDirectory objects, String username) {

@@ -101,7 +101,9 @@ public final class ClientAccess {
         AccessRules rules = rules(directory.objects());
         if (!rules.known() && directory.vpn().settings().closed()) {
             throw denied(
-                    "connecting", "the VPN is closed", "a user that has a client username in it, in the same spelling");
+                    "connecting",
+                    "the VPN is closed",
+                    "a user with the role reprise-client@" + vpn + ", or with a client username in the same spelling");
         }
         if (!rules.enabled()) {
             throw denied("connecting", "client username enabled=false", "enabled=true");

@@ -31,7 +31,10 @@ public final class CallerCodec {
         return out.writeByte(1)
                 .writeString(client.username())
                 .writeString(client.address())
-                .writeByte(IdentityKind.of(client));
+                .writeByte(
+                        link.negotiatedLevel().allows(FormatLevel.FOUR)
+                                ? IdentityKind.of(client)
+                                : IdentityKind.withoutVpnRole(client));
     }
 
     @SinceLevel(3)

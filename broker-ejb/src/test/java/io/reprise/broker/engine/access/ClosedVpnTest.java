@@ -54,6 +54,7 @@ class ClosedVpnTest {
             assertThat(List.of(
                             ClientIdentity.DEFAULT,
                             ClientIdentity.inServer("till"),
+                            new ClientIdentity("ann", ADDRESS, false, true, List.of(), false, true),
                             RemoteClients.anonymous("till", ADDRESS),
                             new ClientIdentity("root", ADDRESS, true)))
                     .noneMatch(client -> isDenied(api.vpn(Broker.DEFAULT_VPN, client)));

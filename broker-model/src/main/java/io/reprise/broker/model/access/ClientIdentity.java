@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param inexactName whether the user's realm also accepts other spellings of the name, as LDAP does
  * @param aliases the other names that the realm accepts for the user, such as an email address. They only restrict the client
  * @param anonymousDefault whether a listener gave {@link #DEFAULT_USERNAME} to a remote client without credentials
+ * @param vpnRole whether the user has a client's role for this very VPN, which admits it even if the VPN is closed
  */
 public record ClientIdentity(
         String username,
@@ -21,7 +22,8 @@ public record ClientIdentity(
         boolean administrator,
         @SinceLevel(value = 3, optional = true) boolean inexactName,
         @SinceLevel(value = 3, optional = true) List<String> aliases,
-        @SinceLevel(value = 4, optional = true) boolean anonymousDefault) {
+        @SinceLevel(value = 4, optional = true) boolean anonymousDefault,
+        @SinceLevel(value = 4, optional = true) boolean vpnRole) {
     /** The maximum length of a client username, in characters. */
     public static final int LONGEST_USERNAME = 189;
 
@@ -41,7 +43,7 @@ public record ClientIdentity(
     /** An authenticated user, or an application in this server. */
     public ClientIdentity(
             String username, String address, boolean administrator, boolean inexactName, List<String> aliases) {
-        this(username, address, administrator, inexactName, aliases, false);
+        this(username, address, administrator, inexactName, aliases, false, false);
     }
 
     /** An identity whose name has only one spelling. */

@@ -141,7 +141,7 @@ public final class VpnAttributes {
                     new AttributeType.Flag(),
                     "",
                     false,
-                    "Whether the VPN admits only administrators, the server's own applications and the users that have a client username in it.")
+                    "Whether the VPN admits only administrators, the server's own applications and the users that have a role for it or a client username in it.")
             .since(FormatLevel.FOUR);
 
     private VpnAttributes() {}

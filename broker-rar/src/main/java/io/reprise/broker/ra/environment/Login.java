@@ -10,8 +10,8 @@ public record Login(String username, String password) {
     public static final Login NONE = new Login("", "");
 
     /** Throws {@code UNAUTHORIZED} for a wrong password, and {@code VPN_STARTING} if it cannot be checked yet. */
-    public ClientIdentity authenticate(BrokerSpi broker) {
-        return broker.shared(Credentials.class, Credentials::new).login(username, password);
+    public ClientIdentity authenticate(BrokerSpi broker, String vpnName) {
+        return broker.shared(Credentials.class, Credentials::new).login(username, password, vpnName);
     }
 
     @Override

@@ -64,8 +64,8 @@ final class EndpointBinding {
      */
     ConsumerFlow bind(BrokerSpi broker) {
         resolveAgainIfGuessed();
-        Caller caller =
-                Caller.client(destination.vpnName(), settings.identity().login().authenticate(broker));
+        Caller caller = Caller.client(
+                destination.vpnName(), settings.identity().login().authenticate(broker, destination.vpnName()));
         VpnSpi vpn = broker.routing().open(caller);
         DeclaredQueues queues = new DeclaredQueues(broker, caller, vpn);
         // The first delivery must already follow the server's configuration.

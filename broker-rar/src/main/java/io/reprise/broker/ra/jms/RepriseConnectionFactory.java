@@ -104,8 +104,8 @@ public final class RepriseConnectionFactory extends FactoryOverloads {
             throws JMSException {
         try {
             BrokerSpi current = broker.get();
-            ClientIdentity client =
-                    new Login(userName == null ? "" : userName, password == null ? "" : password).authenticate(current);
+            ClientIdentity client = new Login(userName == null ? "" : userName, password == null ? "" : password)
+                    .authenticate(current, vpnName);
             C connection = RepriseConnection.open(
                     current, Caller.client(vpnName, client), settings, executor, constructorFactory.apply(current));
             register(connection, current);

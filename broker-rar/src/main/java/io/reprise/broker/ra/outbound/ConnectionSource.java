@@ -47,7 +47,7 @@ final class ConnectionSource {
         Login suppliedLogin =
                 user == null || user.isEmpty() ? Login.NONE : new Login(user, password == null ? "" : password);
         if (!suppliedLogin.equals(Login.NONE)) {
-            await(() -> suppliedLogin.authenticate(broker()));
+            await(() -> suppliedLogin.authenticate(broker(), factory.getVpn()));
         }
         if (mode != ConnectionMode.UNMANAGED) {
             return pooled.apply(new ConnectionHandle(this, suppliedLogin));
@@ -123,7 +123,7 @@ final class ConnectionSource {
         }
         if (suppliedLogin.equals(Login.NONE)) {
             // The security domain becomes available independently of the engine.
-            await(() -> factory.configuredLogin().authenticate(broker()));
+            await(() -> factory.configuredLogin().authenticate(broker(), factory.getVpn()));
         }
         startupWaitDone = true;
     }

@@ -261,7 +261,10 @@ final class RepriseManagedConnection implements ManagedConnection {
             AdapterEnvironment environment = adapter.environment();
             BrokerSpi broker = environment.engine().broker();
             RepriseConnection opened = RepriseConnection.open(
-                    broker, Caller.client(vpnName, login.authenticate(broker)), settings, environment.shortTasks());
+                    broker,
+                    Caller.client(vpnName, login.authenticate(broker, vpnName)),
+                    settings,
+                    environment.shortTasks());
             opened.branch().refuseWorkWhen(environment.transactions()::isRolledBack);
             stopWatchingVpn =
                     broker.shared(VpnEndListeners.class, VpnEndListeners::new).add(vpnName, reason -> broken = true);

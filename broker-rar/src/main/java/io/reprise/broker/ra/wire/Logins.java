@@ -52,25 +52,28 @@ final class Logins {
         requireRunning();
         Matcher parts = WITH_VPN.matcher(name);
         boolean withVpn = parts.matches();
+        String vpnName = withVpn ? parts.group(1) : Broker.DEFAULT_VPN;
         Grant grant = authenticate(
+                vpnName,
                 withVpn ? parts.group(2) : name,
                 password == null ? "" : password,
                 roles -> !withVpn && otherRoles.test(roles),
                 address);
         ClientIdentity identity = grant.identity();
-        String vpnName = withVpn ? parts.group(1) : Broker.DEFAULT_VPN;
+
         return new WireClient(vpnName, identity, admit(vpnName, identity), grant.expiry());
     }
 
     /** Tokens are not throttled: they lock nobody out, and retries with an expired one must not block its successor. */
-    private Grant authenticate(String user, String password, Predicate<Set<String>> otherRoles, String address) {
+    private Grant authenticate(
+            String vpnName, String user, String password, Predicate<Set<String>> otherRoles, String address) {
         Credentials credentials = broker.shared(Credentials.class, Credentials::new);
-        Optional<Grant> token = credentials.tokens().check(password);
+        Optional<Grant> token = credentials.tokens().check(password, vpnName);
         if (token.isEmpty() && user.isEmpty()) {
             return Grant.unlimited(anonymous(address));
         }
         Grant grant = token.orElseGet(() -> Grant.unlimited(
-                throttle.check(user, password, address, () -> credentials.login(user, password, otherRoles))));
+                throttle.check(user, password, address, () -> credentials.login(user, password, vpnName, otherRoles))));
         return new Grant(RemoteClients.authenticated(grant.identity(), address), grant.expiry());
     }
 

@@ -93,9 +93,9 @@ final class ListenerAccessTest extends AmqpFixture {
         String token = "t".repeat(20_000);
         broker.broker()
                 .shared(Credentials.class, Credentials::new)
-                .setTokenCheck(
-                        password -> Optional.of(new TokenCheck.Grant(ClientIdentity.inServer("till"), Instant.EPOCH))
-                                .filter(grant -> password.equals(token)));
+                .setTokenCheck((password, vpn) -> Optional.of(
+                                new TokenCheck.Grant(ClientIdentity.inServer("till"), Instant.EPOCH))
+                        .filter(grant -> password.equals(token)));
 
         assertThat(socket().login("token", token)).isEqualTo(SaslCode.OK);
         awaitClosed(CloseReason.LOGIN_REFUSED);

@@ -90,7 +90,7 @@ abstract class CoreFixture {
         if (server == null) {
             broker.broker()
                     .shared(Credentials.class, Credentials::new)
-                    .setAccountCheck((user, password) -> Optional.of(
+                    .setAccountCheck((user, password, vpn) -> Optional.of(
                                     new Account(ClientIdentity.inServer(user), Set.of(user), !user.equals("guest")))
                             .filter(account -> password.equals("secret")));
             WireHost host = new WireHost(

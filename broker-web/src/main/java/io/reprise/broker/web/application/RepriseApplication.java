@@ -69,6 +69,7 @@ import io.reprise.broker.web.request.DuplicateHeaderFilter;
 import io.reprise.broker.web.request.MediaTypeWeights;
 import io.reprise.broker.web.request.RequestTarget;
 import io.reprise.broker.web.security.AuditLog;
+import io.reprise.broker.web.security.VpnRoleFeature;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
 import java.time.InstantSource;
@@ -145,6 +146,7 @@ public final class RepriseApplication extends Application {
                 new HealthResource(source),
                 new OpenApiResource(),
                 new AuditLog(),
+                new VpnRoleFeature(),
                 new MediaTypeWeights(),
                 new RequestTarget(),
                 new DestinationPath(),

@@ -1,6 +1,6 @@
 package io.reprise.broker.web.console;
 
-import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.security.RequestRoles;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpSession;
@@ -34,7 +34,7 @@ record ConsoleSession(String username, List<String> roles, String csrfToken, Ins
 
     /** Starts a session for the user who has just logged in on this request. */
     static void begin(HttpServletRequest request, Instant now) {
-        List<String> roles = Roles.ALL.stream().filter(request::isUserInRole).toList();
+        List<String> roles = RequestRoles.all();
         String token = UUID.randomUUID().toString();
         request.getSession()
                 .setAttribute(ATTRIBUTE, new ConsoleSession(request.getRemoteUser(), roles, token, now.plus(LIFETIME)));

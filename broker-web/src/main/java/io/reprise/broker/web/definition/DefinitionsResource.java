@@ -4,7 +4,9 @@ import io.reprise.broker.model.definition.DataLoss;
 import io.reprise.broker.model.definition.Definitions;
 import io.reprise.broker.model.definition.DefinitionsDocument;
 import io.reprise.broker.model.definition.DefinitionsReader;
+import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.ImportPlan;
+import io.reprise.broker.model.definition.VpnDefinition;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
@@ -14,6 +16,9 @@ import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.Problems;
+import io.reprise.broker.web.security.AnyVpn;
+import io.reprise.broker.web.security.RequestRoles;
+import io.reprise.broker.web.security.ReservedChanges;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.SempCall;
 import io.reprise.broker.web.semp.SempResponses;
@@ -55,12 +60,13 @@ public final class DefinitionsResource extends EngineResource {
     @Path(ALL_VPNS_PATH)
     @Conditional
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    @AnyVpn
     public Response read(@Context UriInfo uri, @Context Request request, @Context HttpHeaders headers) {
         BrokerSpi broker = broker();
         return exportResponse(
                 new SempCall(request.getMethod(), uri),
                 conditions(headers),
-                () -> broker.definitions().export(broker.vpnNames()));
+                () -> broker.definitions().export(RequestRoles.monitoredVpns(broker)));
     }
 
     @GET
@@ -109,10 +115,15 @@ public final class DefinitionsResource extends EngineResource {
     @Conditional
     @Consumes(MediaType.APPLICATION_JSON)
     @RolesAllowed(Roles.ADMIN)
+    @AnyVpn
     public Response replace(
             @Context UriInfo uri, @Context Request request, @Context HttpHeaders headers, InputStream json) {
         return importDefinitions(
-                new SempCall(request.getMethod(), uri), conditions(headers), json, document -> {}, BrokerSpi::vpnNames);
+                new SempCall(request.getMethod(), uri),
+                conditions(headers),
+                json,
+                document -> {},
+                RequestRoles::monitoredVpns);
     }
 
     /** Imports a document that contains exactly this VPN. The VPN is created if it does not exist. */
@@ -175,6 +186,25 @@ public final class DefinitionsResource extends EngineResource {
         }
     }
 
+    /** The import expects {@code current}, so that it follows the plan that was checked. */
+    private ImportPlan importIntoOwnVpns(DefinitionsDocument document, ImportQuery query, Definitions current) {
+        for (VpnDefinition vpn : document.readable().vpns()) {
+            if (!RequestRoles.inVpn(vpn.name(), Roles.ADMIN)) {
+                throw new BrokerException(
+                        ErrorCode.ACCESS_DENIED,
+                        "The document names the VPN '" + vpn.name() + "', which the user does not administer");
+            }
+        }
+        ImportOptions options = query.options(Optional.of(current));
+        ImportOptions dryRun = new ImportOptions(
+                true, options.prune(), options.pruneMessages(), options.onConflict(), options.expected());
+        ImportPlan plan = broker().definitions().importDocument(document, dryRun);
+        ReservedChanges.check(plan, current, document.readable());
+        return query.dryRun() || !plan.problems().isEmpty()
+                ? plan
+                : broker().definitions().importDocument(document, options);
+    }
+
     /** {@code vpns} returns the VPNs whose definitions the document replaces. */
     private Response importDefinitions(
             SempCall call,
@@ -189,7 +219,12 @@ public final class DefinitionsResource extends EngineResource {
         problems.check(() -> check.accept(document));
         problems.throwIfAny();
         Optional<Definitions> expected = expectedDefinitions(conditions, broker, vpns.apply(broker));
-        ImportPlan plan = broker.definitions().importDocument(document, query.options(expected));
+        ImportPlan plan = RequestRoles.onServer(Roles.ADMIN)
+                ? broker.definitions().importDocument(document, query.options(expected))
+                : importIntoOwnVpns(
+                        document,
+                        query,
+                        expected.orElseGet(() -> broker.definitions().export(RequestRoles.monitoredVpns(broker))));
         if (!query.dryRun()) {
             plan.problems().forEach(problem -> problems.add(problem.code(), problem.text()));
             problems.throwIfAny();

@@ -65,6 +65,16 @@ record BrokerHealth(BrokerSource source) {
                         .allMatch(check -> check.up() || isConfined(check, vpn -> failing.contains(COMMITTER + vpn)));
     }
 
+    static List<HealthCheck> confinedTo(List<HealthCheck> checks, Predicate<String> vpns) {
+        return checks.stream()
+                .filter(check -> check.name().startsWith(COMMITTER)
+                        ? vpns.test(check.name().substring(COMMITTER.length()))
+                        : !isConfined(check, vpns.negate()))
+                .map(check ->
+                        check.name().startsWith(COMMITTER) ? check : new HealthCheck(check.name(), check.up(), ""))
+                .toList();
+    }
+
     private static boolean isConfined(HealthCheck check, Predicate<String> vpns) {
         return !check.vpns().isEmpty() && check.vpns().stream().allMatch(vpns);
     }

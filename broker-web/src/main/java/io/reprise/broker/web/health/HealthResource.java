@@ -3,6 +3,8 @@ package io.reprise.broker.web.health;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.json.JsonText;
+import io.reprise.broker.web.security.AnyVpn;
+import io.reprise.broker.web.security.RequestRoles;
 import io.reprise.broker.web.security.Roles;
 import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
@@ -38,9 +40,10 @@ public final class HealthResource {
     @GET
     @Path("ready")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR, Roles.CLIENT})
+    @AnyVpn
     public Response ready() {
         List<HealthCheck> checks = health.checks();
-        return response(BrokerHealth.isReady(checks), checks);
+        return response(BrokerHealth.isReady(checks), visible(checks));
     }
 
     @GET
@@ -48,14 +51,24 @@ public final class HealthResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR, Roles.CLIENT})
     public Response vpnReady(@PathParam("vpn") String vpn) {
         List<HealthCheck> checks = health.checksOf(vpn);
-        return response(checks.stream().filter(HealthCheck::affectsReadiness).allMatch(HealthCheck::up), checks);
+        return response(
+                checks.stream().filter(HealthCheck::affectsReadiness).allMatch(HealthCheck::up), visible(checks));
     }
 
     @GET
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR, Roles.CLIENT})
+    @AnyVpn
     public Response all() {
         List<HealthCheck> checks = health.checks();
-        return response(BrokerHealth.isHealthy(checks), checks);
+        return response(BrokerHealth.isHealthy(checks), visible(checks));
+    }
+
+    /** A user with roles for single VPNs sees their checks, and those of the server without details. */
+    private static List<HealthCheck> visible(List<HealthCheck> checks) {
+        String[] roles = {Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR, Roles.CLIENT};
+        return RequestRoles.onServer(roles)
+                ? checks
+                : BrokerHealth.confinedTo(checks, vpn -> RequestRoles.inVpn(vpn, roles));
     }
 
     private static Response response(boolean up, List<HealthCheck> checks) {

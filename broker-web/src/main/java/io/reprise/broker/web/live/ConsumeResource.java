@@ -10,6 +10,7 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
+import io.reprise.broker.web.security.AnyVpn;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.undertow.ResponseMemory;
@@ -30,6 +31,7 @@ public final class ConsumeResource extends EngineResource {
     private static final Set<String> PARAMETERS = Set.of("history", "epoch", "seq");
 
     @GET
+    @AnyVpn
     @RolesAllowed({Roles.ADMIN, Roles.CLIENT})
     public Response consume(@Context UriInfo uri, @Context HttpServletRequest request) {
         SubjectQuery query = SubjectQuery.forSingleSubject(uri.getQueryParameters(), PARAMETERS);

@@ -50,7 +50,7 @@ public final class ProduceResource extends EngineResource {
             @Context UriInfo uri, @Context HttpHeaders headers, @Context HttpServletRequest request, InputStream body) {
         SubjectQuery query = SubjectQuery.forSingleSubject(uri.getQueryParameters(), PARAMETERS);
         String closure = Optional.ofNullable(query.text("closure")).orElseGet(() -> String.valueOf(clock.millis()));
-        if (!Callers.isClient(request)) {
+        if (!Callers.isClient(query.vpn())) {
             return response(ProduceResult.denied(query.subjectText(), closure));
         }
         return response(publishRequest(query, closure, request, headers, body));

@@ -3,6 +3,7 @@ package io.reprise.broker.web.live;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
+import io.reprise.broker.web.security.AnyVpn;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.Roles;
 import jakarta.annotation.security.RolesAllowed;
@@ -23,6 +24,7 @@ import java.util.Set;
 public final class SnapshotResource extends EngineResource {
 
     @DELETE
+    @AnyVpn
     @RolesAllowed({Roles.ADMIN, Roles.CLIENT})
     public Response delete(@Context UriInfo uri, @Context HttpServletRequest request) {
         SubjectQuery query = SubjectQuery.forSingleSubject(uri.getQueryParameters(), Set.of());

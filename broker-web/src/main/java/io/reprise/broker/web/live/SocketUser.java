@@ -4,8 +4,8 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.web.undertow.ClientConnection;
 import java.security.Principal;
 
-/** The principal of a WebSocket, which carries the client's identity and connection. Immutable. */
-record SocketUser(ClientIdentity client, ClientConnection connection) implements Principal {
+/** The principal of a WebSocket, which carries the client's VPN, identity and connection. Immutable. */
+record SocketUser(String vpn, ClientIdentity client, ClientConnection connection) implements Principal {
     @Override
     public String getName() {
         return client.username();

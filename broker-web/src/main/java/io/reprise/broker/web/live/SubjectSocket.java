@@ -4,7 +4,6 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
-import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.undertow.SocketBackPressure;
 import jakarta.websocket.CloseReason;
@@ -14,7 +13,6 @@ import jakarta.websocket.Session;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +43,8 @@ final class SubjectSocket extends Endpoint {
         session.setMaxIdleTimeout(IDLE_MILLIS);
         WebSocketSender sender = new AsyncSessionSender(session);
         try {
-            SocketVpn vpn = new SocketVpn(source, vpn(session), user(session).client(), session.getId());
+            SocketVpn vpn =
+                    new SocketVpn(source, user(session).vpn(), user(session).client(), session.getId());
             StreamMemory.Client client = new StreamMemory.Client(
                     MemoryBudget.of(source.broker()), user(session).connection());
             SocketConnection newConnection = new SocketConnection(sender, vpn, clock, connections, executor, client);
@@ -74,11 +73,6 @@ final class SubjectSocket extends Endpoint {
         if (connection != null) {
             connection.close("it is incomplete");
         }
-    }
-
-    private static String vpn(Session session) {
-        List<String> values = session.getRequestParameterMap().get("vpn");
-        return values == null || values.isEmpty() ? Broker.DEFAULT_VPN : values.get(0);
     }
 
     /** Returns the principal that {@link WebSocketUpgradeFilter} sets on every request. */

@@ -8,6 +8,8 @@ import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.error.ServletErrors;
 import io.reprise.broker.web.security.Callers;
+import io.reprise.broker.web.security.RequestRoles;
+import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.undertow.ClientConnection;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.http.HttpServlet;
@@ -70,7 +72,7 @@ final class SubscribeServlet extends HttpServlet {
 
     /** @throws BrokerException ACCESS_DENIED */
     static void requireClient(HttpServletRequest request) {
-        if (!Callers.isClient(request)) {
+        if (!RequestRoles.inAnyVpn(Roles.CLIENT, Roles.ADMIN)) {
             throw new BrokerException(
                     ErrorCode.ACCESS_DENIED,
                     request.getMethod() + " " + request.getRequestURI() + ": the user lacks the required role");

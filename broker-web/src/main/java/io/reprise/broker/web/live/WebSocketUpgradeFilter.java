@@ -34,10 +34,11 @@ final class WebSocketUpgradeFilter extends HttpFilter {
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
+        String vpn = SocketConfigurator.vpn(request.getParameterMap());
         try {
             SubscribeServlet.requireClient(request);
             requireKnownParameters(request);
-            Callers.vpn(source, SocketConfigurator.vpn(request.getParameterMap()), request);
+            Callers.vpn(source, vpn, request);
             connections.requireRoom();
         } catch (BrokerException refusal) {
             ServletErrors.writeProblem(response, refusal);
@@ -53,7 +54,8 @@ final class WebSocketUpgradeFilter extends HttpFilter {
             return;
         }
         chain.doFilter(
-                new RequestWithSocketUser(request, new SocketUser(Callers.of(request), ClientConnection.current())),
+                new RequestWithSocketUser(
+                        request, new SocketUser(vpn, Callers.of(request, vpn), ClientConnection.current())),
                 response);
     }
 

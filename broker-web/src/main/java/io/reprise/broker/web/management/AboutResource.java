@@ -2,6 +2,8 @@ package io.reprise.broker.web.management;
 
 import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.web.broker.EngineResource;
+import io.reprise.broker.web.security.AnyVpn;
+import io.reprise.broker.web.security.RequestRoles;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
@@ -49,6 +51,7 @@ public final class AboutResource extends EngineResource {
     @GET
     @Path("config")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    @AnyVpn
     public Response server(@BeanParam VpnCall call) {
         return respond(call, Columns.none(), Map.of(), call.semp().links(List.of("about", "msgVpns"), "config"));
     }
@@ -56,15 +59,17 @@ public final class AboutResource extends EngineResource {
     @GET
     @Path(ABOUT)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    @AnyVpn
     public Response index(@BeanParam VpnCall call, @PathParam("api") String api) {
         Map<String, Object> about = new TreeMap<>(BUILD);
-        about.put(ACCEPTORS, ArtemisAcceptors.describe());
+        about.put(ACCEPTORS, RequestRoles.monitorsServer() ? ArtemisAcceptors.describe() : "");
         return respond(call, BUILD_COLUMNS, about, call.semp().links(List.of("api", "user"), api, "about"));
     }
 
     @GET
     @Path(ABOUT + "/api")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    @AnyVpn
     public Response api(@BeanParam VpnCall call, @PathParam("api") String api) {
         return respond(call, API_COLUMNS, API, call.semp().links(List.of(), api, "about", "api"));
     }
@@ -72,24 +77,36 @@ public final class AboutResource extends EngineResource {
     @GET
     @Path(ABOUT + "/user")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    @AnyVpn
     public Response user(@BeanParam VpnCall call, @PathParam("api") String api, @Context SecurityContext caller) {
-        Map<String, Object> user = Map.of(
-                "username",
-                caller.getUserPrincipal().getName(),
-                "globalAccessLevel",
-                caller.isUserInRole(Roles.ADMIN) ? "admin" : "read-only");
+        Map<String, Object> user =
+                Map.of("username", caller.getUserPrincipal().getName(), "globalAccessLevel", globalAccessLevel());
         return respond(call, USER_COLUMNS, user, call.semp().links(List.of("msgVpns"), api, "about", "user"));
     }
 
     @GET
     @Path(ABOUT + "/user/msgVpns")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
-    public Response vpns(@BeanParam VpnCall call, @Context SecurityContext caller) {
-        String level = caller.isUserInRole(Roles.ADMIN) ? "read-write" : "read-only";
-        List<Row> rows = broker().vpnNames().stream()
-                .map(name -> new Row(name, Map.of(VpnCall.VPN_NAME, name, "accessLevel", level), Map.of()))
+    @AnyVpn
+    public Response vpns(@BeanParam VpnCall call) {
+        List<Row> rows = RequestRoles.monitoredVpns(broker()).stream()
+                .map(name -> new Row(
+                        name,
+                        Map.of(
+                                VpnCall.VPN_NAME,
+                                name,
+                                "accessLevel",
+                                RequestRoles.inVpn(name, Roles.ADMIN) ? "read-write" : "read-only"),
+                        Map.of()))
                 .toList();
         return ListQuery.respond(call.semp(), new RowListing(VPN_COLUMNS, rows));
+    }
+
+    private static String globalAccessLevel() {
+        if (RequestRoles.onServer(Roles.ADMIN)) {
+            return "admin";
+        }
+        return RequestRoles.monitorsServer() ? "read-only" : "none";
     }
 
     private static Response respond(

@@ -12,6 +12,7 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.request.RequestTarget;
+import io.reprise.broker.web.security.RequestRoles;
 import io.reprise.broker.web.security.Roles;
 import jakarta.annotation.Priority;
 import jakarta.ws.rs.Priorities;
@@ -28,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Accepts two habits of SEMP tools at the server's root: Ansible's private API prefixes, and the {@code +} that Ansible and KEDA send for
@@ -57,7 +57,7 @@ public final class ToolPaths implements ContainerRequestFilter {
         String path = request.getProperty(RequestTarget.AT_ROOT) == null
                 ? request.getUriInfo().getRequestUri().getRawPath()
                 : rewrite(request);
-        if (request.getMethod().equals("DELETE") && request.getSecurityContext().isUserInRole(Roles.ADMIN)) {
+        if (request.getMethod().equals("DELETE")) {
             rememberDeletion(path);
         }
     }
@@ -68,7 +68,7 @@ public final class ToolPaths implements ContainerRequestFilter {
 
     private void rememberDeletion(String path) {
         Matcher object = CONFIGURED_WITH_PLUS.matcher(path);
-        if (object.find() && exists(object.group(1))) {
+        if (object.find() && RequestRoles.inVpn(vpnOf(object.group(1)), Roles.ADMIN) && exists(object.group(1))) {
             deleted().add(segments(object.group(1)), clock.instant());
         }
     }
@@ -77,7 +77,7 @@ public final class ToolPaths implements ContainerRequestFilter {
     private String rewrite(ContainerRequestContext request) {
         URI uri = request.getUriInfo().getRequestUri();
         String written = PRIVATE_API.matcher(uri.getRawPath()).replaceFirst("/SEMP/v2/$1/");
-        String path = mayListNames(request) ? withSpaces(written, request.getMethod()) : written;
+        String path = withSpaces(written, request.getMethod());
         if (!path.equals(uri.getRawPath())) {
             request.setRequestUri(URI.create(uri.getScheme() + "://" + uri.getRawAuthority() + path
                     + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery())));
@@ -85,16 +85,15 @@ public final class ToolPaths implements ContainerRequestFilter {
         return path;
     }
 
-    /** This filter runs before the role check, whose refusal quotes the path and would show whether the name exists. */
-    private static boolean mayListNames(ContainerRequestContext request) {
-        return Stream.of(Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR)
-                .anyMatch(request.getSecurityContext()::isUserInRole);
+    private static String vpnOf(String names) {
+        return decode(names.split("/", 2)[0]);
     }
 
     /** A client encodes all names in the same way, so the first name with a {@code +} decides for the whole path. */
     private String withSpaces(String path, String method) {
         Matcher parts = IN_VPN.matcher(path);
-        if (!parts.matches() || path.contains("%20")) {
+        // This filter runs before the role check, whose refusal quotes the path and would show whether the name exists.
+        if (!parts.matches() || path.contains("%20") || !RequestRoles.monitors(vpnOf(parts.group(3)))) {
             return path;
         }
         String names = parts.group(3);

@@ -73,7 +73,7 @@ public final class BatchResource extends EngineResource {
         VpnSpi vpn = Callers.vpn(broker, name, request);
         try (ChargedBody charged = new ChargedBody(body, MemoryBudget.of(broker), COPIES)) {
             WorkUnit unit = read(charged, headers);
-            unit.publishes().forEach(message -> UploadResource.requireRightToRestore(message, request));
+            unit.publishes().forEach(message -> UploadResource.requireRightToRestore(message, name));
             return response(vpn.commit(unit).orThrow(), unit.publishes().size());
         }
     }

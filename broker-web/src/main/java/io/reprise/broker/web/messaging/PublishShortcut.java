@@ -69,7 +69,10 @@ public final class PublishShortcut extends HttpFilter {
             throws IOException, ServletException {
         Matcher path = PATH.matcher(
                 request.getRequestURI().substring(request.getContextPath().length()));
-        if (request.getMethod().equals("POST") && path.matches() && Callers.isClient(request) && isPlain(request)) {
+        if (request.getMethod().equals("POST")
+                && path.matches()
+                && Callers.isClient(path.group(1))
+                && isPlain(request)) {
             serve(path, request, response);
         } else {
             chain.doFilter(request, response);

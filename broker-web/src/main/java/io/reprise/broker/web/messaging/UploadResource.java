@@ -14,6 +14,7 @@ import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.request.QueryParameters;
 import io.reprise.broker.web.request.TraceHeaders;
 import io.reprise.broker.web.security.Callers;
+import io.reprise.broker.web.security.RequestRoles;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.undertow.ChargedBody;
 import io.reprise.broker.web.undertow.ClientConnection;
@@ -68,7 +69,7 @@ public final class UploadResource extends EngineResource {
                             ErrorCode.MISSING_PARAMETER, "the first line of the request has no bodyLength"));
             Message headers = TraceHeaders.addTo(
                     MessageDocument.readHeaders(document, clock.millis()), requestHeaders.getRequestHeaders());
-            requireRightToRestore(headers, request);
+            requireRightToRestore(headers, name);
             try (BodyUpload upload = new BodyUpload(vpn, headers)) {
                 copy(in, length, upload, charged);
                 return PublishResource.publish(vpn, upload.finish());
@@ -80,19 +81,19 @@ public final class UploadResource extends EngineResource {
      * An exported message may have an envelope, which the other protocols trust, and properties that only a provider sets.
      * An ordinary client must supply neither.
      */
-    static void requireRightToRestore(Message message, HttpServletRequest request) {
+    static void requireRightToRestore(Message message, String vpn) {
         if (message.envelope() != null) {
-            requireAdministrator("the field envelope", request);
+            requireAdministrator("the field envelope", vpn);
         }
         for (String name : message.properties().keySet()) {
             if (UserProperty.isReserved(name) && !KeyProperties.VENDOR_NAMES.contains(name)) {
-                requireAdministrator("the reserved property " + name, request);
+                requireAdministrator("the reserved property " + name, vpn);
             }
         }
     }
 
-    private static void requireAdministrator(String part, HttpServletRequest request) {
-        if (!request.isUserInRole(Roles.ADMIN)) {
+    private static void requireAdministrator(String part, String vpn) {
+        if (!RequestRoles.inVpn(vpn, Roles.ADMIN)) {
             throw new BrokerException(
                     ErrorCode.ACCESS_DENIED,
                     part + " requires the role " + Roles.ADMIN + "; remove it to publish as a client");

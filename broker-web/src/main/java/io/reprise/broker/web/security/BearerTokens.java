@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Validates a token [RFC 8725 §3], and reads the user from its claims. Thread-safe. */
 final class BearerTokens implements TokenCheck {
@@ -56,14 +57,14 @@ final class BearerTokens implements TokenCheck {
     }
 
     @Override
-    public Optional<Grant> check(String password) {
+    public Optional<Grant> check(String password, String vpnName) {
         return WebToken.parse(password).map(token -> {
             User user = verify(password, token);
-            if (!user.isClient()) {
+            if (!user.checkClient(vpnName)) {
                 throw refused("the claim " + settings.get(LoginSettings.ROLES_CLAIM) + " does not give '" + user.name()
                         + "' the role " + Roles.CLIENT);
             }
-            return new Grant(user.identity(), token.expiry());
+            return new Grant(user.identity(vpnName), token.expiry());
         });
     }
 
@@ -96,7 +97,8 @@ final class BearerTokens implements TokenCheck {
         requireCurrent(token);
         Set<String> roles = rolesClaims.stream()
                 .flatMap(token::roles)
-                .flatMap(role -> roleMapping.getOrDefault(role, Set.of()).stream())
+                .flatMap(role -> Stream.concat(Stream.of(role), roleMapping.getOrDefault(role, Set.of()).stream()))
+                .filter(Roles::isKnown)
                 .collect(Collectors.toSet());
         // A provider may respell the name that an operator knows. Keycloak converts it to lower case.
         return new User(username(token), roles, true, List.of());

@@ -8,27 +8,27 @@ import io.reprise.broker.model.spi.access.RemoteClients;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.BrokerSource;
 import jakarta.servlet.http.HttpServletRequest;
-import java.security.Principal;
+import java.util.List;
+import java.util.Set;
 
 /** Maps an HTTP request to its identity under a VPN's access rules, from which administrators are exempt. */
 public final class Callers {
     private Callers() {}
 
-    /** Returns whether the caller has a role that allows sending and receiving. */
-    public static boolean isClient(HttpServletRequest request) {
-        return request.isUserInRole(Roles.CLIENT) || request.isUserInRole(Roles.ADMIN);
+    /** Returns whether the caller has a role that allows sending and receiving in a VPN. */
+    public static boolean isClient(String vpnName) {
+        return RequestRoles.inVpn(vpnName, Roles.CLIENT, Roles.ADMIN);
     }
 
-    /** Returns the identity of an authenticated request. */
-    public static ClientIdentity of(HttpServletRequest request) {
-        Principal user = request.getUserPrincipal();
-        ClientIdentity identity = user instanceof User known
-                ? known.identity()
-                : new ClientIdentity(
-                        user == null ? "" : user.getName(),
-                        ClientIdentity.IN_SERVER,
-                        request.isUserInRole(Roles.ADMIN));
-        return RemoteClients.authenticated(identity, request.getRemoteAddr());
+    /** Returns the identity of an authenticated request in one VPN. Throws {@code ACCESS_DENIED} unless it is a client's there. */
+    public static ClientIdentity of(HttpServletRequest request, String vpnName) {
+        User user = request.getUserPrincipal() instanceof User known
+                ? known
+                : new User(request.getRemoteUser(), Set.copyOf(RequestRoles.all()), false, List.of());
+        if (!isClient(vpnName)) {
+            throw user.notAClient(vpnName);
+        }
+        return RemoteClients.authenticated(user.identity(vpnName), request.getRemoteAddr());
     }
 
     /**
@@ -40,13 +40,13 @@ public final class Callers {
     }
 
     public static VpnSpi vpn(RoutingSpi routing, String vpnName, HttpServletRequest request) {
-        ClientIdentity caller = of(request);
+        ClientIdentity caller = of(request, vpnName);
         return named(routing.open(Caller.client(vpnName, caller)), caller);
     }
 
     /** Connects without a call through the container. */
     public static VpnSpi vpn(BrokerSpi broker, String vpnName, HttpServletRequest request) {
-        ClientIdentity caller = of(request);
+        ClientIdentity caller = of(request, vpnName);
         return named(broker.vpn(vpnName, caller), caller);
     }
 

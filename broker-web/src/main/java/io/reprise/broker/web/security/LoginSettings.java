@@ -129,19 +129,20 @@ record LoginSettings(AttributeValues values) {
         return has(CLIENT_ID) || (has(ISSUER) && !has(PUBLIC_KEY));
     }
 
-    /** Returns the broker's roles for each role of a token that has any. */
+    /** Returns the broker's roles for each role of a token that is mapped. */
     Map<String, Set<String>> roleMapping() {
         Map<String, Set<String>> mapping = new HashMap<>();
-        Roles.ALL.forEach(role -> mapping.put(role, new HashSet<>(Set.of(role))));
+
         for (String pair : get(ROLE_MAPPING).split(",", -1)) {
             String[] roles = pair.strip().split("\\s*=\\s*", -1);
-            if (roles.length == 2 && !roles[0].isEmpty() && Roles.ALL.contains(roles[1])) {
+            if (roles.length == 2 && !roles[0].isEmpty() && Roles.isKnown(roles[1])) {
                 mapping.computeIfAbsent(roles[0], first -> new HashSet<>()).add(roles[1]);
             } else if (!pair.isBlank()) {
                 throw invalid(
                         ROLE_MAPPING,
                         "'" + pair.strip() + "'",
-                        "a token's role, =, and one of " + String.join(", ", Roles.ALL));
+                        "a token's role, =, and one of " + String.join(", ", Roles.ALL)
+                                + ", optionally with @ and a VPN");
             }
         }
         return mapping;

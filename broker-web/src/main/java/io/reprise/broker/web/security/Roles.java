@@ -22,4 +22,18 @@ public final class Roles {
     public static final List<String> ALL = List.of(ADMIN, OPERATOR, MONITOR, BROWSE, CLIENT);
 
     private Roles() {}
+
+    /** Returns the name of a role that holds only in one VPN. */
+    static String inVpn(String role, String vpn) {
+        return role + "@" + vpn;
+    }
+
+    static boolean isForOneVpn(String name, String role) {
+        return name.startsWith(role + "@") && name.length() > role.length() + 1;
+    }
+
+    /** Returns whether a name is one of the broker's roles, for the server or for one VPN. */
+    static boolean isKnown(String name) {
+        return ALL.stream().anyMatch(role -> name.equals(role) || isForOneVpn(name, role));
+    }
 }

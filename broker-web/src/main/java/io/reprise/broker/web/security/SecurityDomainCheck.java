@@ -21,11 +21,11 @@ record SecurityDomainCheck(SecurityDomain domain, RealmUsers users, RecentLogins
     }
 
     @Override
-    public Optional<Account> find(String username, String password) {
+    public Optional<Account> find(String username, String password, String vpnName) {
         RecentLogins.Attempt attempt = recent.withPassword(username, password);
         return attempt.cachedUser()
                 .or(() -> authenticate(username, password, attempt))
-                .map(user -> new Account(user.identity(), user.roles(), user.isClient()));
+                .map(user -> new Account(user.identity(vpnName), user.roles(), user.checkClient(vpnName)));
     }
 
     private Optional<User> authenticate(String username, String password, RecentLogins.Attempt attempt) {

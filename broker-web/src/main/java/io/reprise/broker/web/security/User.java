@@ -1,6 +1,8 @@
 package io.reprise.broker.web.security;
 
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.undertow.security.idm.Account;
 import io.undertow.servlet.handlers.ServletRequestContext;
 import java.security.Principal;
@@ -26,12 +28,40 @@ public record User(String name, Set<String> roles, boolean inexactName, List<Str
                 .authenticationComplete(this, mechanism, false);
     }
 
-    boolean isClient() {
-        return roles.contains(Roles.CLIENT) || roles.contains(Roles.ADMIN);
+    /**
+     * Returns whether the user may send and receive in a VPN.
+     *
+     * @throws BrokerException {@code ACCESS_DENIED} for a client of other VPNs only, so that its password does not count as a wrong one
+     */
+    boolean checkClient(String vpn) {
+        List<String> clientRoles = List.of(Roles.CLIENT, Roles.ADMIN);
+        boolean client = clientRoles.stream().anyMatch(role -> has(role, vpn));
+        if (!client
+                && roles.stream()
+                        .anyMatch(own -> clientRoles.stream().anyMatch(role -> Roles.isForOneVpn(own, role)))) {
+            throw notAClient(vpn);
+        }
+        return client;
     }
 
-    ClientIdentity identity() {
-        return new ClientIdentity(name, ClientIdentity.IN_SERVER, roles.contains(Roles.ADMIN), inexactName, aliases);
+    BrokerException notAClient(String vpn) {
+        return new BrokerException(
+                ErrorCode.ACCESS_DENIED, "The user '" + name + "' lacks the role " + Roles.inVpn(Roles.CLIENT, vpn));
+    }
+
+    ClientIdentity identity(String vpn) {
+        return new ClientIdentity(
+                name,
+                ClientIdentity.IN_SERVER,
+                has(Roles.ADMIN, vpn),
+                inexactName,
+                aliases,
+                false,
+                roles.contains(Roles.inVpn(Roles.CLIENT, vpn)));
+    }
+
+    private boolean has(String role, String vpn) {
+        return roles.contains(role) || roles.contains(Roles.inVpn(role, vpn));
     }
 
     @Override

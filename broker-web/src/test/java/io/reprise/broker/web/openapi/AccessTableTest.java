@@ -30,6 +30,21 @@ class AccessTableTest {
     private static final List<String> ROLES = List.of("browse", "client", "monitor", "operator", "admin");
     private static final Pattern ROW = Pattern.compile("\\| `(\\w+)` \\| `(\\w+) /(.*)` \\| (.*) \\|");
 
+    /** The operations that no role for one VPN allows. */
+    private static final Set<String> SERVER_WIDE = Set.of(
+            "doDrainArtemis",
+            "doFinalizeUpgrade",
+            "doRebalance",
+            "createMsgVpn",
+            "deleteMsgVpn",
+            "monitorDatabaseLatency",
+            "monitorDiagnostics",
+            "doMsgVpnHandOver");
+
+    /** The paths without a VPN that show each user its own VPNs. */
+    private static final Pattern OVERVIEW = Pattern.compile(
+            "SEMP/v2/\\w+(/about.*|/definitions|/msgVpns|/nodes|/alarms)?|health(/live|/ready)?|metrics|openapi.json");
+
     @RegisterExtension
     final HttpServer server = new HttpServer();
 
@@ -96,6 +111,43 @@ class AccessTableTest {
                         .status())
                 .isEqualTo(200);
         assertThat(server.as("guest").get("openapi.json").status()).isEqualTo(200);
+    }
+
+    @Test
+    void rolesForAnotherVpnNeitherShowNorChangeThisOne() {
+        String stranger = ROLES.stream().map(role -> role + "@other").collect(Collectors.joining(","));
+        fixture.create();
+        List<Object> before = fixture.brokerState();
+        for (ExampleRequest request : ExampleRequest.all()) {
+            TestResponse answer = server.as(stranger).json(request.verb(), request.path(), request.body());
+
+            if (!request.verb().equals("GET")
+                    || !OVERVIEW.matcher(request.path()).matches()) {
+                assertRefused(request, 403, answer);
+            } else if (!request.id().equals("openApiDocument")) {
+                assertThat(answer.status()).as(request.id()).isIn(200, 503);
+                assertThat(answer.text()).as(request.id()).doesNotContain("orders");
+            }
+        }
+        assertThat(fixture.brokerState()).isEqualTo(before);
+    }
+
+    @Test
+    void roleForAVpnAllowsThereWhatItAllowsOnTheServer() {
+        for (ExampleRequest request : ExampleRequest.all()) {
+            for (String role : ROLES) {
+                fixture.create();
+                TestResponse answer = send(request, role + "@default," + role + "@orders");
+
+                if (!isAllowed(role, request) || SERVER_WIDE.contains(request.id())) {
+                    assertRefused(request, 403, answer);
+                } else if (answer.status() == 403) {
+                    assertThat(answer.text()).as(request.id()).containsPattern("Changing max\\w+Usage from|permission no-access");
+                } else {
+                    assertThat(answer.status()).as(request.id() + " by " + role).isNotIn(401, 404, 405, 415, 500);
+                }
+            }
+        }
     }
 
     private boolean isAllowed(String user, ExampleRequest request) {

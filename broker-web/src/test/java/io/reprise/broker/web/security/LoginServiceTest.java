@@ -122,8 +122,22 @@ class LoginServiceTest {
     }
 
     @Test
+    void tokensRoleCanBeForOneVpn() throws GeneralSecurityException {
+        BearerTokens tokens = service(Map.of("roleMapping", "staff=reprise-admin@hr"))
+                .tokens()
+                .orElseThrow();
+        String token = token(HEADER, CLAIMS.replace("'reprise-client'", "'staff','reprise-client@shop'"));
+
+        assertThat(tokens.check(token, "hr").orElseThrow().identity().administrator())
+                .isTrue();
+        assertThat(tokens.check(token, "shop").orElseThrow().identity())
+                .matches(client -> client.vpnRole() && !client.administrator());
+        assertThatThrownBy(() -> tokens.check(token, "default")).hasMessageContaining("reprise-client@default");
+    }
+
+    @Test
     void passwordWithDotsIsNotAToken() {
-        assertThat(service(Map.of()).tokens().orElseThrow().check("correct.horse.battery"))
+        assertThat(service(Map.of()).tokens().orElseThrow().check("correct.horse.battery", "default"))
                 .isEmpty();
     }
 
@@ -135,6 +149,7 @@ class LoginServiceTest {
         "publicKey, '', issuer",
         "publicKey, MIIB..., publicKey",
         "clientSecret, x, clientId",
+        "roleMapping, a=reprise-client@, roleMapping",
         "authorizationParameters, audience=x, clientId",
         "cacheSeconds, -1, cacheSeconds",
         "roleMapping, reprise-admin=ops, roleMapping",

@@ -129,7 +129,7 @@ class SecurityDomainCheckTest {
         Credentials credentials = new Credentials();
         credentials.setAccountCheck(check);
 
-        assertThatThrownBy(() -> credentials.login("shopper", "secret"))
+        assertThatThrownBy(() -> credentials.login("shopper", "secret", "default"))
                 .isInstanceOfSatisfying(
                         BrokerException.class,
                         refusal -> assertThat(refusal.code()).isEqualTo(ErrorCode.VPN_STARTING))
@@ -138,7 +138,7 @@ class SecurityDomainCheckTest {
                 .hasMessageNotContaining("secret");
 
         realm.failWith(() -> null);
-        assertThat(credentials.login("shopper", "secret").username()).isEqualTo("shopper");
+        assertThat(credentials.login("shopper", "secret", "default").username()).isEqualTo("shopper");
     }
 
     @Test
@@ -172,7 +172,7 @@ class SecurityDomainCheckTest {
     }
 
     private static Optional<ClientIdentity> client(AccountCheck check, String username, String password) {
-        return check.find(username, password)
+        return check.find(username, password, "default")
                 .filter(AccountCheck.Account::client)
                 .map(AccountCheck.Account::identity);
     }

@@ -4,7 +4,11 @@ import static io.reprise.broker.it.setup.LoginServer.as;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.cli.Cli;
+import io.reprise.broker.it.console.Playwright;
+import io.reprise.broker.it.fixture.Api;
 import jakarta.jms.JMSException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -40,7 +44,7 @@ class JdbcRealmIT {
                 salted-simple-digest-mapper={algorithm=password-salt-digest-sha-256, password-index=1, salt-index=2}, \
                 attribute-mapping=[{index=3, to=groups}]}])
                 /subsystem=elytron/jdbc-realm=guests:add(principal-query=[{data-source=RepriseDS, \
-                sql="SELECT 'secret', 'reprise-client' FROM guests WHERE name = ?", \
+                sql="SELECT 'secret', COALESCE(role, 'reprise-client') FROM guests WHERE name = ?", \
                 clear-password-mapper={password-index=1}, attribute-mapping=[{index=2, to=groups}]}])
                 /subsystem=elytron/jdbc-realm=partners:add(principal-query=[{data-source=RepriseDS, \
                 sql="SELECT 'secret', 'reprise-client', name FROM partners WHERE ? IN (name, email)", \
@@ -58,6 +62,9 @@ class JdbcRealmIT {
                 INSERT INTO staff VALUES ('till', 'front@example.com', 'a'), ('ann', 'accounts@example.com', 'b')""");
         execute("CREATE TABLE guests LIKE staff");
         execute("INSERT INTO guests (name) VALUES ('søren'), ('siren')");
+        execute("ALTER TABLE guests ADD role TEXT");
+        execute(
+                "INSERT INTO guests (name, role) VALUES ('hanna', 'reprise-admin@hr'), ('payroll', 'reprise-client@hr')");
         execute("CREATE TABLE partners LIKE staff");
         execute("INSERT INTO partners (name, email) VALUES ('acme', 'sales@example.com')");
         LoginServer.restrict("till", "søren", "acme");
@@ -108,6 +115,29 @@ class JdbcRealmIT {
 
         assertThat(LoginServer.signIn("{'username':'ann','password':'secret'}").status())
                 .isEqualTo(200);
+    }
+
+    @Test
+    void twoTeamsReachOnlyTheirOwnVpns() throws JMSException, IOException {
+        assertThat(as(Installation.USER, Installation.PASSWORD)
+                        .json("PUT", "SEMP/v2/config/msgVpns/hr", "{'closed':true}")
+                        .status())
+                .isEqualTo(200);
+        Cli hanna = Cli.at(ShippedServer.HTTP_URI, "hanna", PASSWORD);
+
+        hanna.run("queue create salaries --vpn hr").ok();
+        assertThat(hanna.run("status --vpn hr").ok()).contains("committer.hr").doesNotContain("committer.default");
+        assertThat(as("hanna", PASSWORD).get(Api.QUEUES).status()).isEqualTo(403);
+        for (String user : List.of("payroll", "hanna")) {
+            assertThat(publish(user, "open")).isEqualTo(403);
+            assertThat(broker.listenersThatPublish(user, PASSWORD, "open")).isEmpty();
+            assertThat(broker.listenersThatPublish("vpn:hr:" + user, PASSWORD, "open"))
+                    .hasSize(3);
+        }
+        assertThat(broker.listenersThatPublish("vpn:hr:ann", PASSWORD, "open")).isEmpty();
+        Playwright.test(
+                "src/test/browser/one-vpn.config.js",
+                Map.of("REPRISE_URL", ShippedServer.HTTP_URI + "/reprise", "REPRISE_PASSWORD_hanna", PASSWORD));
     }
 
     @Test

@@ -10,6 +10,6 @@ public interface AccountCheck {
     /** @param client whether one of the roles allows the user to be a client */
     record Account(ClientIdentity identity, Set<String> roles, boolean client) {}
 
-    /** Returns empty if the credentials are wrong. */
-    Optional<Account> find(String username, String password);
+    /** Returns empty if the credentials are wrong. The account holds only for the given VPN. */
+    Optional<Account> find(String username, String password, String vpnName);
 }

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Credentials {
     private volatile @Nullable AccountCheck check;
-    private volatile TokenCheck tokens = password -> Optional.empty();
+    private volatile TokenCheck tokens = (password, vpnName) -> Optional.empty();
 
     /** Sets a check that knows only the broker's clients. */
     public void setCheck(CredentialCheck newCheck) {
-        check = (username, password) ->
+        check = (username, password, vpnName) ->
                 newCheck.check(username, password).map(client -> new AccountCheck.Account(client, Set.of(), true));
     }
 
@@ -37,20 +37,20 @@ public final class Credentials {
     }
 
     /**
-     * Authenticates a client and returns its identity.
+     * Authenticates a client and returns its identity in one VPN.
      *
      * @param username null or empty for a client without credentials
      * @throws BrokerException {@code VPN_STARTING} while the server's security domain is unavailable; {@code
      *     UNAUTHORIZED} if the password is wrong or the user is not allowed to be a client. Do not retry the latter,
-     *     because that would lock the user out
+     *     because that would lock the user out. {@code ACCESS_DENIED} if the user is a client of other VPNs only
      */
-    public ClientIdentity login(@Nullable String username, @Nullable String password) {
-        return login(username, password, roles -> false);
+    public ClientIdentity login(@Nullable String username, @Nullable String password, String vpnName) {
+        return login(username, password, vpnName, roles -> false);
     }
 
     /** Also accepts a user who is not allowed to be a client, if {@code otherRoles} accepts the user's roles. */
     public ClientIdentity login(
-            @Nullable String username, @Nullable String password, Predicate<Set<String>> otherRoles) {
+            @Nullable String username, @Nullable String password, String vpnName, Predicate<Set<String>> otherRoles) {
         if (username == null || username.isEmpty()) {
             return ClientIdentity.DEFAULT;
         }
@@ -61,7 +61,7 @@ public final class Credentials {
                     "user '" + username + "' can't be checked yet: broker-web.war of the broker has not started");
         }
         return currentCheck
-                .find(username, password == null ? "" : password)
+                .find(username, password == null ? "" : password, vpnName)
                 .filter(account -> account.client() || otherRoles.test(account.roles()))
                 .map(AccountCheck.Account::identity)
                 .orElseThrow(() -> BrokerException.refused(

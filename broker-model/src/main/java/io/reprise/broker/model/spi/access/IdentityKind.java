@@ -12,8 +12,14 @@ public final class IdentityKind {
     private static final int ADMINISTRATOR = 1;
     private static final int INEXACT_CLIENT = 2;
     private static final int ANONYMOUS_DEFAULT = 3;
+    private static final int VPN_ROLE = 4;
 
     private IdentityKind() {}
+
+    /** For a reader below format level 4, which has no closed VPNs, and would miss an inexact name beside a role. */
+    public static int withoutVpnRole(ClientIdentity identity) {
+        return of(identity) & ~VPN_ROLE;
+    }
 
     public static int of(ClientIdentity identity) {
         if (identity.administrator()) {
@@ -22,11 +28,17 @@ public final class IdentityKind {
         if (identity.anonymousDefault()) {
             return ANONYMOUS_DEFAULT;
         }
-        return identity.inexactName() ? INEXACT_CLIENT : CLIENT;
+        return (identity.inexactName() ? INEXACT_CLIENT : CLIENT) | (identity.vpnRole() ? VPN_ROLE : 0);
     }
 
     public static ClientIdentity identity(String username, String address, int kind, List<String> aliases) {
         return new ClientIdentity(
-                username, address, kind == ADMINISTRATOR, kind == INEXACT_CLIENT, aliases, kind == ANONYMOUS_DEFAULT);
+                username,
+                address,
+                kind == ADMINISTRATOR,
+                (kind & ~VPN_ROLE) == INEXACT_CLIENT,
+                aliases,
+                kind == ANONYMOUS_DEFAULT,
+                (kind & VPN_ROLE) != 0);
     }
 }

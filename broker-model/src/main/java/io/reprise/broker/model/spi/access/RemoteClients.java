@@ -18,12 +18,14 @@ public final class RemoteClients {
                 address,
                 user.administrator(),
                 user.inexactName(),
-                reserved ? user.names() : user.aliases());
+                reserved ? user.names() : user.aliases(),
+                false,
+                user.vpnRole());
     }
 
     /** @param username the client username that the operator has chosen for clients without credentials */
     public static ClientIdentity anonymous(String username, String address) {
         return new ClientIdentity(
-                username, address, false, false, List.of(), username.equals(ClientIdentity.DEFAULT_USERNAME));
+                username, address, false, false, List.of(), username.equals(ClientIdentity.DEFAULT_USERNAME), false);
     }
 }

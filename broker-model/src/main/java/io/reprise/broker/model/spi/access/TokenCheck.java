@@ -15,9 +15,9 @@ public interface TokenCheck {
     }
 
     /**
-     * Returns empty if the password does not have the form of a token.
+     * Returns empty if the password does not have the form of a token. The grant holds only for the given VPN.
      *
      * @throws io.reprise.broker.model.error.BrokerException as {@link Credentials#login} does
      */
-    Optional<Grant> check(String password);
+    Optional<Grant> check(String password, String vpnName);
 }

@@ -13,6 +13,7 @@ import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.management.OptimisticRetry;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.Problems;
+import io.reprise.broker.web.security.ReservedChanges;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
@@ -108,6 +109,7 @@ public final class ConfigObjects extends EngineResource {
                 call.kind()::checkName);
         AttributeValues values = body.applyTo(call.kind().attributes().defaults(), AttributeValues::with);
         problems.throwIfAny();
+        ReservedChanges.check(call.objectName(name), values);
         return respond(query, call, objects.create(call.objectName(name), values), CONFIG);
     }
 
@@ -232,11 +234,13 @@ public final class ConfigObjects extends EngineResource {
             return existing.get();
         }
         call.preconditions().requireMissing();
+        ReservedChanges.check(call.name(), values);
         return objects.create(call.name(), values);
     }
 
     private static ObjectView update(VpnObjects objects, ObjectCall call, ObjectView view, AttributeValues values) {
         call.preconditions().require(view.version());
+        ReservedChanges.check(view.name(), values);
         return objects.change(view.name(), values, view.version());
     }
 

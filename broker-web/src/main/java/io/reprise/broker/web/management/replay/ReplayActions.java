@@ -10,6 +10,7 @@ import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Callers;
+import io.reprise.broker.web.security.RequestRoles;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.SempResponses;
 import jakarta.annotation.security.RolesAllowed;
@@ -51,8 +52,8 @@ public final class ReplayActions extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.CLIENT})
     public Response start(@BeanParam EndpointCall call, @Context HttpServletRequest request, InputStream json) {
         StartReplayBody body = StartReplayBody.read(call.semp(), json, clock);
-        boolean operator = request.isUserInRole(Roles.ADMIN) || request.isUserInRole(Roles.OPERATOR);
-        Caller caller = operator ? call.managementCaller() : Caller.client(call.vpn(), Callers.of(request));
+        boolean operator = RequestRoles.inVpn(call.vpn(), Roles.ADMIN, Roles.OPERATOR);
+        Caller caller = operator ? call.managementCaller() : Caller.client(call.vpn(), Callers.of(request, call.vpn()));
         // A client without the permission must not learn the name of the log.
         routing.open(caller).requirePermission(call.kind(), call.name(), Permission.CONSUME);
         StartReplayBody aligned =

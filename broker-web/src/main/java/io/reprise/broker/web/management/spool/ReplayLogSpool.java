@@ -7,6 +7,7 @@ import io.reprise.broker.model.management.ReplayLogView;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.replay.ReplayLogCall;
+import io.reprise.broker.web.security.ReservedChanges;
 import io.reprise.broker.web.semp.Listing;
 import io.reprise.broker.web.semp.Row;
 import java.util.List;
@@ -47,11 +48,13 @@ record ReplayLogSpool(ReplayLogCall call, ReplayLogAdministration vpn) implement
 
     @Override
     public Stored<ReplayLogSettings> create(String name, ReplayLogSettings settings) {
+        ReservedChanges.check(defaults(), settings);
         return stored(vpn.createReplayLog(name, settings));
     }
 
     @Override
     public Stored<ReplayLogSettings> change(ReplayLogSettings settings, long version) {
+        find().ifPresent(before -> ReservedChanges.check(before.settings(), settings));
         return stored(vpn.changeReplayLog(call.name(), settings, version));
     }
 

@@ -6,6 +6,8 @@ import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.security.AnyVpn;
+import io.reprise.broker.web.security.RequestRoles;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
@@ -27,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The active and recently cleared alarms of one or all VPNs, on every node. Answers without the database. */
 @Path("SEMP/v2")
@@ -48,6 +51,10 @@ public final class AlarmResource extends EngineResource {
 
     public static final Columns COLUMNS = ATTRIBUTES.columns();
 
+    /** The subjects of alarms that are reported in a VPN, but belong to the server. */
+    private static final Set<String> SERVER_SCOPES =
+            Set.of("server", "node", "listener", "database", "transaction record");
+
     private record NodeAlarm(String node, AlarmView alarm, AlarmSubject subject, String subjectUri) {}
 
     @GET
@@ -63,10 +70,10 @@ public final class AlarmResource extends EngineResource {
         return respond(call.semp(), byNode);
     }
 
-    /** Roles apply to the whole broker, so whoever may list one VPN's alarms may list all. */
     @GET
     @Path("monitor/alarms")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    @AnyVpn
     public Response listAll(@Context UriInfo uri, @Context Request request) {
         BrokerSpi broker = broker();
         Map<String, List<AlarmView>> byNode = new HashMap<>(broker.cluster().remoteAlarms());
@@ -78,8 +85,15 @@ public final class AlarmResource extends EngineResource {
 
     private static Response respond(SempCall call, Map<String, List<AlarmView>> byNode) {
         List<Row> rows = new ArrayList<>();
-        byNode.forEach((node, list) -> list.forEach(alarm -> rows.add(row(call, node, alarm))));
+        byNode.forEach((node, list) ->
+                list.stream().filter(AlarmResource::isVisible).forEach(alarm -> rows.add(row(call, node, alarm))));
         return ListQuery.respond(call, new RowListing(COLUMNS, rows));
+    }
+
+    private static boolean isVisible(AlarmView alarm) {
+        return SERVER_SCOPES.contains(alarm.code().of())
+                ? RequestRoles.monitorsServer()
+                : RequestRoles.monitors(alarm.vpnName());
     }
 
     /** The row's name combines the alarm's code, its object, its start time, its node and its VPN, which together are unique. */

@@ -14,7 +14,11 @@ import io.reprise.broker.web.management.SortedListing;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.Problems;
+import io.reprise.broker.web.security.AnyVpn;
+import io.reprise.broker.web.security.RequestRoles;
+import io.reprise.broker.web.security.ReservedChanges;
 import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.security.ServerWide;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
@@ -66,13 +70,14 @@ public final class ConfigVpns extends EngineResource {
     @GET
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    @AnyVpn
     public Response list(@BeanParam VpnCall vpns) {
         SempCall call = vpns.semp();
         BrokerSpi broker = broker();
         return ListQuery.respond(
                 call,
                 new SortedListing<>(
-                        broker.vpnNames(),
+                        RequestRoles.monitoredVpns(broker),
                         name -> name,
                         columns(call),
                         name -> row(call, broker.administration(name).vpn())));
@@ -123,12 +128,14 @@ public final class ConfigVpns extends EngineResource {
             return change(broker.administration(call.vpn()), call, settings);
         }
         preconditions(call).requireMissing();
+        ReservedChanges.checkNewVpn(call.vpn());
         return broker.createVpn(VpnName.of(call.vpn()), settings);
     }
 
     private static VpnView change(AdministrationSpi vpn, VpnCall call, VpnSettings settings) {
         VpnView view = vpn.vpn();
         preconditions(call).require(view.version());
+        ReservedChanges.check(view.settings(), settings);
         return vpn.changeVpn(settings, view.version());
     }
 
@@ -149,6 +156,7 @@ public final class ConfigVpns extends EngineResource {
                     .applyTo(view.settings(), VpnSettings::with);
             problems.throwIfAny();
             preconditions(call).require(view.version());
+            ReservedChanges.check(view.settings(), settings);
             return respond(query, call.semp(), vpn.changeVpn(settings, view.version()));
         });
     }
@@ -167,6 +175,7 @@ public final class ConfigVpns extends EngineResource {
     @Path(OBJECT)
     @Conditional
     @RolesAllowed(Roles.ADMIN)
+    @ServerWide
     public Response delete(@BeanParam VpnCall call) {
         call.semp().requireNoParameters();
         return OptimisticRetry.run(() -> {

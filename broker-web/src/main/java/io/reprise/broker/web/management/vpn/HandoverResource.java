@@ -7,6 +7,7 @@ import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.security.ServerWide;
 import io.reprise.broker.web.semp.SempCall;
 import io.reprise.broker.web.semp.SempResponses;
 import jakarta.annotation.security.RolesAllowed;
@@ -36,6 +37,7 @@ public final class HandoverResource extends EngineResource {
     @PUT
     @Path("action/msgVpns/{vpn}/handOver")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
+    @ServerWide
     public Response handOver(@BeanParam VpnCall call, InputStream json) {
         JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(NODE_NAME));
         String allowed = "the name of a member of the cluster";

@@ -11,6 +11,8 @@ import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.SortedListing;
 import io.reprise.broker.web.management.StatisticsAttributes;
 import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.security.AnyVpn;
+import io.reprise.broker.web.security.RequestRoles;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
@@ -74,11 +76,14 @@ public final class MonitorVpns extends EngineResource {
     @GET
     @Path("monitor/msgVpns")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    @AnyVpn
     public Response list(@Context UriInfo uri, @Context Request request) {
         SempCall call = new SempCall(request.getMethod(), uri);
         BrokerSpi broker = broker();
         return ListQuery.respond(
-                call, new SortedListing<>(broker.vpnNames(), name -> name, COLUMNS, name -> row(call, broker, name)));
+                call,
+                new SortedListing<>(
+                        RequestRoles.monitoredVpns(broker), name -> name, COLUMNS, name -> row(call, broker, name)));
     }
 
     @GET

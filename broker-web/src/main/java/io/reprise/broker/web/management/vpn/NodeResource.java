@@ -8,6 +8,8 @@ import io.reprise.broker.model.spi.ClusterSpi;
 import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
+import io.reprise.broker.web.security.AnyVpn;
+import io.reprise.broker.web.security.RequestRoles;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
@@ -53,17 +55,19 @@ public final class NodeResource extends EngineResource {
     @GET
     @Path("monitor/nodes")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    @AnyVpn
     public Response list(@Context UriInfo uri, @Context Request request) {
         SempCall call = new SempCall(request.getMethod(), uri);
         BrokerSpi broker = broker();
         ClusterSpi cluster = broker.cluster();
-        List<String> owners = broker.vpnNames().stream()
+        List<String> owners = RequestRoles.monitoredVpns(broker).stream()
                 .flatMap(vpn -> cluster.owner(vpn).stream())
                 .toList();
         UpgradeSpi upgrade = UpgradeSpi.of(broker);
         Map<String, UpgradeSpi.Release> releases = upgrade.releases();
         int level = upgrade.storedLevel().map(FormatLevel::number).orElse(0);
         List<Row> rows = cluster.nodes().stream()
+                .filter(node -> RequestRoles.monitorsServer() || node.name().equals(cluster.localNode()))
                 .map(node -> new Node(
                         node,
                         node.name().equals(cluster.localNode()),
@@ -75,10 +79,15 @@ public final class NodeResource extends EngineResource {
         return ListQuery.respond(call, new RowListing(COLUMNS, rows));
     }
 
+    /** A user with roles for single VPNs gets only the answering node, from which tools learn the version and the format level. */
     private static Row row(SempCall call, Node node) {
+        Map<String, Object> attributes = ATTRIBUTES.read(node);
+        if (!RequestRoles.monitorsServer()) {
+            List.of("detail", "address", "transactionNodeId").forEach(name -> attributes.put(name, ""));
+        }
         return new Row(
                 node.view().name() + " " + node.view().address(),
-                ATTRIBUTES.read(node),
+                attributes,
                 Map.of("uri", call.link("monitor", "nodes")));
     }
 }
