@@ -227,7 +227,7 @@ public enum AlarmCode {
     COMMIT_UNFINISHED(
             "transaction record",
             "A transaction that sent or consumed messages has not committed in another resource for 15 seconds. Its rows there are invisible and locked.",
-            "Make the datasource in the detail reachable and writable, and end a database session that has lost its client. XA recovery then commits the transaction. Do not roll it back or delete its record."),
+            "Make the datasource in the detail reachable and writable, and end a database session that has lost its client. XA recovery then commits the transaction. Rolling it back or deleting its record loses the rows."),
     /** Reported in the default VPN, because the record does not say whether it involved the broker. */
     @SinceLevel(4)
     HEURISTIC_TRANSACTION(

@@ -70,7 +70,9 @@ public final class DecisionWatch {
         for (ServerCommits.Unfinished commit : decisions.unfinished()) {
             details.put(
                     new Key(AlarmCode.COMMIT_UNFINISHED, commit.vpnName(), commit.id()),
-                    "It has yet to commit in " + commit.awaited() + ".");
+                    "It has yet to commit in " + commit.awaited()
+                            + ". Only if that resource is gone for good, or you have committed there yourself, run: "
+                            + NarayanaLog.deleteCommand(commit.id()));
         }
         for (LoggedTransaction record : decisions.settleHeuristics()) {
             details.put(

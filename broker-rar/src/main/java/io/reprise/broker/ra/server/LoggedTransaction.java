@@ -18,7 +18,7 @@ import javax.transaction.xa.Xid;
  * @param heuristic whether recovery has given up on one of the branches
  */
 public record LoggedTransaction(String id, List<Participant> participants, boolean heuristic) {
-    private static final int XID_FORMAT = 131077;
+    static final int XID_FORMAT = 131077;
     private static final int XID_DATA_BYTES = 128;
     private static final int XID_BYTES = 4 * Integer.BYTES + XID_DATA_BYTES;
 

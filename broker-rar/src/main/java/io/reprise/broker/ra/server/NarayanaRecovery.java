@@ -1,6 +1,8 @@
 package io.reprise.broker.ra.server;
 
+import io.reprise.broker.model.publish.BranchId;
 import java.lang.reflect.Constructor;
+import java.util.List;
 import java.util.concurrent.Callable;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -14,6 +16,9 @@ public record NarayanaRecovery(Callable<ClassLoader> narayana) {
     private static final String MODULE = "com.arjuna.ats.internal.jta.recovery.arjunacore.XARecoveryModule";
     private static final String RECORD = "com.arjuna.ats.internal.jta.resources.arjunacore.XAResourceRecord";
     private static final String TRANSACTION = "com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionImple";
+
+    /** {@code ObjectType.ANDPERSISTENT} */
+    private static final int PERSISTENT = 1;
 
     /**
      * Commits a branch if its database lists it, and returns whether it did.
@@ -40,7 +45,33 @@ public record NarayanaRecovery(Callable<ClassLoader> narayana) {
 
     void probe() throws Exception {
         load(MODULE).requireMethods("getRegisteredXARecoveryModule", "getNewXAResource", "getContactedJndiNames");
-        recordConstructor();
+        probeDecoding();
+    }
+
+    /** A decision would be lost in silence if {@link LoggedTransaction} overlooked its keeper, so this lets Narayana encode a participant. */
+    private void probeDecoding() throws Exception {
+        var written = new LoggedTransaction.Participant(
+                new BranchId(LoggedTransaction.XID_FORMAT, new byte[] {1, 2}, new byte[] {3}),
+                "product",
+                "version",
+                "name");
+        Object xid = load("com.arjuna.ats.jta.xa.XidImple")
+                .type()
+                .getConstructor(Xid.class)
+                .newInstance(written.xid());
+        ServerObject record = new ServerObject(recordConstructor().newInstance(null, null, xid, null));
+        record.call("setProductName", written.product());
+        record.call("setProductVersion", written.productVersion());
+        record.call("setJndiName", written.jndiName());
+        Object state = load("com.arjuna.ats.arjuna.state.OutputObjectState")
+                .type()
+                .getConstructor()
+                .newInstance();
+        record.call("save_state", state, PERSISTENT);
+        byte[] bytes = new ServerObject(state).call("buffer").as(byte[].class);
+        if (!LoggedTransaction.decode("", bytes).participants().equals(List.of(written))) {
+            throw new IllegalStateException("The transaction log has an unknown format");
+        }
     }
 
     private Constructor<?> recordConstructor() throws Exception {

@@ -14,6 +14,7 @@ import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -21,6 +22,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("no-linked-rerun")
 class LoggedTransactionTest {
     private final NarayanaLog log = new NarayanaLog(TestTransactions.manager().getClass()::getClassLoader);
+
+    @Test
+    void theProbeAcceptsThisVersion() {
+        assertThat(log.isSupported()).isTrue();
+    }
 
     @ParameterizedTest
     @ValueSource(ints = {XAException.XAER_RMFAIL, XAException.XAER_RMERR, 0})
