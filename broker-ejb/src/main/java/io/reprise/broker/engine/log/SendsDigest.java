@@ -25,6 +25,9 @@ public record SendsDigest(int messages, int content, int properties) {
     public static SendsDigest of(List<Message> sent) {
         SendsDigest sum = NOTHING;
         for (Message message : sent) {
+            if (message.topic().isTemporaryDestination()) {
+                continue; // Whether a reply can be sent depends on how long its requester waits.
+            }
             int content = hash(message.topic().toString().hashCode(), bodyChecksum(message));
             sum = sum.plus(new SendsDigest(1, content, hash(content, propertiesHash(message))));
         }

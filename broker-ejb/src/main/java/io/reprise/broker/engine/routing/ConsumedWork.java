@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.Alias;
@@ -12,6 +13,7 @@ import io.reprise.broker.engine.log.WorkOrder;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -116,11 +118,21 @@ final class ConsumedWork {
         return unit.withPublishes(List.of());
     }
 
-    /** Returns whether a recovery is running in the VPN. Visits every endpoint. */
-    boolean isBeingRedone() {
+    /**
+     * Returns whether a send to this missing destination may be redone work, which succeeded once and must not fail now: a reply whose
+     * requester is long gone, or a send that will be dropped. A send does not name its delivery, so this visits every endpoint.
+     */
+    boolean mayBeRepeated(TopicName missing) {
         return core.directory().all().stream()
-                .map(endpoint -> core.dispatch().endpoint(endpoint.id()))
-                .anyMatch(endpoint -> endpoint != null && endpoint.redo().gate().isPresent());
+                .map(endpoint -> runningRedo(endpoint.id()))
+                .anyMatch(redo -> redo != null && (redo.dropsSends() || missing.isTemporaryDestination()));
+    }
+
+    private @Nullable Redo runningRedo(long endpointId) {
+        EndpointDispatch endpoint = core.dispatch().endpoint(endpointId);
+        return endpoint == null || endpoint.redo().gate().isEmpty()
+                ? null
+                : endpoint.storedSummary().replay().scope().redo();
     }
 
     private boolean dropsSends(WorkUnit unit) {

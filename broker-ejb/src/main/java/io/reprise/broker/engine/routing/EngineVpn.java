@@ -378,10 +378,7 @@ public final class EngineVpn implements VpnSpi {
                 throw PublishPlanner.noSuchQueue(topic.queueName());
             }
         } catch (BrokerException missing) {
-            // A recovery repeats replies whose requesters are long gone. That work succeeded once, and must not fail
-            // now.
-            if (!topic.isTemporaryDestination()
-                    || !scope.epoch().state(Publishing.class).consumedWork().isBeingRedone()) {
+            if (!scope.epoch().state(Publishing.class).consumedWork().mayBeRepeated(topic)) {
                 throw missing;
             }
         }

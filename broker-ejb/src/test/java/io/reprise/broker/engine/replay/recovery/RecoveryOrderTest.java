@@ -235,16 +235,34 @@ class RecoveryOrderTest extends RecoveryFixture {
         assertThat(backlog("r")).isEqualTo(drops ? List.of("new:0") : List.of("redone:0", "new:0"));
     }
 
-    @Test
-    void aRedoneReplyToARequesterThatHasLeftIsNotRefused() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRedoneReplyToARequesterThatHasLeftIsNotRefused(boolean drops) {
         VpnSpi vpn = broker.broker().routing().open(Caller.management(VPN));
         Message reply = TestVpn.message("#P2P/QUE/#TEMP/gone", "reply");
         process("request");
         assertThatThrownBy(() -> vpn.requireSend(reply)).hasMessageContaining("does not exist");
-        long id = recover(RecoveryOptions.DEFAULT);
+        long id = recover(drops ? RecoveryOptions.DROP_SENDS : RecoveryOptions.DEFAULT);
 
         WorkUnit unit = WorkUnit.acknowledging(TestVpn.next(session("q")));
         vpn.commit(unit.transacted().publish(vpn.requireSend(reply))).orThrow();
+
+        await(id, RecoveryState.COMPLETE);
+    }
+
+    @Test
+    void aRedoneSendThatIsDroppedNeedsNoQueue() {
+        VpnSpi vpn = broker.broker().routing().open(Caller.management(VPN));
+        Message export = TestVpn.message("#P2P/QUE/export", "row");
+        broker.administration().createEndpoint(EndpointKind.QUEUE, "export", TestVpn.queue(), List.of());
+        publish("q", "order");
+        vpn.commit(WorkUnit.acknowledging(take("q", 1).get(0)).publish(export)).orThrow();
+        flows.forEach(Flow::close);
+        broker.administration().deleteEndpoint(EndpointKind.QUEUE, "export");
+        long id = recover(RecoveryOptions.DROP_SENDS);
+
+        vpn.commit(WorkUnit.acknowledging(TestVpn.next(session("q"))).publish(vpn.requireSend(export)))
+                .orThrow();
 
         await(id, RecoveryState.COMPLETE);
     }
