@@ -59,6 +59,11 @@ final class ClientMessages {
                 super.setObjectProperty(name, value);
             }
         }
+
+        @Override
+        public String getStringProperty(String name) throws JMSException {
+            return NonStandardProperties.getString(this, name);
+        }
     }
 
     public static final class OfText extends JmsTextMessage {
@@ -84,6 +89,11 @@ final class ClientMessages {
                 super.setObjectProperty(name, value);
             }
         }
+
+        @Override
+        public String getStringProperty(String name) throws JMSException {
+            return NonStandardProperties.getString(this, name);
+        }
     }
 
     public static final class OfMap extends JmsMapMessage {
@@ -108,6 +118,11 @@ final class ClientMessages {
             if (!NonStandardProperties.set(this, name, value)) {
                 super.setObjectProperty(name, value);
             }
+        }
+
+        @Override
+        public String getStringProperty(String name) throws JMSException {
+            return NonStandardProperties.getString(this, name);
         }
     }
 
@@ -135,6 +150,11 @@ final class ClientMessages {
             if (!StreamProperties.apply(this, name, value) && !NonStandardProperties.set(this, name, value)) {
                 super.setObjectProperty(name, value);
             }
+        }
+
+        @Override
+        public String getStringProperty(String name) throws JMSException {
+            return NonStandardProperties.getString(this, name);
         }
 
         @Override
@@ -186,6 +206,11 @@ final class ClientMessages {
         }
 
         @Override
+        public String getStringProperty(String name) throws JMSException {
+            return NonStandardProperties.getString(this, name);
+        }
+
+        @Override
         public void onSend(long ttlMillis) throws JMSException {
             boolean writable = resetBySend || !isReadOnlyBody();
             super.onSend(ttlMillis);
@@ -231,6 +256,11 @@ final class ClientMessages {
             if (!NonStandardProperties.set(this, name, value)) {
                 super.setObjectProperty(name, value);
             }
+        }
+
+        @Override
+        public String getStringProperty(String name) throws JMSException {
+            return NonStandardProperties.getString(this, name);
         }
 
         @Override

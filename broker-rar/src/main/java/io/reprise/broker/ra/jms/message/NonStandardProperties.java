@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.qpid.jms.message.JmsMessage;
+import org.apache.qpid.jms.message.JmsMessagePropertySupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,13 @@ public final class NonStandardProperties {
             return true;
         }
         return false;
+    }
+
+    /** Reads any property as a string. The client library cannot convert a Character. */
+    static String getString(JmsMessage message, String name) throws JMSException {
+        Object value = message.getObjectProperty(name);
+        return JmsMessagePropertySupport.convertPropertyTo(
+                name, value instanceof Character ? value.toString() : value, String.class);
     }
 
     /** Returns a stored message's ordinary and non-standard properties. */

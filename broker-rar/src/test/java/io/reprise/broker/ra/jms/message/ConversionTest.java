@@ -399,6 +399,7 @@ final class ConversionTest {
         message.setObjectProperty("c", 'x');
 
         assertThat(roundTrip(message).getObjectProperty("c")).isEqualTo('x');
+        assertThat(roundTrip(message).getStringProperty("c")).isEqualTo("x");
         assertThatThrownBy(() -> factory.createMessage().setObjectProperty("_AMQ_GROUP_ID", 'x'))
                 .isInstanceOf(MessageFormatException.class);
     }
