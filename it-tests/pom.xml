@@ -15,6 +15,7 @@
   <description>Our own suites and benchmarks. Its jars repackage the nested modules for users of the released coordinates.</description>
 
   <properties>
+    <version.camel>4.17.0</version.camel>
     <!-- The server that the suites run on: wildfly or wildfly-preview; see docs/installation.md -->
     <server.name>wildfly</server.name>
     <server.version>${version.wildfly}</server.version>
@@ -176,7 +177,7 @@
       <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Packed into one of the portable applications -->
+    <!-- Packed into the portable applications -->
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-jms</artifactId>
@@ -187,6 +188,24 @@
       <groupId>org.springframework</groupId>
       <artifactId>spring-context</artifactId>
       <version>${version.spring}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-core-engine</artifactId>
+      <version>${version.camel}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-core-languages</artifactId>
+      <version>${version.camel}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-jms</artifactId>
+      <version>${version.camel}</version>
       <scope>test</scope>
     </dependency>
     <!-- @ResourceAdapter, as WildFly's own applications use it -->

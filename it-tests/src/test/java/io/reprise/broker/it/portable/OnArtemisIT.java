@@ -1,11 +1,16 @@
 package io.reprise.broker.it.portable;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.reprise.broker.it.setup.ShippedServer;
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The reference run, on an unchanged {@code standalone-full.xml}. */
 @Tag("system")
@@ -21,5 +26,11 @@ class OnArtemisIT extends PortableApplications {
     @Override
     long messageCount(String queue) {
         return ShippedServer.artemisCounter(queue, "messages-added");
+    }
+
+    @Test
+    @Timeout(value = 6, unit = TimeUnit.MINUTES)
+    void theRecordedObservationsAreThoseOfArtemis() throws Exception {
+        assertThat(Comparison.observe("artemis")).containsExactlyElementsOf(Comparison.onArtemis());
     }
 }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -27,6 +28,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -81,6 +83,12 @@ class OnRepriseIT extends PortableApplications implements DeclarationCases, Logi
     long messageCount(String queue) {
         RepriseClient broker = Installation.client();
         return broker.depth(queue) + broker.statistic(queue, "acknowledgedMsgs");
+    }
+
+    @Test
+    @Timeout(value = 6, unit = TimeUnit.MINUTES)
+    void anApplicationObservesOnlyTheListedDifferencesFromArtemis() throws Exception {
+        assertThat(Comparison.observe("reprise")).containsExactlyElementsOf(Comparison.onReprise());
     }
 
     @Test
