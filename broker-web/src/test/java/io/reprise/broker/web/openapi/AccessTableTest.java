@@ -142,7 +142,9 @@ class AccessTableTest {
                 if (!isAllowed(role, request) || SERVER_WIDE.contains(request.id())) {
                     assertRefused(request, 403, answer);
                 } else if (answer.status() == 403) {
-                    assertThat(answer.text()).as(request.id()).containsPattern("Changing max\\w+Usage from|permission no-access");
+                    assertThat(answer.text())
+                            .as(request.id())
+                            .containsPattern("Changing max\\w+Usage from|permission no-access");
                 } else {
                     assertThat(answer.status()).as(request.id() + " by " + role).isNotIn(401, 404, 405, 415, 500);
                 }

@@ -101,8 +101,9 @@ class VpnRolesTest {
     @Test
     void overviewsShowTheUsersVpnAndNotTheServer() {
         Alarms alarms = server.broker().shared(Alarms.class, Alarms::new);
-        alarms.raise(AlarmCode.COMMITS_LOST, "other", "", "own", HttpServer.NOW);
+        alarms.raise(AlarmCode.COMMIT_UNFINISHED, "other", "", "own", HttpServer.NOW);
         alarms.raise(AlarmCode.COMMITS_LOST, "default", "", "foreign", HttpServer.NOW);
+        alarms.raise(AlarmCode.HEURISTIC_TRANSACTION, "other", "", "foreign", HttpServer.NOW);
         alarms.raise(AlarmCode.SERVER_HOOK_FAILED, "other", "", "foreign", HttpServer.NOW);
         Checklist.of(server.broker())
                 .register("test", (vpn, report) -> report.add(AdviceCode.SMALL_HEAP, "", "foreign"));

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.management.vpn;
 
+import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.management.Alarms;
@@ -52,8 +53,7 @@ public final class AlarmResource extends EngineResource {
     public static final Columns COLUMNS = ATTRIBUTES.columns();
 
     /** The subjects of alarms that are reported in a VPN, but belong to the server. */
-    private static final Set<String> SERVER_SCOPES =
-            Set.of("server", "node", "listener", "database", "transaction record");
+    private static final Set<String> SERVER_SCOPES = Set.of("server", "node", "listener", "database");
 
     private record NodeAlarm(String node, AlarmView alarm, AlarmSubject subject, String subjectUri) {}
 
@@ -91,7 +91,7 @@ public final class AlarmResource extends EngineResource {
     }
 
     private static boolean isVisible(AlarmView alarm) {
-        return SERVER_SCOPES.contains(alarm.code().of())
+        return SERVER_SCOPES.contains(alarm.code().of()) || alarm.code() == AlarmCode.HEURISTIC_TRANSACTION
                 ? RequestRoles.monitorsServer()
                 : RequestRoles.monitors(alarm.vpnName());
     }
