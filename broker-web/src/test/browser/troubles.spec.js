@@ -120,10 +120,10 @@ test("an age limit takes units, and Retention shows what keeps the oldest messag
   await page.goto("#/records/replay");
   await ui.button("Edit").click();
   const age = ui.field("Max message age (s)");
-  for (const invalid of ["1M", "1.5d", "", "99999999w"]) {
-    await age.fill(invalid);
-    expect(await age.evaluate((field) => field.validationMessage), invalid).toMatch(/^Enter .*seconds/);
-  }
+  await age.fill("1M");
+  ui.expectedFailures.push("replayLogs/audit");
+  await ui.button("Save", page.getByRole("dialog")).click();
+  await expect(page.getByRole("dialog")).toContainText("could mean minutes or months");
   await age.fill("30d");
   await ui.confirm("Save");
   await ui.sees("or after 30 d");

@@ -41,30 +41,6 @@ export function duration(seconds) {
   return seconds < 172_800 ? `${Math.floor(seconds / 3600)} h` : `${Math.floor(seconds / 86_400)} d`;
 }
 
-/** @type {[RegExp, number][]} */
-const TIME_UNITS = [
-  [/^(s|secs?|seconds?)$/i, 1],
-  [/^(m|mins?|minutes?)$/i, 60],
-  [/^(h|hrs?|hours?)$/i, 3600],
-  [/^(d|days?)$/i, 86_400],
-  [/^(w|weeks?)$/i, 604_800],
-];
-
-/**
- * Parses `90`, `30d` or `1h 30m`. Returns NaN for anything else, such as `1M`, which could mean minutes or months.
- * @param {string} text
- */
-export function parseSeconds(text) {
-  if (/^\s*\d+\s*$/.test(text)) return Number(text);
-  if (!/^\s*(\d+\s*[a-z]+\s*)+$/i.test(text)) return NaN;
-  /** @param {string} unit */
-  const length = (unit) => TIME_UNITS.find(([names]) => unit !== "M" && names.test(unit))?.[1] ?? NaN;
-  return [...text.matchAll(/(\d+)\s*([a-z]+)/gi)].reduce(
-    (sum, [, count, unit]) => sum + Number(count) * length(unit),
-    0,
-  );
-}
-
 /**
  * Uses decimal units, as quotas do.
  * @param {number} value

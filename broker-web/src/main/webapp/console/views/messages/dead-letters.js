@@ -14,6 +14,7 @@ import { buttonColumn, numberColumn, PagedTable, timeColumn, usePagedList } from
 import { Causes, confirmRetry } from "./causes.js";
 import { deathReason, ID_COLUMN, openMessage } from "./detail.js";
 import { EXCEPTION_COLUMN } from "./failure.js";
+import { retryActions } from "./retry.js";
 import { MessageSearch, searchQuery } from "./search.js";
 
 /** Any queue is a dead message queue if an endpoint names it as such. */
@@ -108,7 +109,7 @@ export function DeadLetters({ queue, origin }) {
       ),
     }),
     total > 0 && !can("browse") && hint("Exceptions are shown to users with the role reprise-browse."),
-    openMessage(path),
+    openMessage(path, (message) => retryActions(path, message)),
   );
   return [h(Causes, { path, origin }), messages];
 }

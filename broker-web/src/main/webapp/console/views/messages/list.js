@@ -10,6 +10,7 @@ import { numberColumn, PagedTable, textColumn, timeColumn, usePagedList } from "
 import { messageActions } from "./actions.js";
 import { ID_COLUMN, openMessage } from "./detail.js";
 import { EXCEPTION_COLUMN, hasFailure } from "./failure.js";
+import { retryActions } from "./retry.js";
 import { MessageSearch, searchQuery } from "./search.js";
 import { openSendDialog } from "./send.js";
 
@@ -57,6 +58,6 @@ export function Messages({ path, name, endpoint }) {
       ],
       empty: placeholder("check", "No messages are waiting"),
     }),
-    openMessage(path, ({ msgId }) => messageActions(path, endpoint, msgId)),
+    openMessage(path, (message) => [retryActions(path, message), messageActions(path, endpoint, message.msgId)]),
   );
 }

@@ -17,9 +17,14 @@ export const PREVIEW_COLUMN = {
 };
 
 /** @param {string} path */
-async function loadPreview(path) {
+async function loadStart(path) {
   const response = await request("GET", path, { query: { maxBytes: PREVIEW_BYTES + 1 } });
-  const data = new Uint8Array(await response.arrayBuffer());
+  return new Uint8Array(await response.arrayBuffer());
+}
+
+/** @param {string} path */
+async function loadPreview(path) {
+  const data = await loadStart(path);
   const text = decodeText(data.subarray(0, PREVIEW_BYTES), data.length > PREVIEW_BYTES);
   const limit = text === undefined ? HEX_BYTES : PREVIEW_BYTES;
   return {
@@ -27,6 +32,17 @@ async function loadPreview(path) {
     extension: text === undefined ? "bin" : "txt",
     remark: data.length > limit && `Only the first ${bytes(limit)} are shown.`,
   };
+}
+
+/**
+ * Returns the whole payload for editing, or throws if it is binary or too long.
+ * @param {string} path the message's
+ */
+export async function loadText(path) {
+  const data = await loadStart(`SEMP/v2/monitor/${path}/payload`);
+  const text = data.length > PREVIEW_BYTES ? undefined : decodeText(data, false);
+  if (text === undefined) throw new Error(`Only text of up to ${bytes(PREVIEW_BYTES)} can be edited here.`);
+  return text;
 }
 
 /**

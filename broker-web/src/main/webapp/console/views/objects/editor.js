@@ -6,7 +6,7 @@ import { child, configure } from "../../api/semp.js";
 import { can, canOnServer } from "../../api/session.js";
 import { usePolling } from "../../state/polling.js";
 import { button, Field, valueOf } from "../../ui/controls.js";
-import { NONE, number, parseSeconds, words } from "../../ui/format.js";
+import { NONE, number, words } from "../../ui/format.js";
 import { Card, facts, hint } from "../../ui/layout.js";
 import { confirmChange, Dialog, DialogForm, openDialog, perform } from "../../ui/overlays.js";
 import { whenLoaded } from "../../ui/states.js";
@@ -25,7 +25,8 @@ const mayCreateAndDelete = (kind) => (kind === VPNS ? canOnServer("configure") :
 
 /** @param {Target} target */
 export const createButton = (target) =>
-  mayCreateAndDelete(target.kind) && button(`New ${target.kind.noun}`, () => openDialog(h(Editor, target)), { class: "primary" });
+  mayCreateAndDelete(target.kind) &&
+  button(`New ${target.kind.noun}`, () => openDialog(h(Editor, target)), { class: "primary" });
 
 /** @type {(target: Target, object: Row) => Children} */
 export const editButton = (target, object) =>
@@ -110,25 +111,16 @@ function Editor({ kind, path, object }) {
 }
 
 /**
- * A setting without a type, such as prefetch, takes a number or a word.
+ * A number may be a word instead, as for prefetch, or have a unit, which the broker converts.
  * @param {Row} setting
  * @param {string | boolean} value
  */
-function typed({ type, unit }, value) {
-  if (unit === "s") return parseSeconds(String(value));
-  return type === "integer" || (!type && /^\d+$/.test(String(value))) ? Number(value) : value;
+function typed({ type }, value) {
+  return (type === "integer" || !type) && /^\s*\d+\s*$/.test(String(value)) ? Number(value) : value;
 }
 
-/**
- * Returns why a text is not a valid duration for the setting, or an empty string.
- * @param {Row} setting
- * @param {string} text
- */
-function durationProblem({ minimum, maximum }, text) {
-  const seconds = parseSeconds(text);
-  if (Number.isNaN(seconds)) return "Enter seconds, or a duration such as 90min, 12h or 30d.";
-  return seconds < minimum || seconds > maximum ? `Enter ${number(minimum)} to ${number(maximum)} seconds.` : "";
-}
+/** @type {Record<string, string>} */
+const UNIT_EXAMPLES = { ms: "30s", s: "12h", B: "5MB", bytes: "5MB", MB: "10GB" };
 
 /**
  * @param {Row} setting
@@ -146,14 +138,8 @@ function settingField(setting, value, set) {
       ...input,
       options: Object.fromEntries(setting.enum.map((/** @type {string} */ word) => [word, word])),
     });
-  if (setting.unit === "s") {
-    /** @param {Event & {currentTarget: HTMLInputElement}} event */
-    const onInput = ({ currentTarget: field }) => {
-      field.setCustomValidity(durationProblem(setting, field.value));
-      set(field.value);
-    };
-    return h(Field, { ...input, onInput, help: `${help} Also takes the units min, h and d.` });
-  }
+  const example = UNIT_EXAMPLES[setting.unit];
+  if (example) return h(Field, { ...input, required: true, help: `${help} Also takes a unit, as in ${example}.` });
   if (setting.type === "integer")
     return h(Field, { ...input, type: "number", required: true, min: setting.minimum, max: setting.maximum });
   return h(Field, setting.writeOnly ? { ...input, type: "password", autocomplete: "new-password" } : input);

@@ -74,7 +74,7 @@ final class DeadLetters {
             draft.remove(ref, toRemoval(reason));
             return true;
         }
-        if (target == null || target.id() == source.id() || tryAdmit(target, slot, true, draft) != null) {
+        if (target == null || target.id() == source.id() || tryAdmit(target, slot.sizeBytes(), true, draft) != null) {
             recordDisposal(source, reason, Traffic.Disposal.MOVE_FAILED);
             return false;
         }
@@ -134,7 +134,8 @@ final class DeadLetters {
             return new RetryBlocker(
                     RetryObstacle.NO_ROOM, destination.label() + " is both its source and its current queue");
         }
-        String refusal = tryAdmit(destination, slot, !path.before(destination).isEmpty(), draft);
+        String refusal = tryAdmit(
+                destination, slot.sizeBytes(), !path.before(destination).isEmpty(), draft);
         if (refusal != null) {
             return new RetryBlocker(RetryObstacle.NO_ROOM, refusal);
         }
@@ -241,7 +242,8 @@ final class DeadLetters {
     }
 
     /** Admits a message, possibly evicting the oldest. Returns null, or the reason for the refusal. */
-    private @Nullable String tryAdmit(EndpointConfig target, MessageSlot slot, boolean dead, Draft draft) {
+    @Nullable
+    String tryAdmit(EndpointConfig target, int sizeBytes, boolean dead, Draft draft) {
         EndpointState targetState = draft.state().endpoint(target.id());
         if (targetState == null) {
             return target.label() + " is being created";
@@ -252,7 +254,7 @@ final class DeadLetters {
                 ? target.settings().maxDeadLetterBytes()
                 : target.settings().maxMsgSizeBytes();
         AdmissionCheck.Rejection refusal =
-                AdmissionCheck.checkMove(target, targetState, addedBytes, limitBytes, slot.sizeBytes(), maxBytes);
+                AdmissionCheck.checkMove(target, targetState, addedBytes, limitBytes, sizeBytes, maxBytes);
         if (refusal != null) {
             return refusal.text();
         }
@@ -260,7 +262,7 @@ final class DeadLetters {
     }
 
     /** Returns whether a last-value queue holds a message that would have replaced this dead letter. */
-    private static boolean hasNewerValue(EndpointConfig destination, MessageSlot slot, Draft draft) {
+    static boolean hasNewerValue(EndpointConfig destination, MessageSlot slot, Draft draft) {
         return LastValues.withKey(destination, slot.keys(), draft) >= slot.rootMsgId()
                 || LastValues.ofQueue(destination, draft) != 0;
     }

@@ -77,6 +77,12 @@ public record EngineMessages(CallScope scope, EndpointKind kind, String name) im
     }
 
     @Override
+    public long editAndRetry(long msgId, String text) {
+        long origin = scope.epoch().originBits();
+        return asAdministrator(actions -> actions.editAndRetry(msgId, text, origin));
+    }
+
+    @Override
     public List<DeadLetterGroup> deadLetterGroups() {
         return withListing(DeadLetterGroups::of);
     }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.read.StoredContent;
@@ -18,6 +19,7 @@ import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.RetryObstacle;
@@ -25,6 +27,7 @@ import io.reprise.broker.model.management.RetryResult;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
+import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -107,6 +110,25 @@ final class MessageActions {
                             + blocker.obstacle().text() + ", " + blocker.text());
         }
         return true;
+    }
+
+    long editAndRetry(long msgId, String text, long originBits) {
+        core.formatLevel().require(FormatLevel.FOUR, "Editing a dead letter");
+        MessageSlot slot = requireReadable(msgId);
+        Message original = readMessage(msgId);
+        if (original == null || slot.deadLetter() == null) {
+            throw notAllowed(msgId, "is not a dead letter");
+        }
+        EncodedMessage corrected =
+                EditOperation.corrected(original, new ReplicationGroupMsgId(originBits, slot.rootMsgId()), text);
+        if (!dispatch.reservations().reserve(msgId)) {
+            throw notAllowed(
+                    msgId, "is " + dispatch.status(msgId).state().text() + "; allowed: one that is not in flight");
+        }
+        return core.offer(new EditOperation(core, dispatch, slot, corrected))
+                .await()
+                .orThrow()
+                .firstMsgId();
     }
 
     private void retry(List<Candidate> batch, RetryCounts counts) {

@@ -115,6 +115,21 @@ class ConsumedReplayTest extends ReplayFixture {
     }
 
     @Test
+    void anEditedDeadLetterIsRepeatedWithItsCorrection() {
+        Instant backup = pause();
+        broker.publish("#P2P/QUE/q", "jiuce").orThrow();
+        messages("q").deadLetter("");
+        var dead = messages(EndpointName.DEAD_MESSAGE_QUEUE.text());
+        dead.editAndRetry(dead.after(0, 1).get(0).msgId(), "juice");
+        consume(1);
+        restart(true);
+
+        start(since(backup));
+
+        assertThat(drainReplay()).containsExactly("juice");
+    }
+
+    @Test
     void aPreparedAcknowledgementCountsWhenItCommits() {
         publish(0, 1);
         broker.vpn.prepare(BRANCH, WorkUnit.acknowledging(receive(1).get(0))).orThrow();

@@ -86,6 +86,18 @@ public interface EndpointMessages {
         throw new UnsupportedOperationException("deadLetterTwins");
     }
 
+    /**
+     * Replaces a dead letter with a new message on its source endpoint, in one commit, and returns the new id. The message has the given body,
+     * the original's headers and properties, and the original's {@code replicationGroupMsgId} in the property {@code RepriseEditedFrom}.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_ALLOWED} if the original is not UTF-8 text, or cannot be retried
+     */
+    @Forwarded(CHANGE)
+    @SinceLevel(4)
+    default long editAndRetry(long msgId, String text) {
+        throw new UnsupportedOperationException("editAndRetry");
+    }
+
     /** Retries the dead letters of a {@link DeadLetterGroup}, including those beyond the oldest 10,000 messages. */
     @Forwarded(CHANGE)
     default RetryResult retryGroup(String groupId) {

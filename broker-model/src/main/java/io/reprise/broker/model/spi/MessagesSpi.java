@@ -32,6 +32,9 @@ public interface MessagesSpi extends EndpointMessages {
     RetryResult retryGroup(String groupId);
 
     @Override
+    long editAndRetry(long msgId, String text);
+
+    @Override
     ActionOutcome act(long msgId, MessageAction action, Duration wait);
 
     @Override

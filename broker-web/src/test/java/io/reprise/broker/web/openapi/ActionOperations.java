@@ -4,6 +4,7 @@ import static io.reprise.broker.web.openapi.ManagementOperations.EMPTY;
 
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.web.security.Roles;
 import io.swagger.v3.oas.models.media.ArraySchema;
 import io.swagger.v3.oas.models.media.IntegerSchema;
 import io.swagger.v3.oas.models.media.ObjectSchema;
@@ -54,6 +55,14 @@ final class ActionOperations {
                         .accepts("MoveMsg", "{'queueName':'#DEAD_MSG_QUEUE'}")
                         .returns("MsgActionResult")
                         .failsWith(ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED, ErrorCode.QUEUE_QUOTA_EXCEEDED),
+                Description.of(
+                                "Messages.editAndRetry",
+                                "Replaces a dead letter with a corrected message on its source endpoint. Operators also need the browse and client roles.")
+                        .except("topicEndpoints")
+                        .accepts("EditMsg", "{'text':'6,tea'}")
+                        .returns("EditedMsg")
+                        .roles(Roles.ADMIN)
+                        .failsWith(ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED, ErrorCode.MESSAGE_TOO_BIG),
                 Description.of("Messages.act", "Applies the {action} action to one message.")
                         .pathValues("action", "retry", "release")
                         .except("topicEndpoints", "retry")
@@ -279,6 +288,17 @@ final class ActionOperations {
                 Fields.of("Where the message goes.")
                         .text("queueName", "The target queue.")
                         .required("queueName")
+                        .schema());
+        schemas.put(
+                "EditMsg",
+                Fields.of("The correction.")
+                        .text("text", "The new body.")
+                        .required("text")
+                        .schema());
+        schemas.put(
+                "EditedMsg",
+                Fields.of("The corrected message.")
+                        .number("msgId", "Its id on the source endpoint.")
                         .schema());
         schemas.put(
                 "MsgActionResult",

@@ -282,4 +282,27 @@ class IncidentCommandsIT {
                 .contains("0 -> 3600000");
         assertThat(cli.run("publish news c --ttl 1h").err()).isEmpty();
     }
+
+    @Test
+    void aDeadLetterIsCorrectedAndLeavesTheSnapshotAlone() {
+        createVpn("incident-edit", ",'maxMsgHistoryUsage':1");
+        cli.run("queue subscribe q price").ok();
+        cli.run("publish price 1O --retain").ok();
+        cli.run("message dead-letter q " + cli.rows("queue browse q").get(0).get("msgId"))
+                .ok();
+        String edit = "dead edit q --id " + cli.rows("dead list").get(0).get("msgId");
+
+        cli.run("log create").ok();
+        cli.run("restore-point create before").ok();
+
+        Cli.Result edited = cli.run(edit + " --text 10");
+        String newId = edited.ok().replaceAll("(?s).* (\\d+)\\.\\s*", "$1");
+
+        assertThat(edited.err()).contains("Take a new backup");
+
+        assertThat(cli.run("consume q -n 1").ok()).isEqualTo("10\n");
+        assertThat(cli.run("snapshot price").ok()).contains("1O");
+        assertThat(cli.run("message history " + newId).ok()).containsIgnoringCase("acknowledged");
+        cli.pipe("11", edit + " --file -").failed(5);
+    }
 }

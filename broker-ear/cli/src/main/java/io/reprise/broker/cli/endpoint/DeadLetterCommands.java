@@ -7,11 +7,14 @@ import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.SuggestedCommand;
 import io.reprise.broker.cli.terminal.Table;
+import io.reprise.broker.cli.terminal.TextFile;
 import jakarta.json.JsonObject;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -175,11 +178,42 @@ public record DeadLetterCommands(Session session) {
         return Map.of("groupId", id);
     }
 
-    private void retryOne(Source source, String message) {
+    @Command(description = "Replace a dead message with one that has a corrected body, and retry that.")
+    void edit(
+            @Mixin Source source,
+            @Option(names = "--id", required = true, paramLabel = "ID", description = "As in 'dead list'.") long id,
+            @ArgGroup(multiplicity = "1") Correction correction) {
+        String message = Semp.queue(source.deadQueue(session.semp())) + "/msgs/" + id;
+        requireSource(source, message);
+        String action = session.semp().path("action", message + "/editAndRetry");
+        String text = correction.file == null
+                ? correction.text
+                : TextFile.decode(correction.file.toString(), session.terminal().read(correction.file));
+        JsonObject result =
+                Fields.child(session.warn(session.http().send("PUT", action, Map.of("text", text))), "data");
+        session.print(result, "Replaced message " + id + " with message " + Fields.text(result, "msgId") + ".");
+    }
+
+    static final class Correction {
+        @Option(names = "--text", paramLabel = "TEXT", description = "The new body.")
+        private String text = "";
+
+        @Option(
+                names = {"-f", "--file"},
+                paramLabel = "FILE",
+                description = "A text file with the new body; - is standard input.")
+        private @Nullable Path file;
+    }
+
+    private void requireSource(Source source, String message) {
         String origin = Fields.text(session.semp().monitor(message), "deathEndpointName");
         if (!source.origin().orElse(origin).equals(origin)) {
             throw ExitCode.FAILED.failure("The message came from another endpoint: '" + origin + "'.");
         }
+    }
+
+    private void retryOne(Source source, String message) {
+        requireSource(source, message);
         session.semp().action(message + "/retry", Map.of());
         session.print(Fields.object(Map.of("retriedMsgCount", 1, "stayedMsgCount", 0)), "Retried 1 message.");
     }

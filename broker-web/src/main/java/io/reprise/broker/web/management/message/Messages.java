@@ -3,11 +3,16 @@ package io.reprise.broker.web.management.message;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ActionOutcome;
+import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.request.JsonFields;
+import io.reprise.broker.web.security.AuditLog;
+import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
@@ -15,6 +20,7 @@ import io.reprise.broker.web.semp.Row;
 import io.reprise.broker.web.semp.SearchTime;
 import io.reprise.broker.web.semp.SempResponses;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -22,9 +28,11 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +45,7 @@ public final class Messages extends EngineResource {
     private static final String COLLECTION = "msgVpns/{vpn}/{collection:queues|topicEndpoints}/{name}/msgs";
     private static final String MONITOR = "monitor/" + COLLECTION;
     private static final String ACTION = "action/" + COLLECTION + "/{msgId}/";
+    private static final String TEXT = "text";
     private static final String TARGET_QUEUE = "queueName";
 
     @GET
@@ -61,10 +70,7 @@ public final class Messages extends EngineResource {
         MessageListing listing =
                 new MessageListing(call.messages(routing, redelivery), call, call.maySeePayloads(), null);
         ObjectQuery query = ObjectQuery.read(call.semp(), listing.columns());
-        MessageView message = listing.messages()
-                .message(MessageListing.parseMsgId(msgId))
-                .orElseThrow(() -> new BrokerException(
-                        ErrorCode.NOT_FOUND, "message " + msgId + " is not on " + call.description()));
+        MessageView message = require(call, listing.messages(), MessageListing.parseMsgId(msgId));
         Row row = MessageRows.row(call, message, listing.twins());
         return query.respond(listing.withContent() ? listing.loadDetails(row) : row)
                 .build();
@@ -107,6 +113,54 @@ public final class Messages extends EngineResource {
         return apply(call, msgId, new MessageAction.Move(queue.orElseThrow()));
     }
 
+    /** The caller reads one message and sends another, so it needs both rights besides an operator's. */
+    @PUT
+    @Path(ACTION + "editAndRetry")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
+    public Response editAndRetry(
+            @BeanParam EndpointCall call,
+            @PathParam("msgId") String id,
+            @Context HttpServletRequest request,
+            InputStream json) {
+        Payloads.requireAccess(call);
+        if (!Callers.isClient(call.vpn())) {
+            throw new BrokerException(ErrorCode.ACCESS_DENIED, "editing a message requires the role " + Roles.CLIENT);
+        }
+        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(TEXT));
+        fields.require(TEXT, "the corrected body");
+        Optional<String> text = fields.text(TEXT, "the corrected body");
+        fields.problems().throwIfAny();
+        long msgId = MessageListing.parseMsgId(id);
+        EndpointActions.requireQueue(call);
+        EndpointMessages messages = call.messages(routing, redelivery);
+        MessageView original = require(call, messages, msgId);
+        Callers.vpn(routing, call.vpn(), request)
+                .requirePublish(Message.to(TopicName.of(original.topic())).build());
+        List<String> warnings = recoveryWarnings(call, original);
+        long newMsgId = messages.editAndRetry(msgId, text.orElseThrow());
+        AuditLog.detail(
+                Callers.of(request, call.vpn()).username(),
+                "replaced message " + msgId + " on " + call.description() + " with the edited message " + newMsgId);
+        return SempResponses.done(call.semp(), Map.of("msgId", newMsgId), warnings);
+    }
+
+    private List<String> recoveryWarnings(EndpointCall call, MessageView original) {
+        boolean sentToSource = original.deadLetter()
+                .filter(death -> original.topic().equals(TopicName.QUEUE_PREFIX + death.endpointName()))
+                .isPresent();
+        return sentToSource
+                        || replay.restorePoints(call.managementCaller()).list().isEmpty()
+                ? List.of()
+                : List.of("The replay log does not record this correction, so a recovery cannot repeat it. "
+                        + "Take a new backup once it has been processed.");
+    }
+
+    private static MessageView require(EndpointCall call, EndpointMessages messages, long msgId) {
+        return messages.message(msgId)
+                .orElseThrow(() -> new BrokerException(
+                        ErrorCode.NOT_FOUND, "message " + msgId + " is not on " + call.description()));
+    }
+
     private Response apply(EndpointCall call, String text, MessageAction action) {
         long msgId = MessageListing.parseMsgId(text);
         ActionOutcome outcome = call.messages(routing, redelivery).act(msgId, action, EndpointActions.ATTEMPT_WAIT);
@@ -134,7 +188,7 @@ public final class Messages extends EngineResource {
                         ErrorCode.INVALID_PARAMETER,
                         "action '" + action + "'",
                         "unknown",
-                        "retry, delete, release, deadLetter, move");
+                        "retry, delete, release, deadLetter, move, editAndRetry");
         }
         return SempResponses.done(call.semp());
     }

@@ -263,4 +263,27 @@ class MessagesTest {
                 .isEqualTo(10);
         assertThat(queue(DMQ)).hasSize(2);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "operator,allow,reprise-browse,1",
+        "'operator@default,browse',allow,reprise-client,1",
+        "'operator@default,browse,client',disallow,ACL profile,1",
+        "'operator,browse,client@default',allow,msgId,0"
+    })
+    void editingNeedsTheRightsToReadAndToSend(String user, String publishing, String answer, int deadLetters) {
+        engine.publish(Message.to(TopicName.of("t")).text("jiuce").build());
+        putAction("queues/q/msgs/24/deadLetter", "{}");
+        server.as("admin")
+                .json(
+                        "PATCH",
+                        "SEMP/v2/config/" + VPN + "/aclProfiles/default",
+                        "{'publishTopicDefaultAction':'" + publishing + "'}");
+        String path = "SEMP/v2/action/" + VPN + "/" + DMQ_PATH + "/msgs/"
+                + queue(DMQ).get(0).msgId() + "/editAndRetry";
+
+        assertThat(server.as(user).json("PUT", path, "{'text':'juice'}").text()).contains(answer);
+
+        assertThat(queue(DMQ)).hasSize(deadLetters);
+    }
 }
