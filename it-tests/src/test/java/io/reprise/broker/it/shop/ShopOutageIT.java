@@ -3,6 +3,7 @@ package io.reprise.broker.it.shop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.cli.Cli;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.shop.Shop.Transactions;
 import io.reprise.broker.it.shop.app.MailBean;
@@ -73,6 +74,9 @@ class ShopOutageIT {
             awaitOrders(shop, 700, PROCESSED);
             assertThat(shop.broker().statistics(MailBean.QUEUE).get("condition").asString())
                     .isEqualTo("consumer-paused");
+            Cli.Result status = shop.command().run("status");
+            assertThat(status.out()).startsWith("Reprise is UP, but a check below needs attention.");
+            assertThat(status.exitCode()).isEqualTo(4);
 
             shop.order(orders(701, 1000));
             database.stop();

@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "status",
         description =
-                "Show health, versions, the format level, totals, endpoints in trouble, the active alarms of all VPNs and advice for production. Exits with 4 if the broker or the VPN is not ready.")
+                "Show health, versions, the format level, totals, endpoints in trouble, the active alarms of all VPNs and advice for production. Exits with 4 if the broker or the VPN is not ready, or if a bean cannot consume.")
 public record StatusCommand(Session session) implements Callable<Integer> {
 
     private static final int MAX_ENDPOINTS = 100;
@@ -72,9 +72,19 @@ public record StatusCommand(Session session) implements Callable<Integer> {
                         && !Fields.text(check, "status").equals("UP"));
     }
 
+    /** A paused or unbound bean fails the health check, although the server takes traffic. */
+    private String headline(JsonObject status) {
+        if (Fields.text(status, "status").equals("UP")) {
+            return "Reprise is UP.";
+        }
+        return session.http().send("GET", "/health/ready", Map.of(), null).status() == 200
+                ? "Reprise is UP, but a check below needs attention."
+                : "Reprise is DOWN.";
+    }
+
     private void describe(JsonObject status) {
         Terminal terminal = session.terminal();
-        terminal.line("Reprise is " + Fields.text(status, "status") + ".");
+        terminal.line(headline(status));
         if (status.containsKey("version")) {
             terminal.line("Version "
                     + new BuildInfo(Fields.text(status, "version"), Fields.text(status, "commit")).describe());
