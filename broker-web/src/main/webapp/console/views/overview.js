@@ -13,9 +13,9 @@ import { endpointColumns } from "./endpoints/list.js";
 import { quota } from "./endpoints/status.js";
 import { Traffic } from "./traffic.js";
 
-/** An unhealthy broker answers 503 with the same document. */
+/** Lists all checks, also those that do not affect readiness. An unready broker answers 503 with the same document. */
 const loadHealth = () =>
-  requestJson("GET", "health").catch((error) => (error.body?.checks ? error.body : Promise.reject(error)));
+  requestJson("GET", "health/ready").catch((error) => (error.body?.checks ? error.body : Promise.reject(error)));
 
 export function Overview() {
   const path = inVpn();

@@ -9,25 +9,28 @@ import { Card, hint, notice, toolbar } from "../../ui/layout.js";
 import { numberColumn, Table } from "../../ui/table.js";
 import { messageActions } from "../messages/actions.js";
 import { failureSummary } from "../messages/failure.js";
+import { ResumeBeans } from "./consumers.js";
 import { conditionBadge, SEVERITY_TONES } from "./status.js";
 
 const MAX_LISTED = 10;
 
 /**
  * Says what is wrong with an endpoint. If one message is the cause, it offers to remove that message.
+ * The message that a paused bean failed last is probably a good one, so then it offers to resume the bean.
  * @param {{kind: Kind, endpoint: Row}} props
  */
 export function Condition({ kind, endpoint }) {
   const { [kind.key]: name, condition, conditionSeverity, conditionReason, conditionMsgId: id } = endpoint;
   if (condition === "ok") return null;
   const path = inVpn(kind.collection, name);
+  const paused = Boolean(endpoint.pausedConsumer);
   return notice(
     SEVERITY_TONES[conditionSeverity],
     [h("p", null, withLocalTimes(conditionReason)), id > 0 && h(Cause, { path: child(path, "msgs", id) })],
-    id > 0 &&
+    (id > 0 || paused) &&
       toolbar(
-        linkButton("Open message", link([kind.collection, name, "messages"], { message: id })),
-        messageActions(path, endpoint, id),
+        id > 0 && linkButton("Open message", link([kind.collection, name, "messages"], { message: id })),
+        paused ? h(ResumeBeans, { kind, name }) : messageActions(path, endpoint, id),
       ),
   );
 }

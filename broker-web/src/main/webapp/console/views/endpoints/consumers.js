@@ -1,7 +1,8 @@
 import { h } from "preact";
 import { QUEUES, TOPIC_ENDPOINTS } from "../../api/kinds.js";
-import { act, inVpn, literal } from "../../api/semp.js";
+import { act, inVpn, list, literal } from "../../api/semp.js";
 import { can } from "../../api/session.js";
+import { usePolling } from "../../state/polling.js";
 import { link } from "../../state/route.js";
 import { button } from "../../ui/controls.js";
 import { words } from "../../ui/format.js";
@@ -68,6 +69,17 @@ export function Beans({ where }) {
 export function endpointLink({ endpointType, endpointName }) {
   const { collection } = endpointType === "queue" ? QUEUES : TOPIC_ENDPOINTS;
   return endpointName && h("a", { href: link([collection, endpointName]) }, endpointName);
+}
+
+/**
+ * Offers to resume each paused bean of an endpoint. Only this server's beans can be resumed from here.
+ * @param {{kind: Kind, name: string}} props
+ */
+export function ResumeBeans({ kind, name }) {
+  const path = inVpn("activations");
+  const where = `${onEndpoint(kind, name)},state==PAUSED`;
+  const { data } = usePolling(() => list(path, { where }), path + where);
+  return can("operate") && data?.rows.map(pauseOrResume);
 }
 
 /** @param {Row} bean */
