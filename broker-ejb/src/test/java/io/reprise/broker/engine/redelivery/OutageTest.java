@@ -260,6 +260,22 @@ class OutageTest {
     }
 
     @Test
+    void queueThatKeepsItsOrderDuringDelaysIsProbedWithItsFirstMessage() {
+        service = Result.OUTAGE;
+        Map<String, Boolean> delays = Map.of("redeliveryDelayEnabled", true, "redeliveryDelayOrderEnabled", true);
+        broker.administration()
+                .createEndpoint(
+                        EndpointKind.QUEUE, "q", ScriptedBean.queue("exclusive").with(delays), TestVpn.filters("t"));
+        send("a b! c");
+        ScriptedBean bean = bean(1);
+        assertThat(workFor(bean, 10)).hasSize(10).containsOnly("a");
+
+        service = Result.SUCCESS;
+
+        assertThat(workFor(bean, 10)).containsExactly("a", "b!", "b!", "b!", "b!", "b!", "c");
+    }
+
+    @Test
     void newMessagesAreTriedAtOnceUntilFiveInARowHaveFailed() {
         service = Result.OUTAGE;
         fill("plain", "a");
