@@ -154,11 +154,12 @@ class ApplicationRecoveryIT {
     void aFileThatCannotReportItselfLoadsAndIsCalledUnverified() throws InterruptedException {
         PageShell shell = new PageShell(folder).with(bookings.environment);
         bookings.backUp(SharedBooking.NAME, "silent");
-        shell.run("mariadb -e 'DELETE FROM " + bookings.brokerSchema() + ".loaded_backup'");
 
-        String result = shell.run(
-                "reprise recover silent-%1$s --yes --exec 'sed s/loaded_backup/absent/ silent/%1$s.sql | mariadb'"
-                        .formatted(SharedBooking.NAME));
+        String result = shell.run("""
+                mariadb -e "DELETE FROM %2$s.loaded_backup; GRANT ALL ON %1$s.* TO loader@'127.0.0.1' IDENTIFIED BY 'loader'"
+                reprise recover silent-%1$s --yes --exec 'mariadb --user=loader --password=loader < silent/%1$s.sql'
+                mariadb -e "DROP USER loader@'127.0.0.1'"
+                """.formatted(SharedBooking.NAME, bookings.brokerSchema()));
 
         assertThat(result).contains("cannot tell which file");
         bookings.assertTablesEqual();

@@ -8,6 +8,7 @@ import io.reprise.broker.it.recovery.depot.NoteBean;
 import io.reprise.broker.it.recovery.depot.ParcelBean;
 import io.reprise.broker.it.recovery.depot.PaymentBean;
 import io.reprise.broker.it.recovery.depot.ScanBean;
+import io.reprise.broker.it.recovery.depot.StockCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -104,6 +105,22 @@ class DepotRecoveryIT {
         awaitLatestRecovery(" complete ");
         depot.server(1).call(Operations.createRemoveOperation(setting));
         assertThat(depot.parcels()).isEqualTo(20);
+    }
+
+    @Test
+    void theRedoWaitsForAnApplicationThatFailsToStart() throws SQLException {
+        depot.deploy(0, Depot.ARCHIVE, ParcelBean.class, StockCheck.class);
+        depot.backUp(APPLICATION).ok();
+        depot.process("parcels", 5);
+        depot.tables.execute("TRUNCATE stock, event");
+
+        depot.command().run("recover nightly --exec true --no-wait --yes").ok();
+
+        awaitLatestRecovery("Restart depot.war on node1. The broker cannot, because the redeployment failed");
+        depot.tables.execute("INSERT INTO stock VALUES (1, 0)");
+        depot.redeploy(0);
+        awaitLatestRecovery(" complete ");
+        assertThat(depot.parcels()).isEqualTo(5);
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.reprise.broker.model.spi.management.ActivationState;
 import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.spi.management.Activations;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,10 +22,15 @@ record Beans(Activations activations) {
                 () -> activations.list().stream().noneMatch(bean -> bean.state() == ActivationState.WAITING));
     }
 
+    /** An activation's number changes when a recovery redeploys its application. */
+    private static String lastingName(ActivationView bean) {
+        return bean.name().replaceFirst("#[\\d.]+$", "") + " on " + bean.endpointName();
+    }
+
     Set<String> running() {
         return activations.list().stream()
                 .filter(bean -> bean.state() == ActivationState.RUNNING)
-                .map(ActivationView::name)
+                .map(Beans::lastingName)
                 .collect(Collectors.toSet());
     }
 
@@ -36,13 +42,13 @@ record Beans(Activations activations) {
 
     /** Connects the beans anew, without waiting for their retry interval, and returns when they are consuming. */
     void reconnect(Set<String> names) {
-        List<String> deployed = activations.list().stream()
-                .map(ActivationView::name)
-                .filter(names::contains)
-                .toList();
-        for (String name : deployed) {
-            activations.pause(name);
-            activations.resume(name);
+        List<String> deployed = new ArrayList<>();
+        for (ActivationView bean : activations.list()) {
+            if (names.contains(lastingName(bean))) {
+                deployed.add(lastingName(bean));
+                activations.pause(bean.name());
+                activations.resume(bean.name());
+            }
         }
         if (!Polling.until(BIND_TIMEOUT, () -> running().containsAll(deployed))) {
             throw new IllegalStateException("A message-driven bean did not reconnect: " + activations.list());
