@@ -1,5 +1,5 @@
--- The backup that was last loaded into each application's schema. The files of 'reprise restore-point backup' write it, and the broker
--- only reads it.
+-- The backup that was last loaded into each application's schema. The files of 'reprise restore-point backup' write it, and a recovery
+-- deletes the rows that it has checked.
 CREATE TABLE loaded_backup (
     schema_name VARCHAR(64)  NOT NULL,
     backup_id   VARCHAR(200) NOT NULL,

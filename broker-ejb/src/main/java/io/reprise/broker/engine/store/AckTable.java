@@ -33,4 +33,7 @@ public interface AckTable {
 
     /** Returns the id that the last loaded backup file of an application's schema has reported. Needs format level 4. */
     Optional<String> loadedBackupId(String schema);
+
+    /** Deletes that id. Checks the owner's epoch. */
+    void forgetLoadedBackup(String schema);
 }

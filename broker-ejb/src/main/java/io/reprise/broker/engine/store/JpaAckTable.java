@@ -64,4 +64,12 @@ record JpaAckTable(SessionRunner sessions, OwnerWrites writes) implements AckTab
                 .setParameter("schema", schema)
                 .uniqueResultOptional());
     }
+
+    @Override
+    public void forgetLoadedBackup(String schema) {
+        writes.inTransaction(
+                session -> session.createNativeMutationQuery("DELETE FROM loaded_backup WHERE schema_name = :schema")
+                        .setParameter("schema", schema)
+                        .executeUpdate());
+    }
 }

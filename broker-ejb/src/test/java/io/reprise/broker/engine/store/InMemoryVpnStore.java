@@ -628,6 +628,11 @@ public final class InMemoryVpnStore implements VpnStore {
             }
 
             @Override
+            public void forgetLoadedBackup(String schema) {
+                loadedBackupIds.remove(schema);
+            }
+
+            @Override
             public Optional<String> loadedBackupId(String schema) {
                 return read(() -> Optional.ofNullable(loadedBackupIds.get(schema)));
             }

@@ -70,15 +70,15 @@ class RestorePointUpkeepIT {
     }
 
     @Test
-    void aLineThatCanHideAFailureDeletesNoEarlierPoint() {
-        createNights(1, 1);
+    void aLineThatCanHideAFailureKeepsThePreviousPoint() {
+        createNights(0, 1);
         String line = "false | cat && true; true";
 
         Cli.Result added = cli.run("restore-point create night2 --queue orders --keep 1 --exec", line);
         cli.run("restore-point create night1 --queue orders --replace --exec", line)
                 .ok();
 
-        assertThat(added.err()).contains("Warning: this command line", "--keep therefore deletes no");
+        assertThat(added.err()).contains("Warning: this command line", "--keep therefore also keeps");
         assertThat(points()).containsExactlyInAnyOrder("other", "night1.previous", "night2", "night1");
     }
 

@@ -58,7 +58,7 @@ final class NewRestorePoint {
     EndpointOptions named = new EndpointOptions();
 
     private List<Endpoint> endpoints = List.of();
-    private boolean keepsEarlierPoints;
+    private boolean keepsPreviousPoint;
     private String keepReplacedAs = "";
 
     /** Returns the applications' endpoints and the named ones, once {@link #check} has found them. */
@@ -66,9 +66,9 @@ final class NewRestorePoint {
         return endpoints;
     }
 
-    /** For a backup whose failure could go unnoticed, so that an earlier point may be the last good one. Call it before {@link #check}. */
-    void keepEarlierPoints() {
-        keepsEarlierPoints = true;
+    /** For a backup whose failure could go unnoticed, so that the previous point may be the last good one. Call it before {@link #check}. */
+    void keepPreviousPoint() {
+        keepsPreviousPoint = true;
     }
 
     /** Fails before a backup is taken, and perhaps an earlier one overwritten, for a point that the broker would refuse. */
@@ -81,8 +81,8 @@ final class NewRestorePoint {
         LogCommands.require(session);
         List<JsonObject> points = session.semp().list(RestorePointCommands.POINTS);
         endpoints = applications.isEmpty() ? named.list() : findEndpoints(session);
-        if (keepsEarlierPoints) {
-            preventDeletions(session, points);
+        if (keepsPreviousPoint) {
+            protectPreviousPoint(session, points);
         }
         PointRetention retention = retention(session.semp(), points);
         if (!replace && points.stream().anyMatch(point -> hasName(point, name))) {
@@ -114,10 +114,10 @@ final class NewRestorePoint {
         return Endpoint.listedIn(preview);
     }
 
-    private void preventDeletions(Session session, List<JsonObject> points) {
-        if (keep != null) {
-            keep = null;
-            session.terminal().note("--keep therefore deletes no restore point.");
+    private void protectPreviousPoint(Session session, List<JsonObject> points) {
+        if (keep != null && keep < 2) {
+            keep = 2;
+            session.terminal().note("--keep therefore also keeps the previous restore point.");
         }
         if (replace
                 && points.stream().anyMatch(point -> hasName(point, name))

@@ -59,7 +59,7 @@ public record RestorePointCommands(Session session) {
         }
         if (snapshot != null && !snapshot.reportsEveryFailure()) {
             snapshot.warnOfHiddenFailures(session.terminal()::note);
-            point.keepEarlierPoints();
+            point.keepPreviousPoint();
         }
         point.check(session);
         JsonObject created = snapshot == null

@@ -3,7 +3,10 @@ package io.reprise.broker.engine.replay.recovery;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.NodeApplications;
+import io.reprise.broker.engine.log.CommitRange;
+import io.reprise.broker.engine.replay.feed.AckReader;
 import io.reprise.broker.engine.replay.point.ApplicationBean;
+import io.reprise.broker.engine.replay.point.StoredPoint;
 import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.spi.management.DeployedApplication;
 import java.util.ArrayList;
@@ -18,6 +21,7 @@ import java.util.stream.Stream;
 
 /** Finds what the deployed applications put at risk in a recovery: one that is not restarted, and a bean whose work is not redone. */
 final class ApplicationRisks {
+    private final VpnCore core;
     private final NodeApplications.Answers nodes;
     private final List<EndpointConfig> endpoints;
     private final FreshStart freshStart;
@@ -30,6 +34,7 @@ final class ApplicationRisks {
 
     ApplicationRisks(
             VpnCore core, NodeApplications.Answers nodes, List<EndpointConfig> endpoints, FreshStart freshStart) {
+        this.core = core;
         this.nodes = nodes;
         this.endpoints = endpoints;
         this.freshStart = freshStart;
@@ -42,13 +47,20 @@ final class ApplicationRisks {
     }
 
     /** Leaves out the point's applications, which are yet to be restarted. */
-    List<RecoveryRisk> beforeRestart() {
-        return find(application -> !freshStart.restarts(application));
+    List<RecoveryRisk> beforeRestart(StoredPoint point) {
+        Set<Long> workedIds = new HashSet<>();
+        if (!applications.isEmpty() && !beans.stream().allMatch(this::isRecovered)) {
+            new AckReader(core)
+                    .visit(
+                            new CommitRange(point.commitNo() + 1, Long.MAX_VALUE),
+                            (group, msgId) -> workedIds.add(group.endpointId()));
+        }
+        return find(application -> !freshStart.restarts(application), workedIds);
     }
 
     /** The redo has shown which datasources its beans use, and a node that missed the restart may have come back. */
     List<RecoveryRisk> afterRedo() {
-        return find(application -> true);
+        return find(application -> true, Set.of());
     }
 
     /** Tells the reader of a plan what will happen to the point's applications. */
@@ -63,14 +75,15 @@ final class ApplicationRisks {
             nodesWith(name, automatic.negate())
                     .ifPresent(where -> sentences.add("The broker cannot redeploy " + name + " on " + where
                             + ". The redo will wait, and ask you to restart it."));
-            if (nodesWith(name, application -> true).isEmpty()) {
+            if (nodes.all().noneMatch(freshStart::restarts)) {
                 sentences.add(name + " is not deployed. Deploy it after the restore.");
             }
         }
         return sentences;
     }
 
-    private List<RecoveryRisk> find(Predicate<DeployedApplication> judged) {
+    /** @param workedIds the endpoints that have consumed a message since the point */
+    private List<RecoveryRisk> find(Predicate<DeployedApplication> judged, Set<Long> workedIds) {
         List<RecoveryRisk> risks = new ArrayList<>();
         for (String name : new TreeSet<>(applications)) {
             nodesWith(name, judged.and(freshStart::isStale))
@@ -94,7 +107,7 @@ final class ApplicationRisks {
                                                 + ". If it caches rows or generated ids, it needs a restart between the restore and the redo.")));
         beans.stream()
                 .filter(bean -> !isRecovered(bean))
-                .forEach(bean -> describeLoss(bean)
+                .forEach(bean -> describeLoss(bean, workedIds)
                         .ifPresent(loss -> risks.add(new RecoveryRisk(
                                 RecoveryRisk.Kind.UNRECOVERED_BEAN,
                                 bean.label(),
@@ -115,10 +128,13 @@ final class ApplicationRisks {
                         .map(EndpointConfig::label);
     }
 
-    /** A bean's datasources are known only after a transaction. Until then, it is enough that it belongs to a recovered application. */
-    private Optional<String> describeLoss(ApplicationBean bean) {
+    /** A bean's datasources are known only after a transaction. Until then, it is enough that it has worked, or belongs to a recovered application. */
+    private Optional<String> describeLoss(ApplicationBean bean, Set<Long> workedIds) {
         if (bean.dataSources().isEmpty() || dataSources.isEmpty()) {
             return applications.contains(bean.application())
+                            || bean.endpoint()
+                                    .filter(own -> workedIds.contains(own.id()))
+                                    .isPresent()
                     ? Optional.of("If it writes to the restored database, its rows since the backup are lost.")
                     : Optional.empty();
         }

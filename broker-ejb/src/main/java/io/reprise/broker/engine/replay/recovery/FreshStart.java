@@ -23,26 +23,28 @@ import java.util.stream.Stream;
  *   <li>{@link #advance} asks every node to redeploy those. The redo delivers nothing while one is stale or has yet to start.
  * </ol>
  *
- * <p>Applications that the point does not name are never restarted. {@link ApplicationRisks} reports them while they are stale.
+ * <p>A point without applications restarts nothing. {@link ApplicationRisks} then reports those that are stale.
  *
- * @param applications those of the point
+ * @param applications those to restart
  * @param obstacle what the redo waits for; empty if it does not wait
  */
 @SinceLevel(4)
 record FreshStart(List<String> applications, List<String> staleIds, String obstacle) {
     static final FreshStart NONE = new FreshStart(List.of(), List.of(), "");
 
-    static FreshStart begin(StoredPoint point, NodeApplications.Answers nodes) {
-        return new FreshStart(point.applications(), startIds(nodes.all()), "");
+    static FreshStart begin(List<String> applications, NodeApplications.Answers nodes) {
+        return new FreshStart(applications, startIds(nodes.all()), "");
     }
 
-    FreshStart restored(NodeApplications.Answers nodes) {
-        if (applications.isEmpty()) {
+    /** @param due the applications to restart, which can have changed since the beginning */
+    FreshStart restored(List<String> due, NodeApplications.Answers nodes) {
+        if (due.isEmpty()) {
             return this;
         }
-        List<String> stale =
-                startIds(nodes.requireAll().all().filter(application -> restarts(application) || isStale(application)));
-        return new FreshStart(applications, stale, "Restarting " + String.join(", ", applications) + ".");
+        List<String> stale = startIds(nodes.requireAll()
+                .all()
+                .filter(application -> due.contains(application.name()) || isStale(application)));
+        return new FreshStart(due, stale, "Waiting for the restart of the application.");
     }
 
     /** Blocks on the other nodes, but not until an application has started. */

@@ -17,7 +17,10 @@ import java.util.TreeMap;
 final class LoadedBackups {
     private LoadedBackups() {}
 
-    /** Throws {@code NOT_ALLOWED} if another file was loaded last. Returns a risk for each schema of which no file has ever reported. */
+    /**
+     * Throws {@code NOT_ALLOWED} if another file was loaded last. Returns a risk for each schema of which no file has reported. A report counts
+     * for one redo only, because the next one needs another restore.
+     */
     static List<RecoveryRisk> check(VpnCore core, StoredPoint point) {
         List<RecoveryRisk> risks = new ArrayList<>();
         new TreeMap<>(point.backupIds()).forEach((schema, expected) -> {
@@ -28,7 +31,7 @@ final class LoadedBackups {
                                 RecoveryRisk.Kind.UNVERIFIED_BACKUP,
                                 schema,
                                 "The broker cannot tell which file was loaded into schema '" + schema
-                                        + "'. A file reports itself only if its database user may write to the broker's table loaded_backup."));
+                                        + "', if any. A file reports itself only if it is loaded to its end, and its database user may write to the broker's table loaded_backup."));
             } else if (!loaded.get().equals(expected)) {
                 throw new BrokerException(
                         ErrorCode.NOT_ALLOWED,
@@ -37,6 +40,7 @@ final class LoadedBackups {
                                 + ". If you have, it could not report itself: delete the schema's row from the broker's table loaded_backup");
             }
         });
+        point.backupIds().keySet().forEach(core.store().acks()::forgetLoadedBackup);
         return risks;
     }
 }

@@ -11,6 +11,7 @@ import io.reprise.broker.engine.replay.feed.AckReader;
 import io.reprise.broker.engine.replay.feed.ReplayJoin;
 import io.reprise.broker.engine.replay.feed.ReplayLocator;
 import io.reprise.broker.engine.replay.feed.ReplayPlan;
+import io.reprise.broker.engine.replay.point.ApplicationBean;
 import io.reprise.broker.engine.replay.point.ChosenEndpoints;
 import io.reprise.broker.engine.replay.point.ConsumedMessages;
 import io.reprise.broker.engine.replay.point.RestorePointCatalog;
@@ -124,6 +125,18 @@ final class RecoveryPlanner {
         return point;
     }
 
+    /** Returns those to restart. A point for {@code shop-1.4.war} also restarts {@code shop-1.5.war}, whose beans now consume its endpoints. */
+    List<String> applications() {
+        Stream<String> consumers = ApplicationBean.allOf(core, nodes).stream()
+                .filter(bean -> endpoints().stream().anyMatch(bean::consumes))
+                .map(ApplicationBean::application);
+        return point.applications().isEmpty()
+                ? List.of()
+                : Stream.concat(point.applications().stream(), consumers)
+                        .distinct()
+                        .toList();
+    }
+
     NodeApplications.Answers nodes() {
         return nodes;
     }
@@ -188,7 +201,8 @@ final class RecoveryPlanner {
 
     private List<RecoveryRisk> risks() {
         return RecoveryRisk.merge(
-                applicationRisks().beforeRestart(), ConsumerRisks.find(core, point, endpoints(), request.options()));
+                applicationRisks().beforeRestart(point),
+                ConsumerRisks.find(core, point, endpoints(), request.options()));
     }
 
     /** Once delivery has stopped, the owner may have restarted an application already. */
@@ -197,9 +211,9 @@ final class RecoveryPlanner {
                 .filter(begun -> begun.state() == RecoveryState.STOPPED
                         && begun.request().restorePoint().equals(point.name())
                         && endpoints().stream().allMatch(begun::includes))
-                .map(StoredRecovery::freshStart)
+                .map(begun -> new FreshStart(applications(), begun.freshStart().staleIds(), ""))
                 .findAny()
-                .orElseGet(() -> FreshStart.begin(point, nodes));
+                .orElseGet(() -> FreshStart.begin(applications(), nodes));
         return new ApplicationRisks(core, nodes, endpoints(), freshStart);
     }
 

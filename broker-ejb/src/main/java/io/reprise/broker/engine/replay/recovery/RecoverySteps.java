@@ -71,7 +71,7 @@ public final class RecoverySteps implements BackgroundTask {
                 plan.endpoints().stream().collect(Collectors.toMap(EndpointConfig::id, endpoint -> 0)),
                 StoredRecovery.Progress.STOPPED,
                 Map.of(),
-                FreshStart.begin(plan.point(), plan.nodes()));
+                FreshStart.begin(plan.applications(), plan.nodes()));
         List<StoredRecovery> changed = new ArrayList<>(List.of(begun));
         for (StoredRecovery other : catalog.unfinished()) {
             if (plan.endpoints().stream().anyMatch(other::names)) {
@@ -101,8 +101,8 @@ public final class RecoverySteps implements BackgroundTask {
                                     recovery.request().endpoints(),
                                     options))
                     .requireNoGap();
+            FreshStart freshStart = recovery.freshStart().restored(plan.applications(), plan.nodes());
             List<RecoveryRisk> unverified = LoadedBackups.check(core, plan.point());
-            FreshStart freshStart = recovery.freshStart().restored(plan.nodes());
             cancelReplays(recovery);
             plan.parts()
                     .forEach(part -> new EarlierAttempts(

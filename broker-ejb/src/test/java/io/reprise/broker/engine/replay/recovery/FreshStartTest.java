@@ -124,6 +124,29 @@ class FreshStartTest extends RecoveryFixture {
     }
 
     @Test
+    void namesABeanThatHasWorkedSinceThePointButNotSinceItsServerStarted() {
+        server().deploy("shop.war", bean("Returns", "r"));
+        server().deploy("billing.war", bean("Invoices", "q"));
+        process("lost");
+
+        assertThat(recoveries()
+                        .preview(new RecoveryRequest("p", EndpointNames.ofQueues("r"), RecoveryOptions.DEFAULT))
+                        .risks())
+                .extracting(RecoveryRisk::subject)
+                .contains("Invoices of billing.war");
+    }
+
+    @Test
+    void aLaterVersionUnderAnotherNameIsRestartedToo() {
+        points().create(pointOf("shop.war"));
+        long id = stop("app");
+        server().deploy("shop-2.war", bean("Orders", "q"));
+
+        assertThat(recoveries().redo(id, RecoveryOptions.DEFAULT).reason()).contains("shop-2.war");
+        assertThat(server().asked).contains("shop-2.war");
+    }
+
+    @Test
     void namedEndpointsAddToThoseOfTheBeans() {
         server().deploy("shop.war", bean("Orders", "q"), DeployedApplication.Bean.withoutEndpoint("News"));
         EndpointNames other = EndpointNames.ofQueues("r");
@@ -166,6 +189,9 @@ class FreshStartTest extends RecoveryFixture {
                 .extracting(RecoveryRisk::subject)
                 .contains("b")
                 .doesNotContain("a");
+        assertThat(recoveries().redo(stop("dump"), RecoveryOptions.DEFAULT).risks())
+                .extracting(RecoveryRisk::subject)
+                .contains("a");
     }
 
     @Test

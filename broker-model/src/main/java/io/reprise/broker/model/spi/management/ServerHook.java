@@ -4,9 +4,9 @@ import java.util.Locale;
 
 /** The parts of the application server that the broker uses although no standard defines them, so that another version may lack them. */
 public enum ServerHook {
-    SERVICES("TLS on the listeners, and all access to the server's Artemis"),
+    SERVICES("TLS on the listeners, the restart of applications in a recovery, and all access to the server's Artemis"),
     MANAGEMENT_MODEL(
-            "the logins of core clients that only a security-setting admits, the alarm destination-split, and advice on pools"),
+            "the logins of core clients that only a security-setting admits, the alarm destination-split, restore points for applications, and advice on pools"),
     CONTROLLER_STATE("a deployment's wait for its beans' subscriptions, and the caching of the management model"),
     BROKER_POOL("the limit on VPNs, which otherwise follows reprise.db.connections"),
     NODE_IDENTIFIER("the start of a cluster node"),
