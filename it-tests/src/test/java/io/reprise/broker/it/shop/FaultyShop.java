@@ -37,6 +37,8 @@ final class FaultyShop implements AutoCloseable {
 
     enum Driver {
         MARIADB("jdbc:mariadb://127.0.0.1:%d/reprise?socketTimeout=%d000"),
+        /** MariaDB's driver in the datasources-agroal subsystem. */
+        AGROAL(MARIADB.url),
         MYSQL("jdbc:mysql://127.0.0.1:%d/reprise?sslMode=DISABLED&socketTimeout=%d000"),
         POSTGRESQL("jdbc:postgresql://127.0.0.1:%d/postgres?socketTimeout=%d");
 
@@ -91,6 +93,11 @@ final class FaultyShop implements AutoCloseable {
         properties.put("JTAEnvironmentBean.orphanSafetyInterval", "2000");
         properties.put("reprise.outageExceptions", "java.sql.SQLNonTransientConnectionException");
         properties.put("reprise.failurePauseInterval", "PT0.5S");
+        if (driver == Driver.MYSQL) {
+            // This driver's query for reserved words fails on MariaDB.
+            properties.put("hibernate.dialect", "org.hibernate.dialect.MariaDBDialect");
+            properties.put("hibernate.boot.allow_jdbc_metadata_access", "false");
+        }
         MailService mail = own(new MailService());
         mail.start();
         List<String> commands = List.of(
@@ -119,9 +126,17 @@ final class FaultyShop implements AutoCloseable {
     }
 
     /** Returns the commands that move the shop's datasource to a driver. */
-    static String dataSourceCommands(Driver driver) {
+    private static String dataSourceCommands(Driver driver) {
         return switch (driver) {
             case MARIADB -> "";
+            case AGROAL -> """
+                    /subsystem=datasources/xa-data-source=Shop:remove
+                    /extension=org.wildfly.extension.datasources-agroal:add
+                    /subsystem=datasources-agroal:add
+                    /subsystem=datasources-agroal/driver=mariadb:add(module=org.mariadb.jdbc, class=org.mariadb.jdbc.MariaDbDataSource)
+                    /subsystem=datasources-agroal/xa-datasource=Shop:add(jndi-name=%s, connection-pool={max-size=20, background-validation=500}, \
+                    connection-factory={driver=mariadb, url="${%s}", username=shop, password=secret})
+                    """.formatted(DATASOURCE, URL_PROPERTY);
             case MYSQL ->
                 """
                     deploy %s --name=mysql.jar --runtime-name=mysql.jar
@@ -174,6 +189,17 @@ final class FaultyShop implements AutoCloseable {
         }
         order(1);
         await(fault + " at " + step).atMost(TIMEOUT).until(() -> !at(step).isArmed());
+    }
+
+    String status() {
+        return shop.command().run("status").ok();
+    }
+
+    void awaitAlarm(String name, String... detail) {
+        await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(shop.broker().alarms(name))
+                        .anySatisfy(text -> assertThat(text).contains(detail)));
     }
 
     List<String> prepared() throws SQLException {

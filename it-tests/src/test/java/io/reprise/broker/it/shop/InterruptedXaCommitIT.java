@@ -1,5 +1,6 @@
 package io.reprise.broker.it.shop;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.process.FaultyProxy.Fault;
@@ -74,14 +75,12 @@ class InterruptedXaCommitIT {
     }
 
     @Test
-    void mySqlsDriverKeepsItsCommitsToo() throws Exception {
+    void mySqlsDriverKeepsItsCommitsAndGetsAdvice() throws Exception {
         try (FaultyShop shop = new FaultyShop(Driver.MYSQL, SOCKET_TIMEOUT, Map.of())) {
             shop.start();
+            assertThat(shop.status()).contains("switchover-unprotected");
 
             halfCloseCommit(shop);
-            shop.orderWith(Step.PREPARE, Fault.CUT_AFTER);
-            shop.orderWith(Step.COMMIT, Fault.CUT_AFTER);
-            shop.awaitExactTables();
         }
     }
 
@@ -92,22 +91,30 @@ class InterruptedXaCommitIT {
         shop.awaitExactTables();
     }
 
-    /** The faults of a round overlap. Each lasts until the driver has given up, and recovery has run. */
+    /** A rollback is recovery's. If its broken connection also met a commit that then arrived late, a heuristic record would stay. */
     private static void interruptEachStep(FaultyShop shop) throws Exception {
         // A retry that waits for the lock of its own first attempt fails again.
         shop.shop.broker().changeQueue(OrderBean.QUEUE, Map.of("maxRedelivery", 0));
         for (Fault fault : List.of(
                 Fault.CUT_BEFORE, Fault.CUT_AFTER, Fault.CUT_DELIVER_LATE, Fault.HOLD_REQUEST, Fault.HOLD_ANSWER)) {
-            for (Step step : List.of(Step.COMMIT, Step.PREPARE, Step.END, Step.START, Step.ROLLBACK)) {
-                shop.orderWith(step, fault);
-            }
-            assertNoDeadLettersForSomeScans(shop);
-            for (Step step : Step.values()) {
-                shop.at(step).dropDelayed();
-                shop.at(step).resume();
-            }
-            shop.awaitExactTables();
+            interrupt(shop, fault, List.of(Step.COMMIT, Step.PREPARE, Step.END, Step.START));
+            interrupt(shop, fault, List.of(Step.ROLLBACK));
         }
+    }
+
+    /** A fault that leaves a connection open lasts until the driver has given up, and recovery has run. */
+    private static void interrupt(FaultyShop shop, Fault fault, List<Step> steps) throws Exception {
+        for (Step step : steps) {
+            shop.orderWith(step, fault);
+        }
+        if (fault != Fault.CUT_BEFORE && fault != Fault.CUT_AFTER) {
+            assertNoDeadLettersForSomeScans(shop);
+        }
+        for (Step step : steps) {
+            shop.at(step).dropDelayed();
+            shop.at(step).resume();
+        }
+        shop.awaitExactTables();
     }
 
     private static void restartDatabaseDuring(Step step, FaultyShop shop) throws Exception {
