@@ -159,7 +159,7 @@ final class OwnedVpn implements VpnEpoch {
         this.features = context.features();
         this.scrubber = new Scrubber(
                 core, durableTailFrom, new Compactor(core, durableTailFrom), new UploadSweeper(core, wallClock));
-        RecoveryCatalog recoveries = new RecoveryCatalog(core);
+        RecoveryCatalog recoveries = new RecoveryCatalog(core, features.commits());
         this.featureState = Map.of(
                 Scrubber.class,
                 scrubber,

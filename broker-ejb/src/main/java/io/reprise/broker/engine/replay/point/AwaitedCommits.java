@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay.point;
 
+import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.feature.NodeCommits;
 import java.util.List;
 import java.util.Set;
@@ -9,10 +10,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commits for which one pause waits after its deliveries have ended, because a backup would lack their rows. Commits that begin later
- * belong to other endpoints, and do not count. Thread-safe.
+ * The commits for which one pause or recovery waits after its deliveries have ended. A backup would lack their rows, and after a restore they
+ * would appear twice. Commits that begin later belong to other endpoints, and do not count. Thread-safe.
  */
-final class AwaitedCommits {
+public final class AwaitedCommits {
     private static final int MAX_NAMED = 10;
 
     private final Supplier<NodeCommits.Answers> nodes;
@@ -20,12 +21,12 @@ final class AwaitedCommits {
     /** Null until all nodes have answered after the last delivery. */
     private @Nullable Set<String> awaited;
 
-    AwaitedCommits(Supplier<NodeCommits.Answers> nodes) {
-        this.nodes = nodes;
+    public AwaitedCommits(VpnCore core, NodeCommits commits) {
+        this.nodes = () -> commits.askAll(core.node(), core.store().vpn());
     }
 
-    /** Returns a sentence on each commit and each silent node that the pause waits for. */
-    synchronized List<String> check(boolean deliveriesEnded) {
+    /** Returns a sentence on each commit and each silent node that is still awaited. */
+    public synchronized List<String> check(boolean deliveriesEnded) {
         if (awaited != null && awaited.isEmpty()) {
             return List.of();
         }
@@ -40,7 +41,7 @@ final class AwaitedCommits {
                 .toList();
     }
 
-    static String summarize(List<String> sentences) {
+    public static String summarize(List<String> sentences) {
         return sentences.stream().limit(MAX_NAMED).collect(Collectors.joining(" "));
     }
 }

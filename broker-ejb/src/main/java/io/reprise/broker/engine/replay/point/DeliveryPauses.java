@@ -68,8 +68,7 @@ public final class DeliveryPauses {
                 .map(endpoint -> core.dispatchOf(endpoint).pauseGate())
                 .toList();
         String id = UUID.randomUUID().toString();
-        AwaitedCommits awaited = new AwaitedCommits(
-                () -> commits.askAll(core.node(), core.store().vpn()));
+        AwaitedCommits awaited = new AwaitedCommits(core, commits);
         Pause pause = new Pause(id, names, gates, core.clock().instant().plus(limit), awaited, new AtomicReference<>());
         add(pause);
         try {

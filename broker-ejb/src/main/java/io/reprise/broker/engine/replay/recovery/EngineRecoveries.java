@@ -76,14 +76,12 @@ public record EngineRecoveries(CallScope scope) implements Recoveries {
     @Override
     public RecoveryStatus get(long id) {
         new RecoverySteps(epoch()).runOnce();
-        return new RecoveryCheck(scope.core(), catalog().require(id)).status();
+        return catalog().statusOf(catalog().require(id));
     }
 
     @Override
     public List<RecoveryStatus> list() {
-        return catalog().all().stream()
-                .map(recovery -> new RecoveryCheck(scope.core(), recovery).status())
-                .toList();
+        return catalog().all().stream().map(catalog()::statusOf).toList();
     }
 
     private RecoveryCatalog catalog() {

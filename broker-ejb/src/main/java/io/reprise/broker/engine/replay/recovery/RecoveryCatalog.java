@@ -5,6 +5,8 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointRedo;
 import io.reprise.broker.engine.deliver.RecoveryGate;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.feature.NodeCommits;
+import io.reprise.broker.engine.replay.point.AwaitedCommits;
 import io.reprise.broker.engine.replay.point.RecoveryHistory;
 import io.reprise.broker.engine.replay.point.RestorePointCatalog;
 import io.reprise.broker.engine.replay.point.StoredPoint;
@@ -13,6 +15,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.replay.RecoveryState;
+import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.store.RecoveryRow;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,6 +26,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,13 +43,16 @@ public final class RecoveryCatalog implements RecoveryHistory {
     private static final System.Logger LOG = SafeLogger.of(RecoveryCatalog.class);
 
     private final VpnCore core;
+    private final NodeCommits commits;
+    private final Map<Long, AwaitedCommits> awaitedById = new ConcurrentHashMap<>();
     private final RestorePointCatalog points;
     private final NavigableMap<Long, StoredRecovery> rows = new ConcurrentSkipListMap<>();
     private final NavigableMap<Long, StoredRecovery> recoveries = rows.tailMap(0L, true);
     private final NavigableMap<Long, StoredRecovery> singleReplays = rows.headMap(0L, false);
 
     /** Reads the recoveries and their restore points from the database, before any consumer is bound. */
-    public RecoveryCatalog(VpnCore core) {
+    public RecoveryCatalog(VpnCore core, NodeCommits commits) {
+        this.commits = commits;
         this.core = core;
         this.points = new RestorePointCatalog(core, this);
         if (core.formatLevel().allows(FormatLevel.THREE)) {
@@ -246,5 +253,12 @@ public final class RecoveryCatalog implements RecoveryHistory {
                 member.setGate(null);
             }
         }
+    }
+
+    /** May block on the committer and on other nodes. */
+    RecoveryStatus statusOf(StoredRecovery recovery) {
+        awaitedById.keySet().retainAll(all().stream().map(StoredRecovery::id).toList());
+        return new RecoveryCheck(core, recovery)
+                .status(awaitedById.computeIfAbsent(recovery.id(), id -> new AwaitedCommits(core, commits)));
     }
 }

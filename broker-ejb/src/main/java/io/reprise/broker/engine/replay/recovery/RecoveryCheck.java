@@ -5,6 +5,7 @@ import io.reprise.broker.engine.deliver.ConsumerTrouble;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.RecoveryGate;
 import io.reprise.broker.engine.log.Consumption;
+import io.reprise.broker.engine.replay.point.AwaitedCommits;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.replay.RecoveryState;
@@ -104,7 +105,7 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
                 .become(reason.isEmpty() ? RecoveryState.COMPLETE : RecoveryState.INCOMPLETE, reason);
     }
 
-    RecoveryStatus status() {
+    RecoveryStatus status(AwaitedCommits commits) {
         StoredRecovery.Progress progress = counted();
         Optional<String> pause =
                 recovery.awaitsRestart() ? Optional.of(recovery.freshStart().obstacle()) : pause();
@@ -114,9 +115,9 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
             long open = core.callOnCommitter(state -> endpoints().stream()
                     .mapToLong(endpoint -> endpoint.pauseGate().openDeliveries(core.dispatch(), state))
                     .sum());
-            progress = open == 0
-                    ? progress
-                    : progress.become(RecoveryState.STOPPING, "Deliveries still open: " + open + ".");
+            String awaited =
+                    open == 0 ? AwaitedCommits.summarize(commits.check(true)) : "Deliveries still open: " + open + ".";
+            progress = awaited.isEmpty() ? progress : progress.become(RecoveryState.STOPPING, awaited);
         } else if (progress.state() == RecoveryState.REDOING) {
             progress = progress.become(
                     RecoveryState.REDOING,

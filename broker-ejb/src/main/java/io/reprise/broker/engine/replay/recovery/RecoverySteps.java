@@ -187,7 +187,7 @@ public final class RecoverySteps implements BackgroundTask {
 
     private StoredRecovery require(long id, Predicate<RecoveryState> allowed, String rule) {
         StoredRecovery recovery = catalog.require(id);
-        RecoveryStatus status = new RecoveryCheck(core, recovery).status();
+        RecoveryStatus status = catalog.statusOf(recovery);
         if (!allowed.test(status.state())) {
             throw new BrokerException(
                     ErrorCode.NOT_ALLOWED,

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.feature.NodeCommits;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.TransactionState;
@@ -14,6 +17,11 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.DeliveryPause;
 import io.reprise.broker.model.replay.EndpointNames;
+import io.reprise.broker.model.replay.Recoveries;
+import io.reprise.broker.model.replay.RecoveryOptions;
+import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryState;
+import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.replay.RestorePoints;
 import io.reprise.broker.model.spi.management.ServerCommits;
 import io.reprise.broker.model.spi.management.ServerCommits.Progress;
@@ -24,6 +32,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -106,6 +115,25 @@ class UnfinishedCommitsTest {
         branches.commit(xid);
 
         assertThat(branches.get(xid).state()).isEqualTo(TransactionState.HEURISTICALLY_COMMITTED);
+    }
+
+    @Test
+    void aRecoveryIsNotStoppedBeforeEarlierCommitsHaveFinished() {
+        runServer(false);
+        ReplayLogs.enable(other().administration());
+        other().administration().createEndpoint(EndpointKind.QUEUE, "q", TestVpn.queue(), TestVpn.filters("q"));
+        points().create(RestorePointRequest.named("p"));
+        Recoveries recoveries = other().broker().replay().recoveries(Caller.management(VPN));
+        server.ids = List.of("first");
+
+        long id = recoveries
+                .begin(new RecoveryRequest("p", EndpointNames.ofQueues("q"), RecoveryOptions.DEFAULT))
+                .id();
+
+        assertThat(recoveries.get(id).reason()).contains("first", "java:/Shop");
+        assertThatThrownBy(() -> recoveries.redo(id, RecoveryOptions.DEFAULT)).hasMessageContaining("stopping");
+        server.ids = List.of("later");
+        assertThat(recoveries.get(id).state()).isEqualTo(RecoveryState.STOPPED);
     }
 
     private String runServer(boolean onOwner) {
