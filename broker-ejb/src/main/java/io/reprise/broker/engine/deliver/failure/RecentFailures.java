@@ -22,15 +22,17 @@ public final class RecentFailures {
 
     private final Map<Long, DeliveryFailure> byMsgId = new LinkedHashMap<>();
 
-    /** Those of them that failed since a replay last replaced the backlog. Their failures may have been uncounted. */
-    private final Set<Long> sinceReplay = new HashSet<>();
+    /** Those of them that have not failed since a replay last replaced the backlog. The others' failures may have been uncounted. */
+    private final Set<Long> beforeReplay = new HashSet<>();
+
+    /** A session that closes ends all its deliveries alike, so they share this object. */
+    private @Nullable DeliveryFailure lastEnding;
 
     private int storedBytes;
 
     public synchronized void record(long msgId, DeliveryFailure failure) {
         forget(msgId);
         byMsgId.put(msgId, failure);
-        sinceReplay.add(msgId);
         storedBytes += failure.maxStoredBytes();
         while (byMsgId.size() > MAX_MESSAGES || storedBytes > MAX_STORED_BYTES) {
             forget(byMsgId.keySet().iterator().next());
@@ -42,7 +44,10 @@ public final class RecentFailures {
         DeliveryFailure known = of(slot, attempts);
         if (slot.deadLetter() == null
                 && (known == null || DeliveryEnding.of(known).isPresent())) {
-            record(slot.msgId(), ending);
+            if (lastEnding == null || !lastEnding.equals(ending)) {
+                lastEnding = ending;
+            }
+            record(slot.msgId(), lastEnding);
         }
     }
 
@@ -63,11 +68,11 @@ public final class RecentFailures {
     }
 
     public synchronized void backlogReplaced() {
-        sinceReplay.clear();
+        beforeReplay.addAll(byMsgId.keySet());
     }
 
     private void forget(long msgId) {
-        sinceReplay.remove(msgId);
+        beforeReplay.remove(msgId);
         DeliveryFailure forgotten = byMsgId.remove(msgId);
         storedBytes -= forgotten == null ? 0 : forgotten.maxStoredBytes();
     }
@@ -79,7 +84,7 @@ public final class RecentFailures {
      */
     public synchronized @Nullable DeliveryFailure of(MessageSlot slot, int attempts) {
         DeliveryFailure recent =
-                attempts == 0 && !sinceReplay.contains(slot.msgId()) ? null : byMsgId.get(slot.msgId());
+                attempts == 0 && beforeReplay.contains(slot.msgId()) ? null : byMsgId.get(slot.msgId());
         return recent != null || slot.alias() == null ? recent : slot.alias().failure();
     }
 
