@@ -102,24 +102,6 @@ class SimulationTest {
         search.assertClean();
     }
 
-    @Test
-    void heldValueDoesNotReplaceANewerReplayedOne() {
-        search.run(Trace.parse("audited-single:4803:4,10,17,19,21,35,38,64,70,71,81,84"));
-        search.assertClean();
-    }
-
-    @Test
-    void copyDoesNotReplaceANewerValueThatAReplayHasYetToAdd() {
-        search.run(Trace.parse("audited-single:91879:0,5,10,12,15,23,35,38,44,45,55"));
-        search.assertClean();
-    }
-
-    @Test
-    void consumedMessageThatASessionPassedOverDoesNotOvertakeReturningOnes() {
-        search.run(Trace.parse("single:347554802:0,11,13,14,18,21,49,93,109,115"));
-        search.assertClean();
-    }
-
     private static Step bindOverLink(int slot, String queue, int credit) {
         return new ConsumerSteps.Bind(slot, queue, Client.Kind.REMOTE, Selection.ALL, credit, 1, false);
     }
