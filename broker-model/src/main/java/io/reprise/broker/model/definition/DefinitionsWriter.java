@@ -1,6 +1,7 @@
 package io.reprise.broker.model.definition;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.RetryDefaults;
 import io.reprise.broker.model.management.VpnSettings;
@@ -79,6 +80,11 @@ public final class DefinitionsWriter {
     private static Map<String, Object> endpoint(EndpointDefinition endpoint, RetryDefaults defaults) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put(DefinitionNames.nameAttribute(endpoint.kind()), endpoint.name());
+        putNonDefaults(
+                json,
+                endpoint.settings().values(),
+                EndpointSettings.defaults(endpoint.kind()).values());
+        // A built-in value is written too where an import would replace it with the VPN's default.
         putNonDefaults(
                 json,
                 endpoint.settings().values(),
