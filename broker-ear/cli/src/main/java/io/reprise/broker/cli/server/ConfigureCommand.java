@@ -108,7 +108,13 @@ public final class ConfigureCommand implements Runnable {
         }
         arguments.addAll(cliOptions);
         WildFly wildFly = WildFly.at(session.setting(home, "JBOSS_HOME"), "--jboss-home");
+        Set<String> warnings = new TreeSet<>();
+        PasswordFiles passwords = new PasswordFiles(warnings::add);
+        passwords.restrict(file);
+        passwords.restrictConfiguration(wildFly);
         int status = WildFly.run(wildFly.program("jboss-cli", arguments).inheritIO(), values);
+        passwords.restrictConfiguration(wildFly);
+        warnings.forEach(warning -> session.terminal().note("Warning: " + warning));
         if (status != 0) {
             throw ExitCode.FAILED.failure(script + " failed with exit code " + status + ".");
         }

@@ -97,6 +97,8 @@ public final class InstallCommand implements Runnable {
                 && target.begin("Database", "create " + database.get().url().database())) {
             database.get().create();
         }
+        target.begin(
+                "Passwords", "keep other users from reading " + target.wildFly().configuration(""));
         try {
             new ArrivalFile(target).announce(state, holdUntilDrained, () -> {
                 configure(state, database, change, ear);
@@ -105,6 +107,8 @@ public final class InstallCommand implements Runnable {
             });
         } catch (CommandFailure failure) {
             throw state.isSetUp() || state.hasBroker() ? failure : undoFirstInstallation(failure);
+        } finally {
+            target.restrictPasswordFiles();
         }
     }
 

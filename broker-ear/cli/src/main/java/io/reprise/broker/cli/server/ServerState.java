@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilder;
@@ -80,7 +81,13 @@ record ServerState(WildFly wildFly, Document file, List<String> scannedDeploymen
 
     /** Returns the value of {@link #HOLD} as written; empty if it is not set. */
     String hold() {
-        return text("//system-properties/property[@name='" + HOLD + "']/@value");
+        return property(HOLD).orElse("");
+    }
+
+    /** Returns a system property's value as written. */
+    Optional<String> property(String name) {
+        String path = "//system-properties/property[@name='" + name + "']";
+        return has(path) ? Optional.of(text(path + "/@value")) : Optional.empty();
     }
 
     boolean hasBridge() {
@@ -152,6 +159,12 @@ record ServerState(WildFly wildFly, Document file, List<String> scannedDeploymen
         return has("//*[not(@pool-name='RepriseDS')]/@*[.='RepriseDS' or .='java:jboss/datasources/RepriseDS']");
     }
 
+    Optional<DeployedContent> deployment(String name) {
+        return Stream.concat(each(DEPLOYMENT).map(this::content), applications().stream())
+                .filter(content -> content.name().equals(name))
+                .findFirst();
+    }
+
     DeployedContent broker() {
         return content(DEPLOYMENT + "[@name='" + EAR + "']");
     }
@@ -186,7 +199,7 @@ record ServerState(WildFly wildFly, Document file, List<String> scannedDeploymen
                 .mapToObj(index -> "(" + path + ")[" + index + "]");
     }
 
-    private boolean has(String path) {
+    boolean has(String path) {
         return text("boolean(" + path + ")").equals("true");
     }
 

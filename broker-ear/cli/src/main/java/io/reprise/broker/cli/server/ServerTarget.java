@@ -11,10 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,7 @@ final class ServerTarget {
     private @Nullable CommandSpec options;
 
     private final Session session;
+    private final Set<String> pending = new LinkedHashSet<>();
     private @Nullable String runningAt;
 
     /** The steps of a command, which may wait for WildFly's programs. */
@@ -109,6 +112,8 @@ final class ServerTarget {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw ExitCode.FAILED.failure("Interrupted. Run the command again to complete it.");
+        } finally {
+            pending.forEach(step -> report("Pending", step));
         }
     }
 
@@ -148,7 +153,18 @@ final class ServerTarget {
      */
     void execute(String commands, Map<String, String> values, Map<String, Path> files)
             throws IOException, InterruptedException {
-        cli(runningAt != null, commands, values, files);
+        restrictPasswordFiles();
+        try {
+            cli(runningAt != null, commands, values, files);
+        } finally {
+            restrictPasswordFiles();
+        }
+    }
+
+    void restrictPasswordFiles() {
+        if (!dryRun) {
+            new PasswordFiles(this::leave).restrictConfiguration(wildFly());
+        }
     }
 
     private String cli(boolean connect, String commands, Map<String, String> values, Map<String, Path> files)
@@ -223,6 +239,11 @@ final class ServerTarget {
 
     void report(String step, String result) {
         session.print(Fields.object(Map.of("step", step, "result", result)), "%-11s %s".formatted(step, result));
+    }
+
+    /** Leaves a step to the operator. These steps are reported last. */
+    void leave(String step) {
+        pending.add(step);
     }
 
     /** Reports a change that is about to be made, and returns false in a dry run. */
