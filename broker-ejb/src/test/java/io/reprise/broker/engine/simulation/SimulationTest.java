@@ -96,10 +96,49 @@ class SimulationTest {
     /** A bean has been paused on one node for minutes, and the owner's restart interrupts its deliveries on another. */
     @Test
     void restartKeepsTheOldestPauseOfABean() {
-        search.run(
-                Trace.parse(
-                        "outage-cluster:804780732:0,1,2,8,9,10,11,12,13,14,37,38,39,40,41,42,43,44,45,46,70,71,72,73,74,75,76,77,78,79,80,81,82,88,89,90,91,92"));
-        search.assertClean();
+        List<Step> steps = List.of(
+                new OutageSteps.Deploy("plain", 3, 15, "", false),
+                new OutageSteps.Finish(1, 11, false),
+                new OutageSteps.Finish(1, 14, false),
+                new OutageSteps.Publish("b2"),
+                new OutageSteps.Publish("a3"),
+                new OutageSteps.Publish("c4"),
+                new OutageSteps.Finish(1, 7, false),
+                new OutageSteps.Finish(0, 3, false),
+                new TimeSteps.Advance(59999, false),
+                new OutageSteps.Publish("b5"),
+                new OutageSteps.Finish(0, 13, false),
+                new OutageSteps.Finish(2, 6, false),
+                new OutageSteps.Publish("c8"),
+                new OutageSteps.Start(2),
+                new TimeSteps.Advance(59999, false),
+                new TimeSteps.Advance(60000, true),
+                new OutageSteps.Restart(Deployment.Fault.RESTART),
+                new OutageSteps.Publish("c9"),
+                new OutageSteps.Service(false),
+                new TimeSteps.Advance(59999, false),
+                new OutageSteps.Service(true),
+                new OutageSteps.Start(2),
+                new OutageSteps.Finish(1, 14, false),
+                new OutageSteps.Publish("c13"),
+                new OutageSteps.Publish("c14"),
+                new OutageSteps.Finish(2, 11, false),
+                new OutageSteps.Finish(1, 6, false),
+                new TimeSteps.Advance(59999, true),
+                new OutageSteps.Start(2),
+                new OutageSteps.Finish(1, 12, false),
+                new OutageSteps.Finish(0, 5, false),
+                new OutageSteps.Publish("b15"),
+                new OutageSteps.Finish(2, 11, false),
+                new TimeSteps.Advance(59999, false),
+                new OutageSteps.Finish(0, 1, false),
+                new OutageSteps.Publish("a16"),
+                new OutageSteps.Finish(1, 8, false),
+                new OutageSteps.Restart(Deployment.Fault.RESTART));
+
+        assertThat(Simulation.run(Trace.of(804780732, Trace.Mode.OUTAGE_CLUSTER, steps))
+                        .map(Failure::violation))
+                .isEmpty();
     }
 
     private static Step bindOverLink(int slot, String queue, int credit) {
