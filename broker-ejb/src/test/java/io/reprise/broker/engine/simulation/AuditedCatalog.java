@@ -143,6 +143,7 @@ final class AuditedCatalog {
         add.accept(3, () -> AuditedOperatorSteps.StartReplay.draw(choices));
         add.accept(1, () -> new AuditedOperatorSteps.CancelReplay(choices.endpoint()));
         add.accept(5, () -> AuditedOperatorSteps.Act.draw(choices));
+        add.accept(2, () -> EditAndRetry.draw(choices));
         add.accept(5, () -> TimeSteps.Advance.draw(choices));
         add.accept(1, () -> new AuditedClientSteps.Fault(choices.pick(Deployment.Fault.values()), choices.node()));
         if (choices.uses("drains")) {

@@ -71,7 +71,7 @@ final class AuditedConsumers {
                         message.leftStep >= world.ledger.step(), "unexpected delivery", "%s got %s", client, message);
                 Violation.check(
                         message.leftStep == world.ledger.step()
-                                || Arrays.equals(delivery.message().body(), message.sent.send.body()),
+                                || Arrays.equals(delivery.message().body(), message.sent.body()),
                         "wrong content",
                         "%s",
                         message);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** The erasures of an audited trace. Each must complete once nothing holds its messages, and then leave none of them anywhere. */
 final class AuditedErasures {
@@ -62,8 +63,11 @@ final class AuditedErasures {
 
     private static void checkGone(World world, List<AuditedSend> erased) {
         String dump = world.deployment.store().dump();
-        erased.forEach(
-                sent -> Violation.check(!dump.contains(sent.storedPrefix), "erased message stored", "%s", sent.send));
+        erased.forEach(sent -> Violation.check(
+                !dump.contains(Objects.requireNonNullElse(sent.correction, sent.storedPrefix)),
+                "erased message stored",
+                "%s",
+                sent.send));
         for (AuditedEndpoint endpoint : world.audit.endpoints()) {
             endpoint.messages.forEach(message -> Violation.check(
                     !erased.contains(message.sent), "erased message queued", "%s on %s", message, endpoint));

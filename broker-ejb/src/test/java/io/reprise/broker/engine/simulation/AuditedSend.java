@@ -7,6 +7,7 @@ import io.reprise.broker.model.message.MessageCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A message of an audited trace, and where the configuration at the time of its send lets it go. */
 final class AuditedSend {
@@ -28,6 +29,10 @@ final class AuditedSend {
     boolean erased;
     /** The start of its encoding, which includes its unique number, as a dump shows it. */
     final String storedPrefix;
+
+    /** The body that an operator gave it in place of a dead letter's; null if a client sent it. */
+    @Nullable
+    String correction;
 
     private AuditedSend(World world, Send send) {
         this.send = send;
@@ -69,8 +74,20 @@ final class AuditedSend {
         return sent;
     }
 
+    static AuditedSend corrected(World world, AuditedSend original, String text) {
+        AuditedSend sent = new AuditedSend(world, original.send);
+        sent.correction = text;
+        return sent;
+    }
+
+    byte[] body() {
+        return correction == null ? send.body() : correction.getBytes(StandardCharsets.UTF_8);
+    }
+
     boolean hasScheduleKeyOf(AuditedSend other) {
         return !imported
+                && correction == null
+                && other.correction == null
                 && send.keyUse() == Send.KeyUse.SCHEDULE
                 && send.key() == other.send.key()
                 && send.topic().equals(other.send.topic());
