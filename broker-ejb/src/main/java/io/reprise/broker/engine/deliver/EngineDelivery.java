@@ -20,6 +20,7 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.AnnotatedDelivery;
 import io.reprise.broker.model.spi.consumer.DeliveryEnding;
+import io.reprise.broker.model.spi.consumer.ExplainableDelivery;
 import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * application code, and <em>marked</em> when the log records that, so that the attempt counts after a crash. The thread
  * that wins the transition out of {@code PRESENTED} settles it. Thread-safe.
  */
-public final class EngineDelivery implements Delivery, AnnotatedDelivery {
+public final class EngineDelivery implements Delivery, AnnotatedDelivery, ExplainableDelivery {
     /** The state of the settlement; see docs/reference/state-machine.md. */
     public enum Settlement {
         /** The application holds the delivery, and has not settled it. */
@@ -224,11 +225,13 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
 
     @Override
     public void recordFailure(DeliveryFailure failure) {
-        reportedEnding = DeliveryEnding.of(failure);
-        if (reportedEnding.isEmpty()) {
-            this.failure = failure;
-            failures().record(msgId(), failure);
-        }
+        this.failure = failure;
+        failures().record(msgId(), failure);
+    }
+
+    @Override
+    public void recordEnding(DeliveryEnding ending) {
+        reportedEnding = Optional.of(ending);
     }
 
     private DeliveryEnding ending() {

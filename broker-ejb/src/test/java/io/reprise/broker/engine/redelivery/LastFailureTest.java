@@ -67,6 +67,13 @@ class LastFailureTest {
     }
 
     @Test
+    void aWebhooksFailureIsKeptWhateverItsWords() {
+        fail(DeliveryFailure.ofWebhook("The shop rejected the message", 422, ""));
+
+        assertThat(lastFailure("q")).contains("The shop rejected the message");
+    }
+
+    @Test
     void aRetriedMessageStartsWithoutAnException() {
         fail("first");
         messages("q").deadLetter("");

@@ -17,6 +17,7 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.spi.QueueChange;
 import io.reprise.broker.model.spi.consumer.ConnectionEnd;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.DeliveryEnding;
 import io.reprise.broker.model.spi.consumer.PausePolicy;
 
 /** The encodings that both the consumer's node and the VPN's owner use. */
@@ -30,6 +31,7 @@ final class Codecs {
     static final ValueCodec<ErrorCode> ERROR = ValueCodec.of(ErrorCode.class);
     static final ValueCodec<DeadLetter> DEAD_LETTER = ValueCodec.of(DeadLetter.class);
     static final ValueCodec<DeliveryFailure> FAILURE = ValueCodec.of(DeliveryFailure.class);
+    static final ValueCodec<DeliveryEnding> ENDING = ValueCodec.of(DeliveryEnding.class);
     static final ValueCodec<CommitOutcome> OUTCOME = ValueCodec.of(CommitOutcome.class);
     static final ValueCodec<Boolean> FLAG = ValueCodec.of(Boolean.class);
     static final ValueCodec<ConnectionEnd> CONNECTION_END = ValueCodec.of(ConnectionEnd.class);

@@ -41,7 +41,9 @@ enum Command {
     @SinceLevel(3)
     MARK_OUTAGE,
     @SinceLevel(3)
-    RESUME;
+    RESUME,
+    @SinceLevel(4)
+    RECORD_ENDING;
 
     private static final Command[] ALL = values();
 

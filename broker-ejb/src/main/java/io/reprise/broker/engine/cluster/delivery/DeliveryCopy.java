@@ -4,15 +4,19 @@ import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.LinkedDelivery;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.AnnotatedDelivery;
+import io.reprise.broker.model.spi.consumer.DeliveryEnding;
+import io.reprise.broker.model.spi.consumer.ExplainableDelivery;
 
 /** A delivery at the consumer's node. The VPN's owner identifies it by its handle, and this JVM by its token. Immutable. */
-final class DeliveryCopy extends MessageCopy implements LinkedDelivery, AnnotatedDelivery {
+final class DeliveryCopy extends MessageCopy implements LinkedDelivery, AnnotatedDelivery, ExplainableDelivery {
     private static final long CLOCK_GRACE_MILLIS = 100;
 
     private final LinkedSession session;
@@ -95,6 +99,14 @@ final class DeliveryCopy extends MessageCopy implements LinkedDelivery, Annotate
     @Override
     public void recordFailure(DeliveryFailure failure) {
         session.owner.send(Codecs.FAILURE.write(Command.RECORD_FAILURE.to(handle), failure));
+    }
+
+    @Override
+    @SinceLevel(4)
+    public void recordEnding(DeliveryEnding ending) {
+        if (link().formatLevel().allows(FormatLevel.FOUR)) {
+            session.owner.send(Codecs.ENDING.write(Command.RECORD_ENDING.to(handle), ending));
+        }
     }
 
     @Override

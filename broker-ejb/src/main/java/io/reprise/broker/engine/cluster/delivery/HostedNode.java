@@ -23,6 +23,7 @@ import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.AnnotatedDelivery;
 import io.reprise.broker.model.spi.consumer.ConnectionEnd;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ExplainableDelivery;
 import io.reprise.broker.model.spi.consumer.FlowDecorator;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.Map;
@@ -69,6 +70,11 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
                 sessionOf(id)
                         .map(session -> session.findForFailure(id))
                         .ifPresent(delivery -> delivery.recordFailure(Codecs.FAILURE.read(frame)));
+            case RECORD_ENDING ->
+                sessionOf(id)
+                        .map(session ->
+                                session.findForFailure(id) instanceof ExplainableDelivery delivery ? delivery : null)
+                        .ifPresent(delivery -> delivery.recordEnding(Codecs.ENDING.read(frame)));
             case ANNOTATE ->
                 sessionOf(id)
                         .map(session -> session.find(id) instanceof AnnotatedDelivery delivery ? delivery : null)

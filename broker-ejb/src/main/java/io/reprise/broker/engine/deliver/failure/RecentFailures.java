@@ -25,6 +25,9 @@ public final class RecentFailures {
     /** Those of them that have not failed since a replay last replaced the backlog. The others' failures may have been uncounted. */
     private final Set<Long> beforeReplay = new HashSet<>();
 
+    /** Those of them whose failure is only a {@link DeliveryEnding}. */
+    private final Set<Long> endings = new HashSet<>();
+
     /** A session that closes ends all its deliveries alike, so they share this object. */
     private @Nullable DeliveryFailure lastEnding;
 
@@ -42,12 +45,12 @@ public final class RecentFailures {
     /** Records a {@link DeliveryEnding}, unless it would hide an exception, or the cause with which the message was dead-lettered. */
     public synchronized void recordEnding(MessageSlot slot, int attempts, DeliveryFailure ending) {
         DeliveryFailure known = of(slot, attempts);
-        if (slot.deadLetter() == null
-                && (known == null || DeliveryEnding.of(known).isPresent())) {
+        if (slot.deadLetter() == null && (known == null || endings.contains(slot.msgId()))) {
             if (lastEnding == null || !lastEnding.equals(ending)) {
                 lastEnding = ending;
             }
             record(slot.msgId(), lastEnding);
+            endings.add(slot.msgId());
         }
     }
 
@@ -73,6 +76,7 @@ public final class RecentFailures {
 
     private void forget(long msgId) {
         beforeReplay.remove(msgId);
+        endings.remove(msgId);
         DeliveryFailure forgotten = byMsgId.remove(msgId);
         storedBytes -= forgotten == null ? 0 : forgotten.maxStoredBytes();
     }

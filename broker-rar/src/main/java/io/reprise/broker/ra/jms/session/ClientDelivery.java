@@ -4,6 +4,7 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.consumer.DeliveryEnding;
+import io.reprise.broker.model.spi.consumer.ExplainableDelivery;
 import io.reprise.broker.ra.jms.message.LargeBodies;
 import io.reprise.broker.ra.live.LiveDelivery;
 
@@ -83,7 +84,9 @@ public final class ClientDelivery {
 
     /** Tells the engine why the delivery is about to fail. */
     void explain(DeliveryEnding ending) {
-        delivery.recordFailure(ending.report());
+        if (delivery instanceof ExplainableDelivery explainable) {
+            explainable.recordEnding(ending);
+        }
     }
 
     void rollBack() {
