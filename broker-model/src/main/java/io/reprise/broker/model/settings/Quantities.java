@@ -6,6 +6,7 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,6 +33,16 @@ public final class Quantities {
             return TIME_UNITS.contains(unit) ? time(unit, text) : size(unit, text);
         } catch (ArithmeticException overflow) {
             throw invalid(text, "is too large");
+        }
+    }
+
+    /** Like {@link #in}, but takes a plain number to be in that unit. Returns empty for other text, and outside the inclusive bounds. */
+    public static Optional<Long> within(String unit, String text, long min, long max) {
+        try {
+            return Optional.of(text.matches("[+-]?\\d+") ? Long.parseLong(text) : in(unit, text))
+                    .filter(count -> count >= min && count <= max);
+        } catch (IllegalArgumentException invalid) {
+            return Optional.empty();
         }
     }
 

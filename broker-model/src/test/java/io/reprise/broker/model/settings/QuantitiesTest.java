@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,5 +51,12 @@ class QuantitiesTest {
 
         assertThat(list.readProperties("test.", Map.of("test.size", "2GiB")).get(size))
                 .isEqualTo(2_048);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"250,250", "+1,1", "0.25s,250", "PT1S,1000", "0,", "2s,", "1.5,", "1MB,", "'',", "99999999999999999999,"
+    })
+    void aBoundedQuantityMayOmitItsUnit(String text, @Nullable Long millis) {
+        assertThat(Quantities.within("ms", text, 1, 1_000).orElse(null)).isEqualTo(millis);
     }
 }

@@ -53,8 +53,8 @@ final class ClientFrames {
         requireKnown(fields, SUBSCRIBE);
         String subject = requiredText(fields, "subject", SubjectText::filter);
         long history = number(fields, "history", Integer.MAX_VALUE).orElse(0L);
-        long conflationMillis =
-                number(fields, "conflate", StreamQuery.MAX_CONFLATION_MILLIS).orElse(0L);
+        long conflationMillis = fields.quantity("conflate", "ms", 0, StreamQuery.MAX_CONFLATION_MILLIS)
+                .orElse(0L);
         Optional<String> position = text(fields, "position");
         position.ifPresent(text -> fields.problems().check(() -> ReplicationGroupMsgId.parse(text)));
         Optional<SubjectPosition> subjectPosition = subjectPosition(fields);

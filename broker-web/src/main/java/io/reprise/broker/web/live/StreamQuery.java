@@ -35,7 +35,7 @@ record StreamQuery(String vpn, long origin, List<TopicFilter> filters, StreamSta
                     .addInvalid("parameter subject", subjects.size() + " times", "1–" + MAX_SUBJECTS + " times");
         }
         long history = query.number("history", Integer.MAX_VALUE).orElse(0L);
-        long conflationMillis = query.number("conflate", MAX_CONFLATION_MILLIS).orElse(0L);
+        long conflationMillis = query.millis("conflate", MAX_CONFLATION_MILLIS).orElse(0L);
         Optional<ReplicationGroupMsgId> last = lastEventId(request, query);
         query.problems().throwIfAny();
         long origin = source.broker().administration(query.vpn()).vpn().origin();

@@ -78,6 +78,10 @@ final class SubjectQuery {
                 .flatMap(text -> problems.parseNumber("parameter " + name, text, max));
     }
 
+    Optional<Long> millis(String name, long max) {
+        return parameters.quantity(name, "ms", 0, max, problems);
+    }
+
     /** Reads a parameter with two allowed values. Returns true if it is absent or equals {@code first}. */
     boolean isFirstChoice(String name, String first, String second) {
         return parameters.oneOf(name, problems, first, second).orElse(first).equals(first);

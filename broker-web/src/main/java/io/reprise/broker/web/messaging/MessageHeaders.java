@@ -115,7 +115,9 @@ final class MessageHeaders {
         }
         switch (lowerCaseName) {
             case "solace-delivery-mode" -> readDeliveryMode(name, value);
-            case "solace-time-to-live-in-ms" -> ttlMillis = parseLong(name, value, Long.MAX_VALUE);
+            case "solace-time-to-live-in-ms" ->
+                ttlMillis = problems.parseQuantity("header " + name, value, "ms", 0, Long.MAX_VALUE)
+                        .orElse(null);
             case "solace-priority" -> priority = parseLong(name, value, 255);
             case "solace-dmq-eligible" -> dmqEligible = parseBoolean(name, value);
             case "solace-correlation-id" -> correlationId = value;

@@ -189,6 +189,15 @@ public final class JsonFields {
                 name, allowed, value -> value instanceof Long number && number >= from && number <= to ? number : null);
     }
 
+    /** Reads a whole number in the given unit, or a text with its own, such as {@code 2m}. The bounds are inclusive. */
+    public Optional<Long> quantity(String name, String unit, long from, long to) {
+        return read(
+                name,
+                from + "–" + to + " " + unit,
+                value ->
+                        Quantities.within(unit, String.valueOf(value), from, to).orElse(null));
+    }
+
     /** Reads a duration such as {@code PT20S}. The bounds are inclusive. */
     public Optional<Duration> duration(String name, Duration from, Duration to) {
         return read(

@@ -3,6 +3,7 @@ package io.reprise.broker.web.request;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorText;
+import io.reprise.broker.model.settings.Quantities;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +70,15 @@ public final class Problems {
         }
         addInvalid(field, "'" + text + "'", "0–" + max);
         return Optional.empty();
+    }
+
+    /** Returns a duration or size in the given unit, or empty after adding an error. */
+    public Optional<Long> parseQuantity(String field, String text, String unit, long min, long max) {
+        Optional<Long> count = Quantities.within(unit, text, min, max);
+        if (count.isEmpty()) {
+            addInvalid(field, "'" + text + "'", min + "–" + max + " " + unit);
+        }
+        return count;
     }
 
     /** Throws if there are problems, with their common error code or else with INVALID_PARAMETER. */

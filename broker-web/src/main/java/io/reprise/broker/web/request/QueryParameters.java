@@ -52,6 +52,12 @@ public final class QueryParameters {
         return Optional.empty();
     }
 
+    /** Returns a duration or size in the given unit, or empty if the parameter is absent or invalid. */
+    public Optional<Long> quantity(String name, String unit, long min, long max, Problems problems) {
+        return Optional.ofNullable(get(name))
+                .flatMap(text -> problems.parseQuantity("parameter " + name, text, unit, min, max));
+    }
+
     /** Returns the parameter's value; empty if it is absent, or after adding an error if it is not one of the choices. */
     public Optional<String> oneOf(String name, Problems problems, String... choices) {
         String text = get(name);

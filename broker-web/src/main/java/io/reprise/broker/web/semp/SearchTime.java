@@ -18,7 +18,7 @@ public final class SearchTime {
 
     public SearchTime(QueryParameters parameters, Problems problems) {
         Duration limit = parameters
-                .positiveInt(PARAMETER, MAX_SECONDS, problems)
+                .quantity(PARAMETER, "s", 1, MAX_SECONDS, problems)
                 .map(Duration::ofSeconds)
                 .orElse(MessageSearch.DEFAULT_TIME_LIMIT);
         deadlineNanos = System.nanoTime() + limit.toNanos();

@@ -67,7 +67,7 @@ class SubscribeTest {
 
     @Test
     void subscribesWithTheQueryParameters() throws Exception {
-        String path = "rest/subscribe?subject=/a/*&subject=/b/%3E&history=5&conflate=250&vpn=default&token=t";
+        String path = "rest/subscribe?subject=/a/*&subject=/b/%3E&history=5&conflate=0.25s&vpn=default&token=t";
         try (EventSource events = EventSource.open(server.as("client"), path)) {
             assertThat(events.response().statusCode()).isEqualTo(200);
         }
@@ -284,7 +284,8 @@ class SubscribeTest {
             rest/subscribe?subject=/a&history=-1       | 400 invalid-parameter
             rest/subscribe?subject=/a&history=1&history=2 | 400 invalid-parameter
             rest/subscribe?subject=/a&conflate=1.5     | 400 invalid-parameter
-            rest/subscribe?subject=/a&conflate=3600001 | 400 invalid-parameter
+            rest/subscribe?subject=/a&conflate=2h      | 400 invalid-parameter
+        rest/subscribe?subject=/a&conflate=3600001 | 400 invalid-parameter
             rest/subscribe?subject=/a&epoch=1          | 400 invalid-parameter
             rest/subscribe?subject=/a&vpn=none         | 404 not-found
             """)

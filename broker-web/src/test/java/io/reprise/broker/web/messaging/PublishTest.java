@@ -118,7 +118,7 @@ class PublishTest {
                         "Solace-Delivery-Mode",
                         "Non-Persistent",
                         "Solace-Time-To-Live-In-ms",
-                        "5000",
+                        "5s",
                         "Solace-Priority",
                         "200",
                         "Solace-DMQ-Eligible",

@@ -12,6 +12,7 @@ import static io.reprise.broker.ra.live.LiveSubscriptionSpec.TOPIC_DELIVERY;
 
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.SubjectPosition;
+import io.reprise.broker.model.settings.Quantities;
 import io.reprise.broker.ra.live.LiveSubscriptionSpec;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +35,7 @@ record LiveOptions(String address, Map<String, String> options) {
         boolean direct = isDirect();
         boolean snapshot = wantsSnapshot();
         int history = (int) number(HISTORY, Integer.MAX_VALUE);
-        Duration conflation = Duration.ofMillis(number(CONFLATE, Integer.MAX_VALUE));
+        Duration conflation = conflation();
         Optional<SubjectPosition> position = position();
         if (!direct) {
             return Optional.empty();
@@ -49,6 +50,13 @@ record LiveOptions(String address, Map<String, String> options) {
         return Optional.of(
                 position.map(after -> new LiveSubscriptionSpec(new LiveStart.AfterPosition(after), conflation))
                         .orElse(withoutPosition));
+    }
+
+    private Duration conflation() {
+        String value = options.getOrDefault(CONFLATE, "0");
+        return Quantities.within("ms", value, 0, Integer.MAX_VALUE)
+                .map(Duration::ofMillis)
+                .orElseThrow(() -> invalidValue(CONFLATE, value, "0–" + Integer.MAX_VALUE + " ms"));
     }
 
     private boolean isDirect() {

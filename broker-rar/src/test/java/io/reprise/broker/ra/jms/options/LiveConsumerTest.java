@@ -47,7 +47,8 @@ final class LiveConsumerTest extends ClientFixture {
         "history=0, Snapshot[]",
         "history=3, History[newest=3]",
         "epoch=7&seq=0, 'AfterPosition[position=SubjectPosition[epoch=7, seq=0]]'",
-        "conflate=20, Snapshot[]"
+        "conflate=20, Snapshot[]",
+        "conflate=20ms, Snapshot[]"
     })
     void optionsSelectTheStartAndConflationOfTheSubscription(String options, String start) throws JMSException {
         consumer(session, options);

@@ -35,7 +35,8 @@ public final class Payloads {
         requireAccess(call);
         Problems problems = new Problems();
         int maxBytes = QueryParameters.read(call.semp().parameters(), Set.of(MAX_BYTES), problems)
-                .positiveInt(MAX_BYTES, Integer.MAX_VALUE, problems)
+                .quantity(MAX_BYTES, "B", 1, Integer.MAX_VALUE, problems)
+                .map(Long::intValue)
                 .orElse(Integer.MAX_VALUE);
         problems.throwIfAny();
         Message message = lookup.get()

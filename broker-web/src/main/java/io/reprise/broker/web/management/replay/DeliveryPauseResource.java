@@ -61,8 +61,8 @@ public final class DeliveryPauseResource extends EngineResource {
                 json,
                 Set.of(TIMEOUT, EndpointNameFields.QUEUES, EndpointNameFields.TOPIC_ENDPOINTS));
         EndpointNames endpoints = EndpointNameFields.read(fields);
-        long seconds =
-                fields.number(TIMEOUT, 1, DeliveryPause.MAX_LIMIT.toSeconds()).orElse(DEFAULT_TIMEOUT_SECONDS);
+        long seconds = fields.quantity(TIMEOUT, "s", 1, DeliveryPause.MAX_LIMIT.toSeconds())
+                .orElse(DEFAULT_TIMEOUT_SECONDS);
         fields.problems().throwIfAny();
         return respond(call, points -> points.pause(endpoints, Duration.ofSeconds(seconds)));
     }

@@ -114,7 +114,7 @@ class FindingMessagesTest {
     @Test
     void aSearchThatRunsOutOfTimeSaysSoAndContinuesFromItsCursor() {
         server.engine().advanceAtEachReading(Duration.ofSeconds(1));
-        TestResponse first = server.as("browser").get(VPN + QUEUE + "?timeLimit=2&where=messageId%3D%3Dm5");
+        TestResponse first = server.as("browser").get(VPN + QUEUE + "?timeLimit=2000ms&where=messageId%3D%3Dm5");
         server.engine().advanceAtEachReading(Duration.ZERO);
 
         assertThat(first.column("msgId")).isEmpty();
@@ -131,6 +131,7 @@ class FindingMessagesTest {
                 QUEUE + "?selector=n%20%3D",
                 LOG + "?where=correlationId%3Ea",
                 LOG + "?timeLimit=26",
+                LOG + "?timeLimit=1m",
                 "msgHistories?id=a&msgId=1",
                 "msgHistories?id=",
                 "msgHistories?msgId=order-1",

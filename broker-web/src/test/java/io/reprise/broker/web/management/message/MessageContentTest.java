@@ -61,7 +61,7 @@ class MessageContentTest {
         assertThat(server.as("browser").get(path).data().getInt("payloadSize")).isEqualTo(LargeMessages.ONLY_STREAMED);
         assertThat(server.as("browser").get(path).data().getString("payloadPreview"))
                 .startsWith("YWJj");
-        assertThat(server.as("browser").get(path + "/payload?maxBytes=3").text())
+        assertThat(server.as("browser").get(path + "/payload?maxBytes=3B").text())
                 .isEqualTo("abc");
         assertThat(server.as("browser").get(path + "/payload").text().length()).isEqualTo(LargeMessages.ONLY_STREAMED);
     }

@@ -89,6 +89,7 @@ class RestorePointsOverHttpTest {
                 RECOVERIES + "|{}|restorePoint is missing",
                 RECOVERIES + "|{'restorePoint':'typo'}|'typo' does not exist",
                 PAUSES + "|{'timeout':3601}|1–3600",
+                PAUSES + "|{'timeout':'61m'}|1–3600 s",
                 START + "|{'restorePoint':''}|the name of a restore point",
                 START + "|{'restorePoint':'a','consumedAfter':'-PT1S'}|either a restore point or times",
                 START + "|{'restorePoint':'a','keepBacklog':false}|always stay"
@@ -99,6 +100,12 @@ class RestorePointsOverHttpTest {
 
         assertThat(server.as("monitor").get(POINTS).column("age")).isEmpty();
         assertThat(server.as("monitor").get(PAUSES).column("state")).isEmpty();
+    }
+
+    @Test
+    void aPausesTimeoutTakesAUnit() {
+        assertThat(call("POST", PAUSES, "{'timeout':'1h'}").data().getInt("remainingTime"))
+                .isBetween(3_000, 3_600);
     }
 
     private TestResponse call(String method, String path, String body) {
