@@ -204,6 +204,10 @@ public final class ConfigurationDraft {
         return Objects.requireNonNullElse(changedVpn, directory.vpn());
     }
 
+    FormatLevel formatLevel() {
+        return level;
+    }
+
     RetryDefaults retryDefaults() {
         return RetryDefaults.of(vpnConfig().settings());
     }

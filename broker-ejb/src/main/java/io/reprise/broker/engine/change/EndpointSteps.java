@@ -10,11 +10,13 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.settings.FirstVersion;
 import io.reprise.broker.model.spi.declaration.DeclaredEndpoint;
 import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -56,18 +58,31 @@ public record EndpointSteps(ConfigurationDraft draft) {
         return endpoint;
     }
 
-    /** Creates an endpoint for an administrator, with the VPN's defaults in place of built-in values. */
+    /** Creates an endpoint for an administrator, with the VPN's defaults for what is unset. */
     public EndpointConfig createAsAdministrator(
             EndpointKind kind, String name, EndpointSettings settings, Collection<TopicFilter> subscriptions) {
         return createAsGiven(kind, name, draft.retryDefaults().applyTo(name, settings), subscriptions);
     }
 
-    /** Creates an endpoint for an administrator. The values that differ from the VPN's defaults are overrides. */
+    /** Creates an endpoint for an administrator. The values that were set, or differ from the VPN's defaults, are overrides. */
     public EndpointConfig createAsGiven(
             EndpointKind kind, String name, EndpointSettings settings, Collection<TopicFilter> subscriptions) {
         Set<String> chosen = SettingSources.differences(draft.retryDefaults().initialSettings(kind, name), settings);
         return create(
-                kind, name, settings, subscriptions, SettingSources.NONE.with(chosen, SettingSources.ADMINISTRATOR));
+                kind,
+                name,
+                settings,
+                subscriptions,
+                retrySources(settings, SettingSources.ADMINISTRATOR).with(chosen, SettingSources.ADMINISTRATOR));
+    }
+
+    /** Records who set the retry attributes, so that later defaults spare them. Below level 4, a link does not tell which were set. */
+    private SettingSources retrySources(EndpointSettings settings, String source) {
+        Set<String> chosen = new HashSet<>(EndpointSettings.RETRY_ATTRIBUTES);
+        chosen.removeAll(settings.values().unset());
+        return draft.formatLevel().allows(FormatLevel.FOUR)
+                ? SettingSources.NONE.with(chosen, source)
+                : SettingSources.NONE;
     }
 
     /** Creates an endpoint for a client, with the VPN's defaults. A subscription on a declared topic follows that declaration. */
@@ -76,7 +91,11 @@ public record EndpointSteps(ConfigurationDraft draft) {
         DeclaredEndpoint topic = draft.directory().declarations().of(kind, name, subscriptions);
         if (topic == null || kind == EndpointKind.QUEUE) {
             return create(
-                    kind, name, draft.retryDefaults().applyTo(name, settings), subscriptions, SettingSources.NONE);
+                    kind,
+                    name,
+                    draft.retryDefaults().applyTo(name, settings),
+                    subscriptions,
+                    retrySources(settings, SettingSources.APPLICATION));
         }
         new DeclarationSteps(draft, draft.directory().declarations()).createTargets(topic.settings());
         EndpointSettings declared = DeclarationSteps.follow(

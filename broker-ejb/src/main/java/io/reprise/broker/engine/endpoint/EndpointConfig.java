@@ -12,6 +12,7 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,11 @@ public record EndpointConfig(
         List<TopicFilter> subscriptions,
         SettingSources sources,
         @Nullable SubscriberText subscriber) {
+
+    public EndpointConfig {
+        // Whoever copies the settings to a new endpoint gets exactly these values.
+        settings = settings.withUnset(Set.of());
+    }
 
     public EndpointConfig(
             long id,

@@ -32,11 +32,11 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.history.MessageHistoryPage;
 import io.reprise.broker.model.history.MessageHistoryQuery;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.management.ClientView;
-import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.management.LogDamage;
 import io.reprise.broker.model.management.ReplayLogAdministration;
@@ -173,24 +173,19 @@ final class EngineAdministration implements AdministrationSpi {
     }
 
     @Override
-    public EndpointView createEndpointAsGiven(String name, EndpointSettings settings) {
-        EndpointSteps.requireValid(settings.kind(), name, settings);
-        return ConfigurationDraft.commitAndGet(
-                        core(),
-                        draft -> new EndpointSteps(draft).createAsGiven(settings.kind(), name, settings, List.of()))
-                .view();
-    }
-
-    @Override
     public void confirmSettings(EndpointKind kind, String name, Set<String> attributes) {
         EndpointConfig endpoint = core().directory().resolve(kind, name);
         if (endpoint == null || attributes.stream().allMatch(endpoint.sources()::isOverride)) {
             return;
         }
-        // An endpoint that no declaration concerns is spared the second commit.
+        // An endpoint that no declaration or retry default concerns is spared the second commit.
         boolean isDeclared = endpoint.sources().declared()
                 || core().directory().declarations().of(kind, endpoint.name(), endpoint.subscriptions()) != null;
-        if (isDeclared) {
+        boolean choosesRetry = core().formatLevel().allows(FormatLevel.FOUR)
+                && !attributes.stream()
+                        .filter(EndpointSettings.RETRY_ATTRIBUTES::contains)
+                        .allMatch(endpoint.sources()::isOverride);
+        if (isDeclared || choosesRetry) {
             ConfigurationDraft.commit(
                     core(), draft -> new EndpointSteps(draft).confirm(kind, endpoint.name(), attributes));
         }

@@ -131,6 +131,35 @@ class RetryDefaultsTest {
     }
 
     @Test
+    void aBuiltInValueThatWasSetStaysAndIsRecorded() {
+        assertThat(create("zero", EndpointSettings.defaults(QUEUE).with(Map.of("maxRedelivery", 0))))
+                .containsEntry("maxRedelivery", 0L)
+                .containsEntry("redeliveryDelayEnabled", true);
+        assertThat(create("count", EndpointSettings.defaults(QUEUE).with(Map.of("maxRedeliveryCount", 0))))
+                .containsEntry("maxRedelivery", 0L);
+        Map<String, Object> chosen = Map.of("maxRedelivery", 10L, "redeliveryDelayEnabled", false);
+        assertThat(create("ten", EndpointSettings.standard(QUEUE).with(chosen))).containsAllEntriesOf(chosen);
+
+        vpn.changeVpn(VpnSettings.DEFAULTS, -1);
+        create("prompt", EndpointSettings.defaults(QUEUE).with(Map.of("redeliveryDelayEnabled", false)));
+        vpn.confirmSettings(QUEUE, "older", Set.of("redeliveryDelayEnabled"));
+
+        for (String name : List.of("prompt", "older")) {
+            assertThat(vpn.settingSources(QUEUE, name))
+                    .containsEntry("redeliveryDelayEnabled", "administrator")
+                    .containsEntry("maxRedelivery", "default");
+        }
+    }
+
+    @Test
+    void aCopyOfAnEndpointsSettingsIsExact() {
+        EndpointSettings older =
+                broker.administration().endpoint(QUEUE, "older").orElseThrow().settings();
+
+        assertThat(create("copy", older)).isEqualTo(older.toMap());
+    }
+
+    @Test
     void anExportRestoresEndpointsWithAndWithoutThem() {
         create("newer", EndpointSettings.clientCreated(QUEUE));
         Definitions exported = broker.broker().definitions().export(List.of("default"));

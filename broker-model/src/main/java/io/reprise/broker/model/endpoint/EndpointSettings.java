@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The complete, validated {@linkplain EndpointAttributes settings} of one endpoint. Immutable. */
 public record EndpointSettings(EndpointKind kind, AttributeValues values) {
@@ -18,11 +19,20 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
     private static final long BYTES_PER_MB = 1_000_000;
     private static final long TEMPORARY_MB = 500;
     private static final long SHARED_BIND_COUNT = 1_000;
-    private static final EndpointSettings QUEUE_DEFAULTS = new EndpointSettings(
-            EndpointKind.QUEUE, EndpointAttributes.of(EndpointKind.QUEUE).defaults());
-    private static final EndpointSettings TOPIC_ENDPOINT_DEFAULTS = new EndpointSettings(
-            EndpointKind.TOPIC_ENDPOINT,
-            EndpointAttributes.of(EndpointKind.TOPIC_ENDPOINT).defaults());
+    /** The attributes for which a VPN can have defaults. */
+    public static final Set<String> RETRY_ATTRIBUTES = Set.of(
+            EndpointAttributes.MAX_REDELIVERY.toString(),
+            EndpointAttributes.REDELIVERY_DELAY_ENABLED.toString(),
+            EndpointAttributes.REDELIVERY_DELAY_ORDER_ENABLED.toString(),
+            EndpointAttributes.REDELIVERY_DELAY_INITIAL_INTERVAL.toString(),
+            EndpointAttributes.REDELIVERY_DELAY_MAX_INTERVAL.toString());
+
+    private static final EndpointSettings QUEUE_DEFAULTS = builtIn(EndpointKind.QUEUE);
+    private static final EndpointSettings TOPIC_ENDPOINT_DEFAULTS = builtIn(EndpointKind.TOPIC_ENDPOINT);
+
+    private static EndpointSettings builtIn(EndpointKind kind) {
+        return new EndpointSettings(kind, EndpointAttributes.of(kind).defaults().withUnset(RETRY_ATTRIBUTES));
+    }
 
     /** Returns the defaults for an endpoint that an administrator creates. */
     public static EndpointSettings defaults(EndpointKind kind) {
@@ -62,7 +72,13 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
     public EndpointSettings withStandardDelivery() {
         return with(EndpointAttributes.RESPECT_TTL_ENABLED, true)
                 .with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true)
-                .with(EndpointAttributes.MAX_REDELIVERY, (long) STANDARD_DELIVERIES);
+                .with(EndpointAttributes.MAX_REDELIVERY, (long) STANDARD_DELIVERIES)
+                .withUnset(values.unset());
+    }
+
+    /** Returns the same values, of which a new endpoint's VPN may replace exactly those named. */
+    public EndpointSettings withUnset(Set<String> attributes) {
+        return new EndpointSettings(kind, values.withUnset(attributes));
     }
 
     /** Returns these settings for up to 1000 competing consumers. */
@@ -173,6 +189,14 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
     /** Returns whether the endpoint keeps only the newest message. */
     public boolean isLastValueQueue() {
         return get(EndpointAttributes.MAX_SPOOL_USAGE) == 0;
+    }
+
+    /** Returns a warning for a quota of 0, which is easily taken to mean no limit. */
+    public Optional<String> quotaWarning() {
+        return isLastValueQueue()
+                ? Optional.of("It keeps only its newest message, because "
+                        + EndpointAttributes.MAX_SPOOL_USAGE.required(kind) + " is 0. That does not mean unlimited.")
+                : Optional.empty();
     }
 
     public int maxMsgSizeBytes() {

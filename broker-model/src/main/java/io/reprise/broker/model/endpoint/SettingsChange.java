@@ -45,7 +45,8 @@ final class SettingsChange {
         long current = values.get(attribute);
         long implied = RedeliveryView.applyChange(current, change, problems);
         if (implied == current) {
-            return values;
+            // A count chooses the limit, even if it is the current one.
+            return change.containsKey(RedeliveryView.COUNT) ? values.with(attribute, current) : values;
         }
         if (!change.containsKey(attribute.name())) {
             return values.with(attribute, implied);

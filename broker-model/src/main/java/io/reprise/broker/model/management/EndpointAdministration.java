@@ -19,7 +19,7 @@ import java.util.Optional;
 public interface EndpointAdministration {
     /**
      * Creates an endpoint with its subscriptions. A topic endpoint has at most one subscription. A client owns the
-     * endpoints that it creates. The VPN's {@linkplain RetryDefaults#applyTo retry defaults} replace built-in values.
+     * endpoints that it creates. The VPN's {@linkplain RetryDefaults#applyTo retry defaults} apply where the caller has set no value.
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code ALREADY_EXISTS}, {@code NOT_ALLOWED}
      */

@@ -7,7 +7,7 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 
 /**
  * The delivery limit and the redelivery delay that a VPN gives its new endpoints. Zero leaves an attribute at its built-in value.
@@ -65,23 +65,17 @@ public record RetryDefaults(long maxRedelivery, Duration firstDelay, Duration ma
 
     /** Returns the settings of an endpoint for which an administrator names no attribute. */
     public EndpointSettings initialSettings(EndpointKind kind, String name) {
-        return EndpointSettings.defaults(kind).with(endpointAttributes(name));
+        return applyTo(name, EndpointSettings.defaults(kind));
     }
 
     /**
-     * Returns the settings with these defaults in place of their built-in values, which are those of {@link EndpointSettings#defaults}
-     * and the limit of {@link EndpointSettings#withStandardDelivery}.
+     * Returns the settings with these defaults for the attributes that no {@code with} has set. A limit of 0 that the caller gave stays, and
+     * so do all settings that were read from an endpoint.
      */
     public EndpointSettings applyTo(String name, EndpointSettings settings) {
+        Set<String> unset = settings.values().unset();
         Map<String, Object> attributes = endpointAttributes(name);
-        if (attributes.isEmpty()) {
-            return settings;
-        }
-        EndpointSettings plain = EndpointSettings.defaults(settings.kind());
-        Map<String, Object> builtIn =
-                (settings.equals(settings.withStandardDelivery()) ? plain.withStandardDelivery() : plain).toMap();
-        Map<String, Object> given = settings.toMap();
-        attributes.keySet().removeIf(attribute -> !Objects.equals(given.get(attribute), builtIn.get(attribute)));
-        return settings.with(attributes);
+        attributes.keySet().retainAll(unset);
+        return settings.with(attributes).withUnset(unset);
     }
 }

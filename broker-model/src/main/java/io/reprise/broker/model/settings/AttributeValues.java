@@ -5,19 +5,37 @@ import io.reprise.broker.model.error.ErrorText;
 import io.reprise.broker.model.format.FormatLevel;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A valid value for each attribute of an {@link AttributeList}. Immutable. */
 public final class AttributeValues {
     private final AttributeList list;
     private final Object[] values;
+    private final Set<String> unset;
 
     AttributeValues(AttributeList list, Object[] values) {
+        this(list, values, Set.of());
+    }
+
+    private AttributeValues(AttributeList list, Object[] values, Set<String> unset) {
         this.list = list;
         this.values = values;
+        this.unset = Set.copyOf(unset);
+    }
+
+    /** Returns the attributes whose value a VPN's default may replace. Setting one removes it from here. {@link #equals} ignores this. */
+    public Set<String> unset() {
+        return unset;
+    }
+
+    /** Returns the same values, with exactly these attributes {@link #unset}. */
+    public AttributeValues withUnset(Set<String> names) {
+        return new AttributeValues(list, values, names);
     }
 
     public AttributeList declaration() {
@@ -58,7 +76,9 @@ public final class AttributeValues {
                         foreignDefault.isEmpty() ? "empty or absent" : foreignDefault));
             }
         });
-        return new AttributeValues(list, changed);
+        Set<String> stillUnset = new HashSet<>(unset);
+        stillUnset.removeAll(change.keySet());
+        return new AttributeValues(list, changed, stillUnset);
     }
 
     private AttributeProblem problem(@Nullable Attribute<?> attribute, String name, @Nullable Object json) {

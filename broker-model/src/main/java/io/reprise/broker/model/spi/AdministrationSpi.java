@@ -6,7 +6,6 @@ import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
 import static io.reprise.broker.model.forwarding.Forwarded.Kind.STATUS;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.forwarding.Forwarded;
 import io.reprise.broker.model.forwarding.SinceLevel;
@@ -14,7 +13,6 @@ import io.reprise.broker.model.history.MessageHistoryPage;
 import io.reprise.broker.model.history.MessageHistoryQuery;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.management.ClientView;
-import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.management.LogDamage;
 import io.reprise.broker.model.management.RouteView;
@@ -87,11 +85,6 @@ public interface AdministrationSpi {
     /** Returns the redelivery settings that an endpoint's active consumers override, by attribute name. */
     @Forwarded(QUERY)
     Map<String, EffectiveSetting> overriddenSettings(EndpointKind kind, String name);
-
-    /** Creates an endpoint without applying the VPN's defaults, for a request that names a built-in value such as {@code maxRedelivery=0}. */
-    @Forwarded(CHANGE)
-    @SinceLevel(4)
-    EndpointView createEndpointAsGiven(String name, EndpointSettings settings);
 
     /** Records that an administrator has set these attributes, even those whose value stayed the same. */
     @Forwarded(CHANGE)

@@ -5,6 +5,7 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.message.MalformedWireException;
@@ -28,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -47,6 +49,9 @@ final class BasicCodecs {
                     Arrays.stream(ObjectKind.values()).map(ObjectKind::attributes))
             .flatMap(lists -> lists)
             .collect(Collectors.toMap(AttributeList::ofWhat, list -> list));
+
+    /** The key of {@link AttributeValues#unset} among the attributes. */
+    private static final String UNSET = "#unset";
 
     private final Map<Type, ValueCodec<?>> codecs = new HashMap<>();
 
@@ -167,13 +172,24 @@ final class BasicCodecs {
         Map<String, Object> changed = values.toStoredMap();
         values.declaration().defaults().toStoredMap().forEach(changed::remove);
         changed.values().forEach(BasicCodecs::requireUtf8);
+        if (level.allows(FormatLevel.FOUR)) {
+            addUnset(changed, values);
+        }
         TypedValues.writeMap(out.writeString(values.declaration().ofWhat()), changed);
     }
 
+    @SinceLevel(4)
+    private static void addUnset(Map<String, Object> written, AttributeValues values) {
+        if (!values.unset().isEmpty()) {
+            written.put(UNSET, String.join(",", values.unset()));
+        }
+    }
+
     private static AttributeValues readAttributes(WireReader in) {
-        return DerivedCodecs.named(AttributeList.class, ATTRIBUTES, in.readString())
-                .defaults()
-                .with(TypedValues.readMap(in));
+        AttributeList list = DerivedCodecs.named(AttributeList.class, ATTRIBUTES, in.readString());
+        Map<String, Object> changed = new HashMap<>(TypedValues.readMap(in));
+        Set<String> unset = changed.remove(UNSET) instanceof String names ? Set.of(names.split(",")) : Set.of();
+        return list.defaults().with(changed).withUnset(unset);
     }
 
     private static void writeXid(WireWriter out, Xid xid) {

@@ -32,11 +32,8 @@ record EndpointSpool(EndpointCall call, VpnEndpoints vpn, BrokerSpi broker) impl
 
     @Override
     public EndpointSettings defaults() {
-        return retryDefaults().initialSettings(call.kind(), Objects.requireNonNullElse(call.name(), ""));
-    }
-
-    private RetryDefaults retryDefaults() {
-        return RetryDefaults.of(broker.administration(call.vpn()).vpn().settings());
+        return RetryDefaults.of(broker.administration(call.vpn()).vpn().settings())
+                .initialSettings(call.kind(), Objects.requireNonNullElse(call.name(), ""));
     }
 
     @Override
@@ -59,11 +56,7 @@ record EndpointSpool(EndpointCall call, VpnEndpoints vpn, BrokerSpi broker) impl
 
     @Override
     public Stored<EndpointSettings> create(String name, EndpointSettings settings) {
-        boolean namesBuiltInValue = !retryDefaults().applyTo(name, settings).equals(settings);
-        return stored(
-                namesBuiltInValue
-                        ? broker.administration(call.vpn()).createEndpointAsGiven(name, settings)
-                        : vpn.createEndpoint(call.kind(), name, settings, List.of()));
+        return stored(vpn.createEndpoint(call.kind(), name, settings, List.of()));
     }
 
     @Override
