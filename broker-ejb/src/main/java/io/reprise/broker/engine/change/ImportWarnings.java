@@ -9,7 +9,6 @@ import io.reprise.broker.model.definition.PlannedAction;
 import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.model.definition.ReplayLogDefinition;
 import io.reprise.broker.model.definition.VpnDefinition;
-import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.RejectToSender;
 import io.reprise.broker.model.management.RetryDefaults;
@@ -107,13 +106,7 @@ public final class ImportWarnings {
         if (!settings.egressEnabled()) {
             add(label, "It delivers nothing, because egressEnabled is false.");
         }
-        if (settings.isLastValueQueue()) {
-            add(
-                    label,
-                    "It keeps only its newest message, because "
-                            + EndpointAttributes.MAX_SPOOL_USAGE.required(endpoint.kind())
-                            + " is 0. That does not mean unlimited.");
-        }
+        settings.quotaWarning().ifPresent(text -> add(label, text));
         checkEffects(
                 label,
                 settings.values(),

@@ -26,7 +26,9 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -60,7 +62,7 @@ public final class ConfigSpools extends EngineResource {
         ObjectQuery query = ObjectQuery.read(call.semp(), spool.list().columns());
         Spool.Stored<?> stored = call.requireStored(spool);
         Response unchanged = call.preconditions().notModifiedResponse(stored.version());
-        return unchanged == null ? respond(query, stored) : unchanged;
+        return unchanged == null ? respond(query, stored, List.of()) : unchanged;
     }
 
     @POST
@@ -77,7 +79,7 @@ public final class ConfigSpools extends EngineResource {
         String name = body.takeName(call.nameAttribute(), "the name of the new " + call.kindText(), spool::checkName);
         S settings = body.applyTo(spool.defaults(), spool::with);
         problems.throwIfAny();
-        return respond(query, confirmed(call, name, json, spool.create(name, settings)));
+        return confirm(call, query, name, json, spool.create(name, settings));
     }
 
     @PUT
@@ -108,17 +110,16 @@ public final class ConfigSpools extends EngineResource {
             if (stored.isPresent()) {
                 call.preconditions().require(stored.get().version());
                 S replacement = spool.replacement(stored.get().settings(), settings, json.keySet());
-                return respond(
+                return confirm(
+                        call,
                         query,
-                        confirmed(
-                                call,
-                                call.name,
-                                json,
-                                spool.change(replacement, stored.get().version())));
+                        call.name,
+                        json,
+                        spool.change(replacement, stored.get().version()));
             }
             call.preconditions().requireMissing();
             spool.checkName(call.name);
-            return respond(query, confirmed(call, call.name, json, spool.create(call.name, settings)));
+            return confirm(call, query, call.name, json, spool.create(call.name, settings));
         });
     }
 
@@ -143,19 +144,27 @@ public final class ConfigSpools extends EngineResource {
         return call.spool(routing, replay, broker());
     }
 
-    /** Records the attributes of a request as the administrator's, so that no declaration changes even those that it left equal. */
-    private <S> Spool.Stored<S> confirmed(
-            SpoolCall call, String name, Map<String, @Nullable Object> json, Spool.Stored<S> stored) {
+    /** Answers a change, and records its attributes as the administrator's, so that no declaration changes even those that it left equal. */
+    private Response confirm(
+            SpoolCall call,
+            ObjectQuery query,
+            String name,
+            Map<String, @Nullable Object> json,
+            Spool.Stored<?> stored) {
+        List<String> warnings = new ArrayList<>();
         if (stored.settings() instanceof EndpointSettings settings) {
             Set<String> named = new HashSet<>(json.keySet());
             named.retainAll(settings.values().toMap().keySet());
             broker().administration(call.vpn()).confirmSettings(settings.kind(), name, named);
+            settings.quotaWarning()
+                    .ifPresent(text ->
+                            warnings.add(call.kindText() + " '" + name + "' of VPN '" + call.vpn() + "': " + text));
         }
-        return stored;
+        return respond(query, stored, warnings);
     }
 
-    private static Response respond(ObjectQuery query, Spool.Stored<?> stored) {
-        return query.respond(stored.row())
+    private static Response respond(ObjectQuery query, Spool.Stored<?> stored, List<String> warnings) {
+        return query.respond(stored.row(), warnings)
                 .tag(Preconditions.tag(stored.version()))
                 .build();
     }

@@ -389,4 +389,25 @@ class ConfigEndpointsTest {
         assertThat(server.as("admin").json("PUT", QUEUES + "/orders", body).data())
                 .isEqualTo(created);
     }
+
+    /** The console shows the warnings of both, and drops those that are equal. */
+    @ParameterizedTest
+    @CsvSource({"queues,queueName,maxMsgSpoolUsage", "topicEndpoints,topicEndpointName,maxSpoolUsage"})
+    void aQuotaOfZeroGivesTheWarningOfADryRun(String collection, String nameField, String quota) {
+        String vpn = "SEMP/v2/config/msgVpns/default/";
+        String body = "{'%s':'last','%s':0,'ingressEnabled':true,'egressEnabled':true}".formatted(nameField, quota);
+        String document =
+                "{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'default','%s':[%s]}]}".formatted(collection, body);
+        var admin = server.as("admin");
+        var planned = admin.json("PUT", vpn + "definitions?dryRun=true&onConflict=keep", document)
+                .meta()
+                .getJsonArray("warnings");
+        String path = vpn + collection + "/last";
+
+        assertThat(planned.getString(0)).contains("does not mean unlimited");
+        assertThat(admin.json("POST", vpn + collection, body).meta()).containsEntry("warnings", planned);
+        assertThat(admin.json("PATCH", path, "{'" + quota + "':1}").meta()).doesNotContainKey("warnings");
+        assertThat(admin.json("PATCH", path, body).meta()).containsEntry("warnings", planned);
+        assertThat(admin.json("PUT", path, body).meta()).containsEntry("warnings", planned);
+    }
 }
