@@ -23,6 +23,9 @@ record PoolAdvice(List<BeanProfile> beans, Report report) {
         checkRecovery();
         checkPrepare();
         checkAtomicity();
+        checkXaSetting("same-rm-override", true, "other resources join its branch and are never asked to commit");
+        checkXaSetting("wrap-xa-resource", false, "the broker cannot identify its branches");
+        checkXaSetting("no-recovery", true, "XA recovery cannot reach it");
         ConfiguredPools.mariaDbXaOfAgroal().forEach(name -> reportSwitchover(name, "It belongs to datasources-agroal"));
         Set<String> names = new TreeSet<>(ConfiguredPools.dataSources());
         beans.stream().flatMap(BeanProfile::resources).forEach(names::add);
@@ -59,6 +62,15 @@ record PoolAdvice(List<BeanProfile> beans, Report report) {
                             name,
                             "It has jta=false. If a bean writes through it, each redelivery repeats those writes."));
         }
+    }
+
+    private void checkXaSetting(String attribute, boolean unsafe, String effect) {
+        ConfiguredPools.xaDataSourcesWith(attribute, unsafe)
+                .forEach(name -> report.add(
+                        AdviceCode.XA_COMMIT_UNPROTECTED,
+                        name,
+                        "It has " + attribute + "=" + unsafe + ", so " + effect
+                                + ". An interrupted commit can lose its rows, or leave them prepared."));
     }
 
     private void checkDriver(String name, String xaDriverClass) {

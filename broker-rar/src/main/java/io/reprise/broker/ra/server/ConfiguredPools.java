@@ -63,10 +63,17 @@ public final class ConfiguredPools {
                 .toList();
     }
 
+    /** Returns the XA datasources outside Agroal in which an attribute has this value. */
+    public static Set<String> xaDataSourcesWith(String attribute, boolean value) {
+        return namesOf(ironJacamarXa().filter(pool -> pool.text(attribute).equalsIgnoreCase(String.valueOf(value))));
+    }
+
+    private static Stream<ManagementResource> ironJacamarXa() {
+        return Stream.concat(ManagementResource.ROOT.find(XA), ManagementResource.findInDeployments(XA));
+    }
+
     public static boolean hasXaDataSource() {
-        return Stream.concat(
-                        Stream.of(XA, AGROAL_XA).flatMap(ManagementResource.ROOT::find),
-                        ManagementResource.findInDeployments(XA))
+        return Stream.concat(ironJacamarXa(), ManagementResource.ROOT.find(AGROAL_XA))
                 .findAny()
                 .isPresent();
     }

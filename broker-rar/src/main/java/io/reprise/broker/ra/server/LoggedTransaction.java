@@ -42,8 +42,8 @@ public record LoggedTransaction(String id, List<Participant> participants, boole
     /** Returns the JNDI names of the resources besides the broker. */
     public List<String> foreignNames() {
         return participants.stream()
-                .filter(each -> !each.jndiName().isEmpty() && !each.product().startsWith(NamedResource.PRODUCT))
-                .map(Participant::jndiName)
+                .filter(each -> !each.product().startsWith(NamedResource.PRODUCT))
+                .map(each -> each.jndiName().isEmpty() ? "a resource without a JNDI name" : each.jndiName())
                 .distinct()
                 .toList();
     }

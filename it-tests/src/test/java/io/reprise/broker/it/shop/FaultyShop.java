@@ -77,6 +77,12 @@ final class FaultyShop implements AutoCloseable {
     private int orders;
 
     FaultyShop(Driver driver, Duration socketTimeout, Map<String, String> settings) throws Exception {
+        this(driver, socketTimeout, settings, 1, "");
+    }
+
+    /** @param additions further CLI commands for each node */
+    FaultyShop(Driver driver, Duration socketTimeout, Map<String, String> settings, int nodes, String additions)
+            throws Exception {
         database = driver == Driver.POSTGRESQL ? startPostgreSql() : startMariaDb();
         database.tables().execute(Shop.ORDERS_TABLE);
         int port = database.port();
@@ -102,9 +108,10 @@ final class FaultyShop implements AutoCloseable {
         mail.start();
         List<String> commands = List.of(
                 "/system-property=RecoveryEnvironmentBean.periodicRecoveryPeriod:write-attribute(name=value, value=1)",
-                dataSourceCommands(driver));
-        shop = own(
-                new Shop(own(EmbeddedMariaDb.startTemporary()), mail, Shop.Transactions.XA, properties, 1, commands));
+                dataSourceCommands(driver),
+                additions);
+        shop = own(new Shop(
+                own(EmbeddedMariaDb.startTemporary()), mail, Shop.Transactions.XA, properties, nodes, commands));
     }
 
     private <T extends AutoCloseable> T own(T part) {
@@ -227,11 +234,15 @@ final class FaultyShop implements AutoCloseable {
 
     /** Waits until each step of each order has committed once, and nothing is in doubt. */
     void awaitExactTables() {
+        awaitExactTables(0);
+    }
+
+    void awaitExactTables(int heuristicRecords) {
         await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(300)).untilAsserted(() -> {
             assertThat(database.tables().column(COMPLETE)).as("complete orders").hasSize(orders);
             assertThat(Shop.QUEUES).allMatch(queue -> shop.broker().depth(queue) == 0);
             assertThat(prepared()).as("prepared branches").isEmpty();
-            assertThat(decisions()).as("transaction records").isEmpty();
+            assertThat(decisions()).as("transaction records").hasSize(heuristicRecords);
             assertThat(shop.broker().preparedBranches()).isZero();
         });
         assertThat(shop.deadLetters()).isEmpty();

@@ -8,6 +8,8 @@ import io.reprise.broker.it.process.FaultyProxy.Fault;
 import io.reprise.broker.it.shop.FaultyShop.Driver;
 import io.reprise.broker.it.shop.FaultyShop.Step;
 import io.reprise.broker.it.suite.RepriseClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class UnfinishedCommitIT {
     private static final String ALARM = "commit-unfinished";
+    private static final String HEURISTIC = "heuristic-transaction";
     private static final String BACKUP = "restore-point create nightly --queue orders --timeout 1s --exec true";
 
     private static FaultyShop shop;
@@ -46,7 +49,8 @@ class UnfinishedCommitIT {
         await().atMost(FaultyShop.TIMEOUT).until(() -> broker.alarms(ALARM), List::isEmpty);
         assertThat(shop.status())
                 .doesNotContain(
-                        "heuristic-transaction",
+                        HEURISTIC,
+                        "xa-commit-unprotected",
                         "server-hook-failed",
                         "switchover-unprotected",
                         "datasource-not-atomic");
@@ -91,6 +95,41 @@ class UnfinishedCommitIT {
         shop.awaitAlarm(ALARM, FaultyShop.DATASOURCE, "read-only");
 
         shop.database.tables().execute("SET GLOBAL read_only = OFF");
+    }
+
+    @Test
+    void aHeuristicBranchThatIsStillListedCommitsWithoutAnOperator() throws Exception {
+        interruptCommitAndItsRecovery();
+
+        shop.at(Step.COMMIT).dropDelayed();
+
+        shop.awaitExactTables();
+    }
+
+    /** The database no longer lists the branch, so the broker cannot tell this commit from a rollback by hand. */
+    @Test
+    void aHeuristicBranchThatCommitsLateLeavesExactTablesAndAnAlarm() throws Exception {
+        interruptCommitAndItsRecovery();
+
+        shop.at(Step.COMMIT).deliverLate();
+
+        shop.awaitAlarm(HEURISTIC, FaultyShop.DATASOURCE, ":delete");
+        shop.awaitExactTables(1);
+        command.run("restore-point create exact --queue orders --exec true").ok();
+        // A recovery scan can write the record back [WILDFLY.md 51].
+        await().atMost(FaultyShop.TIMEOUT).pollInterval(Duration.ofSeconds(1)).until(() -> {
+            for (Path record : shop.decisions()) {
+                Files.deleteIfExists(record);
+            }
+            return broker.alarms(HEURISTIC).isEmpty();
+        });
+    }
+
+    /** Recovery's own connection reports its loss with the driver's code, which Narayana takes for a heuristic outcome. */
+    private static void interruptCommitAndItsRecovery() throws Exception {
+        shop.at(Step.COMMIT).arm(Fault.CUT_DELIVER_LATE);
+        shop.orderWith(Step.COMMIT, Fault.CUT_BEFORE);
+        shop.assertDecisionIsKept();
     }
 
     @Test

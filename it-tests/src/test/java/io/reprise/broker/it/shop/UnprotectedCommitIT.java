@@ -13,6 +13,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -61,6 +64,38 @@ class UnprotectedCommitIT {
                 "datasource-not-atomic",
                 FaultyShop.DATASOURCE + " is neither XA nor shared",
                 "jta=false");
+    }
+
+    @Test
+    void unsafeXaSettingsGetAdviceAndAnInterruptedCommitAnAlarm() throws Exception {
+        String commands = """
+        /subsystem=datasources/xa-data-source=Shop:write-attribute(name=wrap-xa-resource, value=false)
+        xa-data-source add --name=Odd --jndi-name=java:/Odd --driver-name=h2 --xa-datasource-properties={"URL"=>"jdbc:h2:mem:odd"} \
+        --same-rm-override=true --no-recovery=true
+        """;
+        try (FaultyShop shop = new FaultyShop(Driver.MARIADB, Duration.ZERO, Map.of(), 1, commands)) {
+            shop.start();
+            shop.shop.deploy(ShrinkWrap.create(WebArchive.class, "own.war")
+                    .addAsWebInfResource(new StringAsset("""
+        <datasources xmlns="http://www.jboss.org/ironjacamar/schema">
+          <xa-datasource jndi-name="java:/Own" pool-name="Own">
+            <xa-datasource-property name="URL">jdbc:h2:mem:own</xa-datasource-property>
+            <driver>h2</driver>
+          </xa-datasource>
+        </datasources>"""), "own-ds.xml"));
+            assertThat(shop.status())
+                    .contains(
+                            "xa-commit-unprotected",
+                            "wrap-xa-resource=false",
+                            "same-rm-override=true",
+                            "no-recovery=true")
+                    .doesNotContain("not-checked", "java:/Own");
+
+            shop.orderWith(Step.COMMIT, Fault.CUT_DELIVER_LATE);
+
+            shop.awaitAlarm("heuristic-transaction", "without a JNDI name", ":delete");
+            assertThat(shop.prepared()).hasSize(1);
+        }
     }
 
     @Test

@@ -20,6 +20,8 @@ public enum AdviceCode {
     ASYNC_PREPARE(
             "Leave CoordinatorEnvironmentBean.asyncPrepare off.", "jakarta-messaging.md#a-beans-two-phase-commit"),
     DATASOURCE_NOT_ATOMIC("Use an XA datasource or a shared one for a bean's writes.", "guarantees.md#transactions"),
+    XA_COMMIT_UNPROTECTED(
+            "Undefine that attribute of the XA datasource, and restart WildFly.", "backup.md#unfinished-commits"),
     SWITCHOVER_UNPROTECTED(
             "Stop the application for a switchover, or use MariaDB Connector/J in the datasources subsystem.",
             "backup.md#xa-transactions-in-a-switchover"),
