@@ -36,6 +36,7 @@ final class BenchArchive {
                         Load.Step.class,
                         Load.StepFactory.class,
                         LoadResult.class,
+                        LogServlet.class,
                         MeasuringServlet.class,
                         PacedSender.class,
                         ReceiveCounter.class,

@@ -12,6 +12,7 @@ enum BenchBean {
     DUPS_OK(CountingBean.class, 15, 1),
     BATCH(CountingBean.class, 15, 100),
     XA(InsertingBean.class, 15, 1),
+    SECOND_XA(InsertingBean.class, 15, 1),
     SHARED(InsertingBean.class, 15, 1),
     XA_BATCH(InsertingBean.class, 15, 100),
     FORWARD(RelayingBean.class, 15, 1),

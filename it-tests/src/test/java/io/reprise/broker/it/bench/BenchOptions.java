@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param ahead {@code bench.ahead}: how many messages senders may be ahead of receivers
  * @param replayed {@code bench.replayed}: the number of messages in the log that is replayed
  * @param streams {@code bench.streams}: the number of live subscribers that use server-sent events, at least one
- * @param environment {@code bench.networked} and {@code bench.binlog}: the conditions of the whole run
+ * @param environment {@code bench.networked}, {@code bench.binlog} and {@code bench.replica}: the conditions of the whole run
  * @param artemisJdbc {@code bench.artemisJdbc}: whether Artemis keeps its messages in the database
  * @param repeats the rows that are measured again in other environments, in an order that restarts the database once
  * @param profiled {@code bench.profile}: the rows that get a {@link Profile}
@@ -65,7 +65,10 @@ record BenchOptions(
                 Integer.getInteger("bench.ahead", 2_000),
                 Integer.getInteger("bench.replayed", 200_000),
                 Math.max(1, Integer.getInteger("bench.streams", 5_000)),
-                new Environment(Boolean.getBoolean("bench.networked"), Boolean.getBoolean("bench.binlog")),
+                new Environment(
+                        Boolean.getBoolean("bench.networked"),
+                        Boolean.getBoolean("bench.binlog"),
+                        Boolean.getBoolean("bench.replica")),
                 Boolean.getBoolean("bench.artemisJdbc"),
                 Stream.of(
                                 new Repeat("bench.networkedRows", Environment.NETWORKED),
@@ -103,8 +106,11 @@ record BenchOptions(
         return new String[] {"-Xms2g", "-Xmx2g", "-XX:+AlwaysPreTouch", "-XX:+UseTransparentHugePages"};
     }
 
-    /** Returns the settings of a new database in this folder. */
+    /** Returns the settings of a new database in this folder, for rows that do not use a {@link BenchServer}. */
     MariaDbSettings database(Path folder) {
+        if (environment.replica()) {
+            throw new IllegalArgumentException("The cluster, live and engine rows do not support bench.replica");
+        }
         return environment.database(folder);
     }
 

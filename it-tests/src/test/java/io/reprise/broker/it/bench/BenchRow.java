@@ -148,6 +148,8 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                 publish(64, PUBLISH_QUEUE),
                 batch(1, PUBLISH_QUEUE),
                 batch(4, PUBLISH_QUEUE),
+                rate("backlog-15", "Backlog, 15 sessions", workloads -> workloads.drain(BenchBean.STANDARD)),
+                rate("backlog-45", "Backlog, 45 sessions", workloads -> workloads.drain(BenchBean.WIDE)),
                 withReplayLog("publish-16", publish(16, PUBLISH_QUEUE).measurement),
                 withReplayLog("publish-64", publish(64, PUBLISH_QUEUE).measurement),
                 withReplayLog("batch-1", batch(1, PUBLISH_QUEUE).measurement),

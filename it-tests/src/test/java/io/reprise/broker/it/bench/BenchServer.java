@@ -57,6 +57,7 @@ final class BenchServer implements AutoCloseable {
     private final WildFlyServer server;
     private final int artemisPort = FreePort.any();
     private @Nullable RepriseClient client;
+    private @Nullable Replica replica;
     private Environment environment;
     private Duration journalTimeout = ArtemisSetup.journalTimeouts().get(0);
 
@@ -68,7 +69,14 @@ final class BenchServer implements AutoCloseable {
 
     /** Starts the database and the server on new data, and deploys the broker and the applications. */
     static BenchServer start(Path folder, BenchOptions options) throws IOException, SQLException {
-        EmbeddedMariaDb database = EmbeddedMariaDb.start(options.database(Files.createTempDirectory("reprise-bench")));
+        return start(folder, options, options.environment(), Map.of());
+    }
+
+    static BenchServer start(Path folder, BenchOptions options, Environment environment, Map<String, String> properties)
+            throws IOException, SQLException {
+        Delays.setAdded(false);
+        EmbeddedMariaDb database =
+                EmbeddedMariaDb.start(environment.database(Files.createTempDirectory("reprise-bench")));
         WildFlyServer server = WildFlyServer.create(ServerSettings.in(folder.resolve("server"))
                 .withConfiguration(ServerConfiguration.reprise()
                         .withArtemis()
@@ -80,6 +88,7 @@ final class BenchServer implements AutoCloseable {
                 // The default delays each two-phase commit by milliseconds.
                 .withProperty("HornetqJournalEnvironmentBean.bufferFlushesPerSecond", "4000")
                 .withProperties(BenchOptions.engineProperties())
+                .withProperties(properties)
                 .withProperties(Listeners.onFreePort("amqp"))
                 .withProperties(Listeners.onFreePort("mqtt"))
                 .withProperties(Listeners.onFreePort("core"))
@@ -87,11 +96,12 @@ final class BenchServer implements AutoCloseable {
                 .withProperty("reprise.wire.idleTimeout", "600000")
                 .withMdbPool(64)
                 .withUser(USER));
-        BenchServer started = new BenchServer(database, server, options.environment());
+        BenchServer started = new BenchServer(database, server, environment);
         boolean done = false;
         try {
             server.start();
             started.deploy(options);
+            started.switchTo(environment);
             done = true;
             return started;
         } finally {
@@ -232,6 +242,10 @@ final class BenchServer implements AutoCloseable {
         if ((queryLong("SELECT @@log_bin") == 1) != next.binlog()) {
             throw new IllegalStateException("MariaDB's binary log does not match " + next);
         }
+        if (next.replica() && replica == null) {
+            replica = Replica.start(database);
+            replica.attach();
+        }
         Delays.setAdded(next.networked());
         environment = next;
     }
@@ -250,8 +264,20 @@ final class BenchServer implements AutoCloseable {
     }
 
     long binlogBytes() throws SQLException {
-        return queryLong("SELECT variable_value FROM information_schema.global_status"
-                + " WHERE variable_name = 'BINLOG_BYTES_WRITTEN'");
+        return queryLong(statusQuery("BINLOG_BYTES_WRITTEN"));
+    }
+
+    /** Returns a counter of what the database sends to its clients, other than the replica. */
+    long bytesRead() throws SQLException {
+        return queryLong(statusQuery("BYTES_SENT")) - (environment.replica() ? binlogBytes() : 0);
+    }
+
+    static String statusQuery(String variable) {
+        return "SELECT variable_value FROM information_schema.global_status WHERE variable_name = '" + variable + "'";
+    }
+
+    long insertedRows() throws SQLException {
+        return queryLong("SELECT COUNT(*) FROM " + InsertingBean.TABLE);
     }
 
     long commits() throws SQLException {
@@ -378,8 +404,12 @@ final class BenchServer implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        server.close();
-        database.close();
+    public void close() throws SQLException {
+        try (database) {
+            server.close();
+            if (replica != null) {
+                replica.close();
+            }
+        }
     }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 
 /**
  * The main class of {@code mvn -Pbench verify}. It runs the same sender and bean alternately against Reprise and the
@@ -40,8 +41,14 @@ public final class BrokerBenchmark {
         }
         NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         BenchOptions options = BenchOptions.fromSystem();
-        requireSelected(options, options.profiled(), "bench.profile");
-        options.repeats().forEach(repeat -> requireSelected(options, repeat.rows(), repeat.option()));
+        List<String> rows =
+                BenchRow.selected(options).stream().map(BenchRow::name).toList();
+        requireSelected(
+                Stream.concat(rows.stream(), ReplayBenchmark.selected(options).stream())
+                        .toList(),
+                options.profiled(),
+                "bench.profile");
+        options.repeats().forEach(repeat -> requireSelected(rows, repeat.rows(), repeat.option()));
         Report report = new Report("Artemis");
         try {
             runAll(options, report);
@@ -53,9 +60,7 @@ public final class BrokerBenchmark {
         }
     }
 
-    private static void requireSelected(BenchOptions options, List<String> names, String option) {
-        List<String> selected =
-                BenchRow.selected(options).stream().map(BenchRow::name).toList();
+    private static void requireSelected(List<String> selected, List<String> names, String option) {
         if (!selected.containsAll(names)) {
             throw new IllegalArgumentException(option + " may name only these selected rows: " + selected);
         }
@@ -82,15 +87,16 @@ public final class BrokerBenchmark {
                 new BrokerBenchmark(options, server, report).run();
             }
         }
+        if (!ReplayBenchmark.selected(options).isEmpty()) {
+            ReplayBenchmark.run(options, FOLDER, report);
+        }
         ClusterBenchmark.run(options, FOLDER, report);
     }
 
     private void run() throws Exception {
         printEnvironment();
         Profile profile = new Profile(server, options, FOLDER);
-        if (!options.profiled().isEmpty()) {
-            profile.prepare();
-        }
+        profile.prepare();
         if (options.selects(IdleConnections.ROW)) {
             for (Protocol protocol : List.of(Protocol.AMQP, Protocol.MQTT)) {
                 new IdleConnections(server.pid(), server.listener(Peer.REPRISE, protocol), BenchServer.USER)
@@ -105,7 +111,7 @@ public final class BrokerBenchmark {
             MqttBenchmark.run(server, options, FOLDER);
         }
         for (BenchRow row : named(options.profiled())) {
-            out.println(profile.write(row, reprise));
+            profile.write(row, reprise);
         }
         for (BenchOptions.Repeat repeat : options.repeats()) {
             repeat(repeat);

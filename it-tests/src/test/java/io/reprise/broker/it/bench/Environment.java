@@ -8,14 +8,20 @@ import java.nio.file.Path;
  *
  * @param networked whether round trips and flushes have the delays of {@link Networked}
  * @param binlog whether the database writes a durable binary log
+ * @param replica whether its commits also wait for a {@link Replica}, which implies the binary log
  */
-record Environment(boolean networked, boolean binlog) {
-    static final Environment NETWORKED = new Environment(true, false);
-    static final Environment NETWORKED_BINLOG = new Environment(true, true);
-    static final Environment BINLOG = new Environment(false, true);
+record Environment(boolean networked, boolean binlog, boolean replica) {
+    static final Environment LOCAL = new Environment(false, false, false);
+    static final Environment NETWORKED = new Environment(true, false, false);
+    static final Environment NETWORKED_BINLOG = new Environment(true, true, false);
+    static final Environment BINLOG = new Environment(false, true, false);
+
+    Environment {
+        binlog = binlog || replica;
+    }
 
     Environment plus(Environment other) {
-        return new Environment(networked || other.networked, binlog || other.binlog);
+        return new Environment(networked || other.networked, binlog || other.binlog, replica || other.replica);
     }
 
     MariaDbSettings database(Path folder) {

@@ -23,7 +23,6 @@ import javax.sql.DataSource;
 @WebServlet("/measure")
 public class MeasuringServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
-    private static final long DRAIN_NANOS = Duration.ofSeconds(60).toNanos();
 
     @Resource(name = "jms/factory")
     private transient ConnectionFactory factory;
@@ -70,7 +69,7 @@ public class MeasuringServlet extends HttpServlet {
             case "pace" -> pace(load, sender, intParameter(request, "rate"));
             case "fill" -> fill(sender.call(), intParameter(request, "count"), window);
             case "await" -> {
-                awaitDrained(ReceiveCounter.INSTANCE, intParameter(request, "count"));
+                ReceiveCounter.INSTANCE.awaitExactly(intParameter(request, "count"));
                 yield LoadResult.EMPTY;
             }
             case "listen" -> listen(window);
@@ -125,22 +124,8 @@ public class MeasuringServlet extends HttpServlet {
         ReceiveCounter received = ReceiveCounter.INSTANCE;
         received.begin(load.window(), maxAhead);
         LoadResult senders = load.run(threads, () -> new LimitedSender(sender.create(), received));
-        awaitDrained(received, received.sent());
+        received.awaitExactly(received.sent());
         return senders.withPerSecond(received.perSecond());
-    }
-
-    /**
-     * Waits until the beans have received as many messages as were sent. Nothing crashes here, so the counts must be
-     * equal.
-     */
-    private static void awaitDrained(ReceiveCounter received, long sent) {
-        long deadline = System.nanoTime() + DRAIN_NANOS;
-        while (received.total() < sent && System.nanoTime() - deadline < 0) {
-            LockSupport.parkNanos(1_000_000);
-        }
-        if (received.total() != sent) {
-            throw new IllegalStateException("sent " + sent + ", received " + received.total());
-        }
     }
 
     private static int intParameter(HttpServletRequest request, String name) {

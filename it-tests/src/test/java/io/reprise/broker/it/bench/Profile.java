@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -22,13 +23,15 @@ import jdk.jfr.consumer.RecordingFile;
 record Profile(BenchServer server, BenchOptions options, Path folder) {
     private static final int LINES = 8;
 
-    /** What the server did in the middle of a measurement. */
+    /** What the server did during a measurement. */
     private record Activity(ThreadTimes threads, long commits) {}
 
     /** A JVM's first recording discards all compiled code, so one is made before the warm-up. */
     void prepare() throws IOException {
-        startRecording();
-        Jcmd.run(server.pid(), "JFR.stop", "name=bench");
+        if (!options.profiled().isEmpty()) {
+            startRecording();
+            Jcmd.run(server.pid(), "JFR.stop", "name=bench");
+        }
     }
 
     private void startRecording() throws IOException {
@@ -41,18 +44,31 @@ record Profile(BenchServer server, BenchOptions options, Path folder) {
                 "+jdk.ExecutionSample#period=2ms");
     }
 
-    /** Returns the summary. */
-    String write(BenchRow row, Workloads reprise) throws Exception {
-        Path recording = folder.resolve("profile-" + row.name() + ".jfr").toAbsolutePath();
-        Files.deleteIfExists(recording);
+    /** Profiles a row that runs for a fixed time. */
+    void write(BenchRow row, Workloads reprise) throws Exception {
         startRecording();
         FutureTask<Activity> activity = new FutureTask<>(this::observe);
         new Thread(activity).start();
-        Sample sample = reprise.measure(row);
+        finish(row.name(), reprise.measure(row), activity.get());
+    }
+
+    /** Profiles a measurement from its start to its end. */
+    Sample writeWhole(String row, Callable<Sample> measurement) throws Exception {
+        startRecording();
+        long commits = server.commits();
+        ThreadTimes before = ThreadTimes.of(server.pid());
+        Sample sample = measurement.call();
+        finish(row, sample, new Activity(ThreadTimes.of(server.pid()).since(before), server.commits() - commits));
+        return sample;
+    }
+
+    private void finish(String row, Sample sample, Activity activity) throws IOException {
+        Path recording = folder.resolve("profile-" + row + ".jfr").toAbsolutePath();
+        Files.deleteIfExists(recording);
         Jcmd.run(server.pid(), "JFR.stop", "name=bench", "filename=" + recording);
-        String summary = "### `" + row.name() + "`\n\n" + threads(sample, activity.get()) + "\n" + code(recording);
-        Files.writeString(folder.resolve("profile-" + row.name() + ".md"), summary);
-        return summary;
+        String summary = "### `" + row + "`\n\n" + threads(sample, activity) + "\n" + code(recording);
+        Files.writeString(folder.resolve("profile-" + row + ".md"), summary);
+        System.out.println(summary);
     }
 
     private Activity observe() throws Exception {

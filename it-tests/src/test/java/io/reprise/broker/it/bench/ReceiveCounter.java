@@ -1,10 +1,12 @@
 package io.reprise.broker.it.bench;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Counts the messages that senders sent and the beans of one deployment received.
@@ -15,6 +17,8 @@ import java.util.concurrent.atomic.LongAdder;
 final class ReceiveCounter {
     /** The instance of this deployment's class loader. */
     static final ReceiveCounter INSTANCE = new ReceiveCounter();
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     private final LongAdder inWindow = new LongAdder();
     private final AtomicLong sent = new AtomicLong();
@@ -76,6 +80,24 @@ final class ReceiveCounter {
             latencyNanos.add(now - dueNanos);
         }
         add();
+    }
+
+    void awaitAtLeast(long count) {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (total() < count) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IllegalStateException("expected " + count + ", received " + total());
+            }
+            LockSupport.parkNanos(1_000_000);
+        }
+    }
+
+    /** Nothing crashes here, so no message may arrive twice. */
+    void awaitExactly(long count) {
+        awaitAtLeast(count);
+        if (total() != count) {
+            throw new IllegalStateException("expected only " + count + ", received " + total());
+        }
     }
 
     LoadResult latencies() {

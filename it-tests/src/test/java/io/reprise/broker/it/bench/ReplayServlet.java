@@ -14,7 +14,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * {@code POST /replay?topic=…&count=n} publishes n messages to a topic and resets the beans' counter. {@code GET
@@ -25,7 +24,6 @@ public class ReplayServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
     private static final int BODY_BYTES = 1024;
     private static final int PER_TRANSACTION = 100;
-    private static final long TIMEOUT_NANOS = Duration.ofMinutes(5).toNanos();
 
     @Resource(name = "jms/factory")
     private transient ConnectionFactory factory;
@@ -37,21 +35,15 @@ public class ReplayServlet extends HttpServlet {
         } catch (JMSException failure) {
             throw new ServletException(failure);
         }
-        ReceiveCounter.INSTANCE.begin(Window.after(Duration.ZERO, Duration.ofNanos(TIMEOUT_NANOS)), Integer.MAX_VALUE);
+        ReceiveCounter.INSTANCE.begin(Window.after(Duration.ZERO, Duration.ZERO), Integer.MAX_VALUE);
     }
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         ReceiveCounter received = ReceiveCounter.INSTANCE;
         long count = count(request);
-        long deadline = System.nanoTime() + TIMEOUT_NANOS;
-        while (received.total() < count && System.nanoTime() - deadline < 0) {
-            LockSupport.parkNanos(1_000_000);
-        }
+        received.awaitExactly(count);
         double seconds = (System.nanoTime() - received.firstNanos()) / 1e9;
-        if (received.total() != count) {
-            throw new IllegalStateException(count + " are in the log, received " + received.total());
-        }
         response.setContentType("text/plain");
         response.getWriter().write(new LoadResult(count / seconds, 0, 0).line());
     }

@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
 final class Sender implements Load.Step {
     static final int BODY_BYTES = 1024;
 
-    /** The only destination that is a topic. */
+    /** A destination is a topic if it has this name, or several levels. */
     static final String TOPIC = "bench-fan-out";
 
     private final byte[] body;
@@ -39,7 +39,9 @@ final class Sender implements Load.Step {
             throw new IllegalStateException("the session is" + (messages > 1 ? " not" : "") + " transacted");
         }
         producer = session.createProducer(
-                destination.equals(TOPIC) ? session.createTopic(destination) : session.createQueue(destination));
+                destination.equals(TOPIC) || destination.contains("/")
+                        ? session.createTopic(destination)
+                        : session.createQueue(destination));
         producer.setDeliveryMode(jakarta.jms.DeliveryMode.PERSISTENT);
     }
 
