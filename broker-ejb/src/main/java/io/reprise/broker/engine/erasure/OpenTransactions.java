@@ -44,7 +44,8 @@ record OpenTransactions(VpnCore core, List<BranchState> branches, Map<Long, Slot
     }
 
     private List<Match> matches(JobRecord job, BranchState branch) {
-        List<LogEntry> entries = core.store().readEntries(branch.prepareCommitNo(), 1, 1);
+        List<LogEntry> entries =
+                core.store().readEntry(branch.prepareCommitNo()).stream().toList();
         byte[] body = entries.stream().findFirst().map(LogEntry::body).orElse(NO_BODY);
         return matches(job, "prepared transaction " + branch.branch(), branch.currentMessages(entries), body);
     }

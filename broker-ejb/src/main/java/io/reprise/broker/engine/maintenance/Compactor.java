@@ -191,11 +191,7 @@ public final class Compactor implements BackgroundTask {
     private void rewrite(EntryMeasurement measured) {
         long commitNo = measured.commitNo();
         try {
-            for (LogEntry row : core.store().readEntries(commitNo, 1, 1)) {
-                if (row.commitNo() == commitNo) {
-                    batch.add(new EntryRewrite(core, measured, row));
-                }
-            }
+            core.store().readEntry(commitNo).ifPresent(row -> batch.add(new EntryRewrite(core, measured, row)));
         } catch (BrokerException e) {
             if (e.code() != ErrorCode.CORRUPT_BODY) {
                 throw e;

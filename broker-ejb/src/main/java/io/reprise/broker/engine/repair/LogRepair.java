@@ -156,7 +156,7 @@ final class LogRepair {
         appendAfterOpening(store, corrections, writes -> {});
         for (LogDamage.Entry lost : damaged) {
             // The body stays, because an XA branch in the checkpoint may have its messages there.
-            LogEntry row = store.readEntries(lost.commitNo(), 1, 1).get(0);
+            LogEntry row = store.readEntry(lost.commitNo()).orElseThrow();
             store.rewriteEntry(new LogEntry(
                     row.vpn(),
                     row.commitNo(),

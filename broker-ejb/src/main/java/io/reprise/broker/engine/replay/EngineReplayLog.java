@@ -31,8 +31,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 
 /**
  * Lets administrators browse and trim a VPN's replay log; see docs/replay.md. An instance stays valid when the VPN is
@@ -40,6 +40,9 @@ import java.util.function.LongFunction;
  */
 record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
     private static final int MAX_LIMIT = 1_000;
+
+    /** A page that came out short may have met erased messages, which must not be skipped one read at a time. */
+    private static final int MIN_FURTHER_MESSAGES = 128;
 
     /** The objects that one call needs, all from the same opening of the VPN. */
     private record LogAccess(VpnCore core, long originBits, ReplayLogConfig config, LogReader reader) {}
@@ -84,13 +87,13 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
     public List<LoggedMessage> after(long msgId, int limit) {
         LogAccess access = access();
         long throughMsgId = access.core().summary().lastMsgId();
-        return page(access, msgId, limit, from -> access.reader().after(from, throughMsgId));
+        return page(access, msgId, limit, (from, wanted) -> access.reader().after(from, throughMsgId, wanted));
     }
 
     @Override
     public List<LoggedMessage> before(long msgId, int limit) {
         LogAccess access = access();
-        return page(access, msgId, limit, from -> access.reader().before(from));
+        return page(access, msgId, limit, access.reader()::before);
     }
 
     @Override
@@ -106,16 +109,17 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
         return new LoggedMatches(found, progress);
     }
 
-    private static List<LoggedMessage> page(LogAccess access, long fromMsgId, int limit, LongFunction<Page> pages) {
+    private static List<LoggedMessage> page(
+            LogAccess access, long fromMsgId, int limit, BiFunction<Long, Integer, Page> pages) {
         if (limit < 1 || limit > MAX_LIMIT) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER, "page size for the replay log", limit, "1 to " + MAX_LIMIT);
         }
         return translatingReadFailures(() -> {
             List<LoggedMessage> messages = new ArrayList<>();
-            Page page = pages.apply(fromMsgId);
+            Page page = pages.apply(fromMsgId, limit);
             while (addAll(page, access.originBits(), limit, messages) && !page.isLast()) {
-                page = pages.apply(page.scannedThroughMsgId());
+                page = pages.apply(page.scannedThroughMsgId(), Math.max(MIN_FURTHER_MESSAGES, limit - messages.size()));
             }
             return messages;
         });
@@ -160,8 +164,7 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
     public Optional<Message> message(long msgId) {
         LogAccess access = access();
         return translatingReadFailures(() -> {
-            StoredContent stored =
-                    access.reader().isLogged(msgId) ? access.core().reader().read(msgId) : null;
+            StoredContent stored = access.reader().content(msgId, access.core().reader());
             return Optional.ofNullable(stored).map(access.core().reader()::decode);
         });
     }

@@ -28,7 +28,8 @@ record PreparedBodies(List<BranchBody> bodies, @Nullable UploadRef upload) {
         if (branch.work().messages().isEmpty()) {
             return NONE;
         }
-        List<LogEntry> entries = store.readEntries(branch.prepareCommitNo(), 1, 1);
+        List<LogEntry> entries =
+                store.readEntry(branch.prepareCommitNo()).stream().toList();
         byte[] entryBody = entryBody(entries);
         List<MessageSlot> messages = branch.currentMessages(entries);
         List<byte[]> contents = new ArrayList<>(messages.size());

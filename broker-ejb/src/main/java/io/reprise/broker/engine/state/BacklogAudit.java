@@ -59,7 +59,7 @@ public final class BacklogAudit {
                 page.add(msgId);
                 commitNos.add(index.find(msgId).commitNo());
             }
-            for (LogEntry entry : store.readHeads(List.copyOf(commitNos), Long.MAX_VALUE)) {
+            for (LogEntry entry : store.readHeads(List.copyOf(commitNos), VpnStore.ANY_SIZE)) {
                 unexplained -= removeReadable(entry, page);
             }
             unreadable.addAll(page);

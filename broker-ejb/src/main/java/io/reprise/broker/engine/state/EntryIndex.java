@@ -87,6 +87,40 @@ public final class EntryIndex {
         return found;
     }
 
+    /** Returns up to {@code max} entries that follow an entry, nearest first. Safe to call from any thread. */
+    public synchronized List<Location> after(long commitNo, int max) {
+        return page(commitNo + 1, Long.MAX_VALUE, max, Long.MAX_VALUE).stream()
+                .map(this::location)
+                .toList();
+    }
+
+    private Location location(long commitNo) {
+        IndexBlock block = Objects.requireNonNull(blocks.withEntry(commitNo));
+        return new Location(commitNo, block.bodyBytes.getInt(block.slot(commitNo)));
+    }
+
+    /** Returns whether an entry exists and has assigned message ids. Safe to call from any thread. */
+    public synchronized boolean hasMessages(long commitNo) {
+        IndexBlock block = blocks.withEntry(commitNo);
+        return block != null && block.messages.get(block.slot(commitNo)) > 0;
+    }
+
+    /**
+     * Returns the size of an entry's head, with or without its body. It is unknown for an entry with uploads, which are counted together with
+     * the head, and for one that an early release indexed, until it is measured.
+     */
+    synchronized OptionalLong rowBytes(long commitNo, boolean withBody) {
+        IndexBlock block = blocks.withEntry(commitNo);
+        if (block == null) {
+            return OptionalLong.empty();
+        }
+        int slot = block.slot(commitNo);
+        long headBytes = block.usage.otherBytes.get(slot);
+        return headBytes == 0 || block.has(slot, IndexBlock.UPLOADS)
+                ? OptionalLong.empty()
+                : OptionalLong.of(headBytes + (withBody ? block.bodyBytes.get(slot) : 0));
+    }
+
     /** Returns the first commit from {@code from} on that has messages and is referenced. Safe to call from any thread. */
     public synchronized OptionalLong firstReferenced(long from) {
         for (IndexBlock block : blocks.from(from)) {

@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
+import java.util.List;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ final class ConfiguredDataSource implements DataSource {
 
     private final DataSource pool;
     private final SessionSettings settings;
+    private final KeptConnections kept = new KeptConnections();
     private volatile @Nullable Refusal readOnly;
 
     private record Refusal(SQLException cause, long sinceNanos) {}
@@ -39,6 +41,19 @@ final class ConfiguredDataSource implements DataSource {
 
     @Override
     public Connection getConnection() throws SQLException {
+        return kept.borrowForOtherWork(this::borrowPrepared);
+    }
+
+    <T> List<T> read(LogQuery<T> query) throws SQLException {
+        return query.run(kept, this::borrowPrepared);
+    }
+
+    /** Returns the kept connections to the pool, which stays open. */
+    void close() {
+        kept.close();
+    }
+
+    private Connection borrowPrepared() throws SQLException {
         boolean interrupted = Thread.interrupted();
         try {
             return prepareIfNew(borrow());

@@ -37,7 +37,7 @@ public final class Database implements VpnCatalog {
     private static final Pattern REPORTED_VARIABLES = Pattern.compile(
             "(version|innodb_|max_|binlog_|rpl_semi_sync_|character_set_).*|.*_(timeout|isolation)|log_bin|sync_binlog|read_only|sql_mode|time_zone|wsrep_(on|sync_wait)");
 
-    private final DataSource dataSource;
+    private final ConfiguredDataSource dataSource;
     private final VpnOpener opener;
     private final OwnerTable owners;
     private final SqlLevelTable levels;
@@ -64,7 +64,7 @@ public final class Database implements VpnCatalog {
         levels = new SqlLevelTable(dataSource, galera, options.upgrade());
         levels.migrateAtStart();
         factory = sessionFactory(dataSource);
-        sessions = new SessionRunner(factory);
+        sessions = new SessionRunner(factory, dataSource);
         rows = new VpnRows(sessions);
         opener = new VpnOpener(dataSource, factory, options, schema, galera, levels);
         owners = new JpaOwnerTable(dataSource, opener, options.ownerSilence(), galera);
@@ -225,6 +225,7 @@ public final class Database implements VpnCatalog {
     @Override
     public void close() {
         factory.close();
+        dataSource.close();
         closePool.run();
     }
 

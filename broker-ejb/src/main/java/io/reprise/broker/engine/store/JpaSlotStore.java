@@ -6,7 +6,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -162,18 +161,10 @@ record JpaSlotStore(SessionRunner sessions, OwnerWrites writes) implements SlotS
         return new Row(result.getLong(1), result.getLong(2), result.getLong(3), stamp);
     }
 
-    private interface RowReader<T> {
-        T read(ResultSet result) throws SQLException;
-    }
-
     private static <T> List<T> select(Connection connection, String query, RowReader<T> reader) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet result = statement.executeQuery(query)) {
-            List<T> rows = new ArrayList<>();
-            while (result.next()) {
-                rows.add(reader.read(result));
-            }
-            return rows;
+            return reader.readAll(result);
         }
     }
 

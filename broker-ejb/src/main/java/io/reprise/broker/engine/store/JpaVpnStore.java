@@ -109,8 +109,13 @@ class JpaVpnStore implements VpnStore {
     }
 
     @Override
-    public List<LogEntry> readEntries(long fromCommitNo, int maxEntries, long maxBytes) {
-        return reader.entries(fromCommitNo, maxEntries, maxBytes);
+    public List<LogEntry> readEntries(List<Long> commitNos, long maxBytes) {
+        return reader.entries(commitNos, maxBytes);
+    }
+
+    @Override
+    public Optional<LogEntry> readEntry(long commitNo) {
+        return reader.entry(commitNo);
     }
 
     @Override

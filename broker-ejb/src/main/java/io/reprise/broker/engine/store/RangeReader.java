@@ -1,8 +1,6 @@
 package io.reprise.broker.engine.store;
 
 import io.reprise.broker.engine.log.UploadRef;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -10,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads many {@link ContentRange}s with one statement for the log and one for each upload (bodies stored in separate rows). Only those
@@ -54,23 +53,16 @@ record RangeReader(SessionRunner sessions, String vpn) {
         return contents;
     }
 
-    /** Uses JDBC, because each statement is different and would only fill Hibernate's cache of query plans. */
     private Map<ContentRange, byte[]> read(Source source, Map<Long, List<Piece>> rows) {
-        return sessions.call(session -> session.doReturningWork(connection -> {
-            Map<ContentRange, byte[]> contents = new HashMap<>();
-            try (PreparedStatement statement = connection.prepareStatement(sql(source, rows))) {
-                statement.setString(1, vpn);
-                try (ResultSet result = statement.executeQuery()) {
-                    while (result.next()) {
-                        byte[] joined = result.getBytes(2);
-                        if (joined != null) {
-                            split(joined, rows.getOrDefault(result.getLong(1), List.of()), contents);
-                        }
-                    }
-                }
+        record Row(long key, byte @Nullable [] joined) {}
+        Map<ContentRange, byte[]> contents = new HashMap<>();
+        for (Row row :
+                sessions.readLog(sql(source, rows), vpn, result -> new Row(result.getLong(1), result.getBytes(2)))) {
+            if (row.joined() != null) {
+                split(row.joined(), rows.getOrDefault(row.key(), List.of()), contents);
             }
-            return contents;
-        }));
+        }
+        return contents;
     }
 
     /** Apart from constant names, only numbers become part of the text. */

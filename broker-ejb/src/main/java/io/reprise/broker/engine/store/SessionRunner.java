@@ -1,6 +1,8 @@
 package io.reprise.broker.engine.store;
 
 import io.reprise.broker.model.error.BrokerException;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.hibernate.SessionFactory;
@@ -11,7 +13,21 @@ import org.hibernate.Transaction;
  * Runs short database operations on pooled connections; only the commit thread's inserts into the log bypass it.
  * Database failures are thrown as {@link StoreUnavailableException}. May be used from any thread.
  */
-record SessionRunner(SessionFactory factory) {
+record SessionRunner(SessionFactory factory, ConfiguredDataSource dataSource) {
+
+    /** Runs a {@link LogQuery}. */
+    <T> List<T> readLog(String sql, String vpn, RowReader<T> reader) {
+        try {
+            if (!factory.isOpen()) {
+                throw new SQLException("The broker has closed its database", "08003");
+            }
+            return dataSource.read(new LogQuery<>(sql, vpn, reader));
+        } catch (SQLException failure) {
+            throw new StoreUnavailableException(SqlFailure.text(failure), failure);
+        } catch (RuntimeException failure) {
+            throw translate(failure);
+        }
+    }
 
     /** Runs work in autocommit mode. */
     <T> T call(Function<StatelessSession, T> work) {

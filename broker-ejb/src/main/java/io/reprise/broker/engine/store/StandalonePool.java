@@ -31,6 +31,8 @@ final class StandalonePool {
         config.setPassword(password);
         config.setMaximumPoolSize(PoolSize.configured());
         config.setMinimumIdle(1);
+        // Otherwise each borrower sets the level, and the pool resets it, with a round trip each.
+        config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
         config.setConnectionTimeout(BORROW_TIMEOUT_MILLIS);
         // Connect once immediately, so that a wrong password or an unreachable server is reported with its own error.
         config.setInitializationFailTimeout(1);

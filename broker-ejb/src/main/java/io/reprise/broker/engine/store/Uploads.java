@@ -98,36 +98,28 @@ final class Uploads {
 
     /** Transfers only the requested range. The result is shorter if the upload ends within it. */
     byte @Nullable [] read(UploadRef upload, int offset, int length) {
-        return sessions.call(session -> {
-            byte[] result = new byte[length];
-            int bytesRead = 0;
-            while (bytesRead < length) {
-                int position = offset + bytesRead;
-                byte[] piece = readChunkRange(
-                        session, upload, position / CHUNK_BYTES, position % CHUNK_BYTES, length - bytesRead);
-                if (piece == null || piece.length == 0) {
-                    return bytesRead == 0 ? null : Arrays.copyOf(result, bytesRead);
-                }
-                System.arraycopy(piece, 0, result, bytesRead, piece.length);
-                bytesRead += piece.length;
+        byte[] result = new byte[length];
+        int bytesRead = 0;
+        while (bytesRead < length) {
+            int position = offset + bytesRead;
+            byte[] piece = readChunkRange(upload, position / CHUNK_BYTES, position % CHUNK_BYTES, length - bytesRead);
+            if (piece == null || piece.length == 0) {
+                return bytesRead == 0 ? null : Arrays.copyOf(result, bytesRead);
             }
-            return result;
-        });
+            System.arraycopy(piece, 0, result, bytesRead, piece.length);
+            bytesRead += piece.length;
+        }
+        return result;
     }
 
-    private byte @Nullable [] readChunkRange(
-            StatelessSession session, UploadRef upload, int chunkNo, int offset, int maxBytes) {
-        return session.createNativeQuery(
-                        "SELECT SUBSTRING(data, :start, :most) FROM body_chunk"
-                                + " WHERE vpn = :vpn AND epoch = :epoch AND upload = :upload AND chunk_no = :chunkNo",
-                        byte[].class)
-                .setParameter("start", offset + 1)
-                .setParameter("most", maxBytes)
-                .setParameter("vpn", vpn)
-                .setParameter("epoch", upload.epoch())
-                .setParameter("upload", upload.upload())
-                .setParameter("chunkNo", chunkNo)
-                .getSingleResultOrNull();
+    private byte @Nullable [] readChunkRange(UploadRef upload, int chunkNo, int offset, int maxBytes) {
+        List<byte[]> found = sessions.readLog(
+                "SELECT SUBSTRING(data, " + (offset + 1) + ", " + maxBytes
+                        + ") FROM body_chunk WHERE vpn = ? AND epoch = " + upload.epoch() + " AND upload = "
+                        + upload.upload() + " AND chunk_no = " + chunkNo,
+                vpn,
+                row -> row.getBytes(1));
+        return found.isEmpty() ? null : found.get(0);
     }
 
     /** Measures only the last chunk, because the database reads a chunk to find its length. */

@@ -35,7 +35,7 @@ final class VpnOpener {
     private final SqlLevelTable levels;
 
     VpnOpener(
-            DataSource dataSource,
+            ConfiguredDataSource dataSource,
             SessionFactory factory,
             DatabaseOptions options,
             String schema,
@@ -47,7 +47,7 @@ final class VpnOpener {
         this.factory = factory;
         this.options = options;
         this.schema = schema;
-        this.sessions = new SessionRunner(factory);
+        this.sessions = new SessionRunner(factory, dataSource);
         this.rows = new VpnRows(sessions);
     }
 

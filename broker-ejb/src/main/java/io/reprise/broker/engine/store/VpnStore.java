@@ -7,6 +7,7 @@ import io.reprise.broker.model.store.LogEntry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * retried, or {@link FencedException}, after which this owner must step down.
  */
 public interface VpnStore extends AutoCloseable {
+    /** The limit of a read whose caller has bounded its size. Any other limit costs a statement that asks for the sizes. */
+    long ANY_SIZE = Long.MAX_VALUE;
+
     String vpn();
 
     /** Returns the ownership epoch, which increases with each takeover. */
@@ -64,15 +68,15 @@ public interface VpnStore extends AutoCloseable {
      * Reads the given entries in the given order and without bodies, skipping those that do not exist. Stops once the
      * heads exceed {@code maxBytes}. Any thread.
      *
-     * @param commitNos at most 1,000
+     * @param commitNos at most 1,024, without duplicates
      */
     List<LogEntry> readHeads(List<Long> commitNos, long maxBytes);
 
-    /**
-     * Reads up to {@code maxEntries} complete entries in order, starting at {@code fromCommitNo}. Stops once they
-     * exceed {@code maxBytes}. Any thread.
-     */
-    List<LogEntry> readEntries(long fromCommitNo, int maxEntries, long maxBytes);
+    /** Like {@link #readHeads(List, long)}, with the bodies, which count towards {@code maxBytes}. */
+    List<LogEntry> readEntries(List<Long> commitNos, long maxBytes);
+
+    /** Reads one complete entry. Any thread. */
+    Optional<LogEntry> readEntry(long commitNo);
 
     /** Reads the complete entries of an inclusive range in order, with one statement. The caller bounds their size. Any thread. */
     List<LogEntry> scanEntries(long fromCommitNo, long toCommitNo);

@@ -79,8 +79,8 @@ final class WarmUpStore extends JpaVpnStore {
         // The log's first row was written by a takeover, so it is small and never deleted.
         reader.heads(1, 1);
         reader.heads(List.of(1L), 0);
-        reader.entries(1, 1, 0);
-        reader.entries(1, 2, 0);
+        reader.entry(1);
+        reader.entries(List.of(1L, 2L), 0);
         return List.of(new LogEntry(
                 vpn(), openingCommitNo(), epoch(), 0, 0, 0, 0, 0, 0, EntryCodec.openingHead(epoch()), null));
     }

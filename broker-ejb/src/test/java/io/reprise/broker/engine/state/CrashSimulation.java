@@ -242,7 +242,7 @@ final class CrashSimulation {
         candidates.addAll(state.entries().changedSinceMeasured(durableTailFrom, 10));
         Collections.shuffle(candidates, random);
         for (long commitNo : candidates) {
-            LogEntry before = store.readEntries(commitNo, 1, Long.MAX_VALUE).get(0);
+            LogEntry before = store.readEntry(commitNo).orElseThrow();
             assertThat(before.commitNo()).isEqualTo(commitNo);
             int bodyBytes = before.bodyBytes() / 2;
             store.rewriteEntry(new LogEntry(

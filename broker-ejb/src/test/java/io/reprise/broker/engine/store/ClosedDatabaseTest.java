@@ -2,6 +2,7 @@ package io.reprise.broker.engine.store;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ClosedDatabaseTest {
@@ -15,6 +16,7 @@ class ClosedDatabaseTest {
         store.close();
         database.close();
 
-        assertThatThrownBy(() -> store.readEntries(1, 1, 1_000)).isInstanceOf(StoreUnavailableException.class);
+        assertThatThrownBy(() -> store.readEntry(1)).isInstanceOf(StoreUnavailableException.class);
+        assertThatThrownBy(() -> store.readEntries(List.of(1L), 1_000)).isInstanceOf(StoreUnavailableException.class);
     }
 }

@@ -82,7 +82,8 @@ class DeletedVpnCleanerTest {
                     Objects.requireNonNull(later.loadCheckpoint(row -> {}).checkpoint());
             assertThat(checkpoint.lastMsgId()).isGreaterThanOrEqualTo(lastId);
             assertThat(checkpoint.tailFrom()).isEqualTo(later.openingCommitNo());
-            assertThat(later.readEntries(later.openingCommitNo(), 10, 1_000)).hasSize(1);
+            assertThat(later.scanEntries(later.openingCommitNo(), Long.MAX_VALUE))
+                    .hasSize(1);
         }
     }
 

@@ -352,6 +352,10 @@ public final class InMemoryVpnStore implements VpnStore {
 
     @Override
     public List<LogEntry> readHeads(List<Long> commitNos, long maxBytes) {
+        return readUpTo(commitNos, maxBytes, false);
+    }
+
+    private List<LogEntry> readUpTo(List<Long> commitNos, long maxBytes, boolean withBodies) {
         return read(() -> {
             List<LogEntry> result = new ArrayList<>();
             long bytes = 0;
@@ -361,8 +365,8 @@ public final class InMemoryVpnStore implements VpnStore {
                     break;
                 }
                 if (entry != null) {
-                    result.add(withoutBody(entry));
-                    bytes += entry.head().length;
+                    result.add(withBodies ? entry : withoutBody(entry));
+                    bytes += entry.head().length + (withBodies ? entry.bodyBytes() : 0);
                 }
             }
             return result;
@@ -385,19 +389,13 @@ public final class InMemoryVpnStore implements VpnStore {
     }
 
     @Override
-    public List<LogEntry> readEntries(long fromCommitNo, int maxEntries, long maxBytes) {
-        return read(() -> {
-            List<LogEntry> result = new ArrayList<>();
-            long bytes = 0;
-            for (LogEntry entry : rows.log.tailMap(fromCommitNo, true).values()) {
-                if (result.size() == maxEntries || bytes > maxBytes) {
-                    break;
-                }
-                result.add(entry);
-                bytes += entry.head().length + entry.bodyBytes();
-            }
-            return result;
-        });
+    public List<LogEntry> readEntries(List<Long> commitNos, long maxBytes) {
+        return readUpTo(commitNos, maxBytes, true);
+    }
+
+    @Override
+    public Optional<LogEntry> readEntry(long commitNo) {
+        return readEntries(List.of(commitNo), ANY_SIZE).stream().findFirst();
     }
 
     @Override

@@ -80,7 +80,7 @@ class L16ReclaimTest {
         LogEntry written = TestDatabase.entry(store, first, new byte[] {0, -1, 5});
         store.append(written);
 
-        assertThat(store.readEntries(first, 1, 100))
+        assertThat(store.readEntries(List.of(first), 100))
                 .first()
                 .usingRecursiveComparison()
                 .isEqualTo(written);
@@ -92,10 +92,11 @@ class L16ReclaimTest {
             store.append(TestDatabase.entry(store, first + i, new byte[1_000]));
         }
 
-        assertThat(store.readEntries(first, 100, 2_500)).hasSize(3);
-        assertThat(store.readEntries(first, 2, 2_500)).hasSize(2);
-        assertThat(store.readEntries(first, 100, 0)).hasSize(1);
-        assertThat(store.readEntries(first + 10, 100, 2_500)).isEmpty();
+        List<Long> all = LongStream.range(first, first + 100).boxed().toList();
+        assertThat(store.readEntries(all, 2_500)).hasSize(3);
+        assertThat(store.readEntries(all.subList(0, 2), 2_500)).hasSize(2);
+        assertThat(store.readEntries(all, 0)).hasSize(1);
+        assertThat(store.readEntries(all.subList(10, 100), 2_500)).isEmpty();
     }
 
     @Test
@@ -146,7 +147,7 @@ class L16ReclaimTest {
                 .isEqualTo(Arrays.copyOfRange(Objects.requireNonNull(compacted.body()), 1, compacted.bodyBytes()));
         assertThat(store.readBody(first, written.bodyBytes(), 0, 1)).isNull();
 
-        assertThat(store.readEntries(first, 1, 100))
+        assertThat(store.readEntries(List.of(first), 100))
                 .first()
                 .usingRecursiveComparison()
                 .isEqualTo(compacted);
@@ -159,7 +160,7 @@ class L16ReclaimTest {
 
         store.rewriteEntry(compacted(written, written.nonce() + 1));
 
-        assertThat(store.readEntries(first, 1, 100))
+        assertThat(store.readEntries(List.of(first), 100))
                 .first()
                 .usingRecursiveComparison()
                 .isEqualTo(written);

@@ -122,7 +122,7 @@ class L2ClosedSlotTest {
     }
 
     private boolean slotHoldsAnEmptyEntry() {
-        List<LogEntry> found = store.readEntries(slot, 1, 1 << 20);
+        List<LogEntry> found = store.scanEntries(slot, slot);
         return found.size() == 1
                 && found.get(0).body() == null
                 && java.util.Arrays.equals(found.get(0).head(), EntryCodec.emptyHead());

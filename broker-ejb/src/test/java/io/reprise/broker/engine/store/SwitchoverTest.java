@@ -90,6 +90,24 @@ class SwitchoverTest {
         }
     }
 
+    @Test
+    void aReaderOfTheLogFollowsToTheNewPrimary() throws IOException {
+        try (ReplicatedPair pair = new ReplicatedPair();
+                PingingPool pool = new PingingPool(pair.url(), 6);
+                Database database = Database.fromDataSource(pool, BrokerNode.OPTIONS);
+                VpnStore store = database.openVpn(Broker.DEFAULT_VPN, "reader")) {
+            List<Long> commitNos = List.of(store.openingCommitNo(), store.openingCommitNo() + 1);
+            assertThat(store.readHeads(commitNos, VpnStore.ANY_SIZE)).hasSize(1);
+
+            pair.switchOver();
+            try (Database other = connect(pair)) {
+                other.openVpn(Broker.DEFAULT_VPN, "writer").close();
+            }
+
+            assertThat(store.readHeads(commitNos, VpnStore.ANY_SIZE)).hasSize(2);
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"NO", "YES"})
     void aRestartAfterASwitchoverKeepsTheOrigin(String secureTimestamp) throws IOException {

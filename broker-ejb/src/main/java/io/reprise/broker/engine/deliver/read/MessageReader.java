@@ -6,6 +6,7 @@ import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.state.EntryIndex;
+import io.reprise.broker.engine.state.SizedReads;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -17,7 +18,6 @@ import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,12 +29,12 @@ public final class MessageReader {
     /** The released category, which logging configurations may name. */
     private static final System.Logger LOG = SafeLogger.of("io.reprise.broker.engine.deliver.MessageReader");
 
-    private static final byte[] NO_BODY = {};
+    static final byte[] NO_BODY = {};
 
     private final VpnStore store;
     private final EntryIndex index;
     private final EntryCache cache;
-    private final SingleFlight<Long, @Nullable LoadedEntry> loads = new SingleFlight<>();
+    private final EntryLoader loader;
     private final SingleFlight<Long, @Nullable LoadedEntry> bodyLoads = new SingleFlight<>();
     private final UploadBlocks uploads;
     private final ScatteredReader scattered;
@@ -47,6 +47,7 @@ public final class MessageReader {
         this.store = store;
         this.index = index;
         this.cache = new EntryCache(cacheBytes - cacheBytes / 4);
+        this.loader = new EntryLoader(new SizedReads(store, index), cache);
         this.uploads = new UploadBlocks(store, cacheBytes / 4);
         this.scattered = new ScatteredReader(store, index, cache);
     }
@@ -80,7 +81,7 @@ public final class MessageReader {
 
     /** Forgets all that was read before this call, after waiting for the reads in progress. */
     public void clear() {
-        loads.awaitRunning();
+        loader.awaitRunning();
         bodyLoads.awaitRunning();
         scattered.awaitLoads();
         cache.charge().clear();
@@ -126,17 +127,23 @@ public final class MessageReader {
      * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is unavailable
      */
     public @Nullable StoredContent read(long msgId) {
-        return read(msgId, true);
+        return read(msgId, ReadAhead.FORWARD);
     }
 
     /** Like {@link #read(long)}, for random access: never reads ahead. */
     public @Nullable StoredContent readSingle(long msgId) {
-        return read(msgId, false);
+        return read(msgId, ReadAhead.NONE);
     }
 
-    private @Nullable StoredContent read(long msgId, boolean mayReadAhead) {
+    /** Like {@link #read(long)}, for a reader that goes from newer to older messages. */
+    @Nullable
+    StoredContent readBackward(long msgId) {
+        return read(msgId, ReadAhead.BACKWARD);
+    }
+
+    private @Nullable StoredContent read(long msgId, ReadAhead readAhead) {
         EntryIndex.Location location = index.find(msgId);
-        return read(msgId, location.commitNo(), entryAt(location, mayReadAhead));
+        return read(msgId, location.commitNo(), entryAt(location, readAhead));
     }
 
     private @Nullable StoredContent read(long msgId, long commitNo, @Nullable LoadedEntry entry) {
@@ -164,7 +171,7 @@ public final class MessageReader {
         try {
             return new StoredContent(slot, content(NO_BODY, slot));
         } catch (BrokerException unreadable) {
-            LoadedEntry current = loadWhole(commitNo, ReadAhead.NONE);
+            LoadedEntry current = loader.reload(commitNo);
             MessageSlot moved = current == null ? null : current.slot(slot.msgId());
             if (moved != null && moved.body().equals(slot.body())) {
                 throw unreadable;
@@ -184,18 +191,17 @@ public final class MessageReader {
 
     /** Reads only a message's metadata. */
     public @Nullable MessageSlot slot(long msgId) {
-        LoadedEntry entry = entryAt(index.find(msgId), true);
+        LoadedEntry entry = entryAt(index.find(msgId), ReadAhead.FORWARD);
         return entry == null ? null : entry.slot(msgId);
     }
 
-    private @Nullable LoadedEntry entryAt(EntryIndex.Location location, boolean mayReadAhead) {
+    private @Nullable LoadedEntry entryAt(EntryIndex.Location location, ReadAhead readAhead) {
         if (!location.exists()) {
             return null;
         }
         LoadedEntry entry = cache.get(location.commitNo());
         if (entry == null) {
-            // Load outside the cache's lock, because read-ahead also inserts other entries.
-            entry = loads.load(location.commitNo(), () -> load(location, mayReadAhead));
+            entry = loader.load(location, readAhead);
         }
         if (entry != null) {
             entry.countReads(1);
@@ -229,53 +235,12 @@ public final class MessageReader {
                 : Arrays.copyOfRange(body, location.offset(), end);
     }
 
-    private @Nullable LoadedEntry load(EntryIndex.Location location, boolean mayReadAhead) {
-        long commitNo = location.commitNo();
-        ReadAhead readAhead = mayReadAhead ? ReadAhead.at(commitNo, index, cache) : ReadAhead.NONE;
-        if (readAhead.bytes() > 0 || location.bodyBytes() <= ReadAhead.STATEMENT_BYTES) {
-            return loadWhole(commitNo, readAhead);
-        }
-        List<LogEntry> heads = store.readHeads(commitNo, commitNo);
-        if (heads.isEmpty()) {
-            return null;
-        }
-        LoadedEntry head =
-                new LoadedEntry(decodeSlots(heads.get(0)), null, heads.get(0).bodyBytes());
-        cache.put(commitNo, head);
-        return head;
-    }
-
     private @Nullable LoadedEntry loadBody(long commitNo, LoadedEntry head) {
-        LoadedEntry whole = loadWhole(commitNo, ReadAhead.NONE);
+        LoadedEntry whole = loader.reload(commitNo);
         if (whole != null) {
             whole.countReads(head.reads());
         }
         return whole;
-    }
-
-    private @Nullable LoadedEntry loadWhole(long commitNo, ReadAhead readAhead) {
-        List<LogEntry> entries = store.readEntries(commitNo, readAhead.entries(), readAhead.bytes());
-        if (entries.isEmpty() || entries.get(0).commitNo() != commitNo) {
-            return null;
-        }
-        LoadedEntry requested = decode(entries.get(0));
-        long readAheadBytes = 0;
-        for (LogEntry entry : entries.subList(1, entries.size())) {
-            if (entry.firstMsgId() != 0 && cache.get(entry.commitNo()) == null) {
-                LoadedEntry next = decode(entry);
-                readAheadBytes += next.weightBytes();
-                if (readAheadBytes > cache.maxReadAheadBytes()) {
-                    break;
-                }
-                cache.put(entry.commitNo(), next);
-            }
-        }
-        cache.put(commitNo, requested);
-        return requested;
-    }
-
-    private static LoadedEntry decode(LogEntry entry) {
-        return new LoadedEntry(decodeSlots(entry), Objects.requireNonNullElse(entry.body(), NO_BODY));
     }
 
     static List<MessageSlot> decodeSlots(LogEntry entry) {

@@ -1,16 +1,17 @@
 package io.reprise.broker.engine.deliver.read;
 
 import io.reprise.broker.engine.state.EntryIndex;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * How much to read on a cache miss. It depends on how much the preceding log entries (the messages of one commit each)
- * were used, so a dense backlog is read in large steps and a sparse one message by message.
- *
- * @param entries the maximum number of entries, including the missing one
- * @param bytes the size after which no further entry is read
+ * The direction in which a cache miss reads further log entries (the messages of one commit each). How many depends on how much the entries
+ * behind the reader were used, so a dense backlog is read in large steps and a sparse one message by message.
  */
-record ReadAhead(int entries, long bytes) {
-    static final ReadAhead NONE = new ReadAhead(1, 0);
+enum ReadAhead {
+    NONE,
+    FORWARD,
+    BACKWARD;
 
     /** The overhead of one SQL statement, expressed as the bytes that could be transferred in the same time. */
     static final int STATEMENT_BYTES = 64 << 10;
@@ -18,17 +19,20 @@ record ReadAhead(int entries, long bytes) {
     /** The overhead of one result row, in the same unit. */
     private static final int ROW_BYTES = 4 << 10;
 
-    private static final int MAX_ENTRIES = 64;
+    private static final int ENTRIES_BEHIND = 64;
     private static final long MAX_BYTES = 1 << 20;
 
-    /** Finds the longest run of preceding entries that was cheaper to read whole than message by message. */
-    static ReadAhead at(long commitNo, EntryIndex index, EntryCache cache) {
+    /** Finds the longest run of entries behind the reader that was cheaper to read whole than message by message, and returns its benefit. */
+    long budgetBytes(long commitNo, EntryIndex index, EntryCache cache) {
+        if (this == NONE) {
+            return 0;
+        }
         long cost = 0;
         long benefit = 0;
         long budget = 0;
-        for (EntryIndex.Location earlier : index.before(commitNo, MAX_ENTRIES)) {
-            LoadedEntry cached = cache.get(earlier.commitNo());
-            cost += earlier.bodyBytes() + ROW_BYTES;
+        for (EntryIndex.Location behind : neighbours(index, commitNo, this == BACKWARD, ENTRIES_BEHIND)) {
+            LoadedEntry cached = cache.get(behind.commitNo());
+            cost += behind.bodyBytes() + ROW_BYTES;
             benefit += cached == null ? 0 : cached.reads() * STATEMENT_BYTES + cached.usedBytes();
             if (benefit >= cost) {
                 budget = Math.min(benefit, MAX_BYTES);
@@ -37,6 +41,24 @@ record ReadAhead(int entries, long bytes) {
                 break;
             }
         }
-        return new ReadAhead((int) Math.min(MAX_ENTRIES, 1 + budget / ROW_BYTES), budget);
+        return Math.min(budget, cache.maxReadAheadBytes());
+    }
+
+    /** Returns the entries with messages that a budget allows beyond the missing one, nearest first. */
+    List<Long> entries(EntryIndex.Location missing, long budgetBytes, EntryIndex index) {
+        List<Long> commitNos = new ArrayList<>();
+        long bytes = missing.bodyBytes();
+        for (EntryIndex.Location next :
+                neighbours(index, missing.commitNo(), this == FORWARD, (int) (budgetBytes / ROW_BYTES))) {
+            if (bytes <= budgetBytes && index.hasMessages(next.commitNo())) {
+                commitNos.add(next.commitNo());
+                bytes += next.bodyBytes();
+            }
+        }
+        return commitNos;
+    }
+
+    private static List<EntryIndex.Location> neighbours(EntryIndex index, long commitNo, boolean later, int max) {
+        return later ? index.after(commitNo, max) : index.before(commitNo, max);
     }
 }

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.deliver.read;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EntryIndex;
+import io.reprise.broker.engine.state.SizedReads;
 import io.reprise.broker.engine.store.ContentRange;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.store.LogEntry;
@@ -126,7 +127,7 @@ public final class ScatteredReader {
                 heads.put(commitNo, head);
             }
         }
-        for (LogEntry entry : store.readHeads(missing, maxBytes / HEAD_EXPANSION)) {
+        for (LogEntry entry : new SizedReads(store, index).heads(missing, maxBytes / HEAD_EXPANSION)) {
             LoadedEntry head = new LoadedEntry(MessageReader.decodeSlots(entry), null, entry.bodyBytes());
             heads.put(entry.commitNo(), head);
             cache.put(headKey(entry.commitNo()), head);

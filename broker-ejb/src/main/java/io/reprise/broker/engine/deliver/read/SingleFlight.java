@@ -23,14 +23,21 @@ final class SingleFlight<K, V extends @Nullable Object> {
             return await(existing);
         }
         try {
+            return complete(future, loader);
+        } finally {
+            loading.remove(key);
+        }
+    }
+
+    /** Runs a load, and passes its result or failure to those who {@link #await} it. */
+    static <V extends @Nullable Object> V complete(CompletableFuture<V> future, Supplier<V> loader) {
+        try {
             V loaded = loader.get();
             future.complete(loaded);
             return loaded;
         } catch (RuntimeException | Error e) {
             future.completeExceptionally(e);
             throw e;
-        } finally {
-            loading.remove(key);
         }
     }
 
@@ -39,7 +46,7 @@ final class SingleFlight<K, V extends @Nullable Object> {
         List.copyOf(loading.values()).forEach(load -> Uninterruptibly.awaitDone(load, Long.MAX_VALUE));
     }
 
-    private V await(CompletableFuture<V> loading) {
+    static <V extends @Nullable Object> V await(CompletableFuture<V> loading) {
         try {
             return loading.join();
         } catch (CompletionException e) {

@@ -68,7 +68,7 @@ public final class TimedSearch {
             return true;
         }
         try {
-            StoredContent stored = reader.read(msgId);
+            StoredContent stored = msgId < search.fromMsgId() ? reader.readBackward(msgId) : reader.read(msgId);
             if (stored == null) {
                 return false;
             }

@@ -1,11 +1,14 @@
 package io.reprise.broker.engine.replay.feed;
 
+import io.reprise.broker.engine.deliver.read.MessageReader;
+import io.reprise.broker.engine.deliver.read.StoredContent;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EntryIndex;
 import io.reprise.broker.engine.state.LoggedIndex;
 import io.reprise.broker.engine.state.LoggedIndex.Cut;
 import io.reprise.broker.engine.state.LoggedIndex.LoggedEntry;
+import io.reprise.broker.engine.state.SizedReads;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.logging.SafeLogger;
@@ -16,11 +19,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.PeekableLongIterator;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
@@ -33,7 +38,7 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
 public record LogReader(VpnStore store, EntryIndex index) {
     private static final System.Logger LOG = SafeLogger.of(LogReader.class);
 
-    private static final int ENTRIES_PER_PAGE = 128;
+    private static final int ENTRIES_PER_PAGE = 1_024;
     /** A page ends once this many bytes of heads have been read. */
     private static final long HEAD_BYTES_PER_PAGE = 256 << 10;
 
@@ -55,9 +60,15 @@ public record LogReader(VpnStore store, EntryIndex index) {
      * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is unavailable
      */
     public Page after(long msgId, long throughMsgId) {
-        List<LoggedEntry> entries = index.logged().entries(msgId, throughMsgId, ENTRIES_PER_PAGE);
-        HeadBatch batch = read(entries);
-        boolean isLast = entries.size() < ENTRIES_PER_PAGE && batch.entries() == entries.size();
+        return after(msgId, throughMsgId, Long.MAX_VALUE);
+    }
+
+    /** Like {@link #after(long, long)}, and reads no more entries than it takes to find a positive number of messages. */
+    public Page after(long msgId, long throughMsgId, long wantedMessages) {
+        int maxEntries = (int) Math.min(ENTRIES_PER_PAGE, wantedMessages);
+        List<LoggedEntry> entries = index.logged().entries(msgId, throughMsgId, maxEntries);
+        HeadBatch batch = read(enoughFor(wantedMessages, entries, entry -> entry.lastMsgId() - msgId));
+        boolean isLast = entries.size() < maxEntries && batch.entries() == entries.size();
         long scanned = isLast
                 ? throughMsgId
                 : Math.min(throughMsgId, entries.get(batch.entries() - 1).lastMsgId());
@@ -69,16 +80,29 @@ public record LogReader(VpnStore store, EntryIndex index) {
      * Returns the page before an id, in descending order.
      *
      * @param msgId exclusive; need not be in the log
+     * @param wantedMessages positive; the page may have more or fewer
      * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is unavailable
      */
-    public Page before(long msgId) {
-        List<LoggedEntry> entries = index.logged().entriesBelow(msgId, ENTRIES_PER_PAGE);
-        HeadBatch batch = read(entries);
-        boolean isLast = entries.size() < ENTRIES_PER_PAGE && batch.entries() == entries.size();
+    public Page before(long msgId, long wantedMessages) {
+        int maxEntries = (int) Math.min(ENTRIES_PER_PAGE, wantedMessages);
+        List<LoggedEntry> entries = index.logged().entriesBelow(msgId, maxEntries);
+        HeadBatch batch = read(enoughFor(wantedMessages, entries, entry -> msgId - entry.firstMsgId()));
+        boolean isLast = entries.size() < maxEntries && batch.entries() == entries.size();
         long scanned = isLast ? 0 : entries.get(batch.entries() - 1).firstMsgId();
         batch.slots().removeIf(slot -> slot.msgId() >= msgId);
         batch.slots().sort(Comparator.comparingLong(MessageSlot::msgId).reversed());
         return new Page(batch.slots(), scanned, isLast, batch.lost());
+    }
+
+    /** @param idsFromStart the distance from the page's start to an entry's far end, because the page may start within the first entry */
+    private static List<LoggedEntry> enoughFor(
+            long wantedMessages, List<LoggedEntry> entries, ToLongFunction<LoggedEntry> idsFromStart) {
+        int count = 0;
+        for (long messages = 0; count < entries.size() && messages < wantedMessages; count++) {
+            LoggedEntry entry = entries.get(count);
+            messages += Math.min(entry.messages(), idsFromStart.applyAsLong(entry));
+        }
+        return entries.subList(0, count);
     }
 
     /** Returns the first id logged at or after this time, or 0 if there is none. Reads only memory. */
@@ -95,6 +119,19 @@ public record LogReader(VpnStore store, EntryIndex index) {
     public boolean isLogged(long msgId) {
         List<LoggedEntry> entry = index.logged().entries(msgId - 1, msgId, 1);
         return !entry.isEmpty() && (entry.get(0).isFullyLogged() || slot(msgId) != null);
+    }
+
+    /** Returns a message's content, or null if the replay log does not hold it. Consecutive calls share the reader's cache and read-ahead. */
+    public @Nullable StoredContent content(long msgId, MessageReader reader) {
+        List<LoggedEntry> entry = index.logged().entries(msgId - 1, msgId, 1);
+        if (entry.isEmpty() || msgId <= index.logged().trimmedThroughMsgId()) {
+            return null;
+        }
+        boolean isLogged = entry.get(0).isFullyLogged()
+                || Optional.ofNullable(reader.slot(msgId))
+                        .filter(MessageSlot::logged)
+                        .isPresent();
+        return isLogged ? reader.read(msgId) : null;
     }
 
     /** Returns those of the ids that the replay log holds. Reads the database only for entries that are partly logged. */
@@ -221,7 +258,9 @@ public record LogReader(VpnStore store, EntryIndex index) {
     private HeadBatch read(List<LoggedEntry> entries) {
         Map<Long, LogEntry> heads = new HashMap<>();
         List<Long> commitNos = entries.stream().map(LoggedEntry::commitNo).toList();
-        store.readHeads(commitNos, HEAD_BYTES_PER_PAGE).forEach(head -> heads.put(head.commitNo(), head));
+        new SizedReads(store, index)
+                .heads(commitNos, HEAD_BYTES_PER_PAGE)
+                .forEach(head -> heads.put(head.commitNo(), head));
         List<MessageSlot> slots = new ArrayList<>();
         long trimmedThroughMsgId = index.logged().trimmedThroughMsgId();
         int examined = entries.size();

@@ -43,7 +43,10 @@ final class ReplayFeeder {
     private static final Duration SLOW_ALARM_DELAY = Duration.ofSeconds(60);
 
     /** The cursor is stored after this many pages even without a match, so a restart need not rescan. */
-    private static final int PAGES_PER_SCAN = 64;
+    private static final int PAGES_PER_SCAN = 8;
+
+    /** A scan first reads as many messages as it wants, but at least this many. Its pages then grow fourfold, because few may match. */
+    private static final long MIN_PAGE_MESSAGES = 32;
 
     private final VpnCore core;
     private final LogReader log;
@@ -329,13 +332,13 @@ final class ReplayFeeder {
 
     /** Finds up to {@code maxMessages} messages, and stops at the first one that exceeds {@code freeBytes}. */
     private ScanResult scan(EndpointReplay replay, Selected current, int maxMessages, long freeBytes) {
-
         List<MessageSlot> messages = new ArrayList<>();
         List<LoggedEntry> lost = new ArrayList<>();
         long scannedThroughMsgId = replay.cursorMsgId();
         long bytes = 0;
         for (int pages = 0; pages < PAGES_PER_SCAN && scannedThroughMsgId < replay.throughMsgId(); pages++) {
-            LogReader.Page page = log.after(scannedThroughMsgId, replay.throughMsgId());
+            long pageMessages = Math.max(MIN_PAGE_MESSAGES, maxMessages - messages.size()) << (2 * pages);
+            LogReader.Page page = log.after(scannedThroughMsgId, replay.throughMsgId(), pageMessages);
             lost.addAll(page.lost());
             scannedThroughMsgId = page.scannedThroughMsgId();
             for (Iterator<MessageSlot> slots = current.among(page.slots()).iterator(); slots.hasNext(); ) {
@@ -345,6 +348,11 @@ final class ReplayFeeder {
                 if (messages.size() == maxMessages || bytes > freeBytes) {
                     return new ScanResult(messages, slot.msgId(), lost);
                 }
+            }
+            // Consumers that have nothing get the first matches at once. Beyond half of the window, no later step would
+            // fill it.
+            if (last.copies() == 0 && !messages.isEmpty() && messages.size() <= maxMessages / 2) {
+                break;
             }
         }
         return new ScanResult(messages, scannedThroughMsgId, lost);

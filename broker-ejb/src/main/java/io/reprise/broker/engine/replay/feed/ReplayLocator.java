@@ -233,7 +233,7 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
     public ReplayRange range(long fromMsgId, long throughMsgId) {
         long from = fromMsgId;
         while (from < throughMsgId) {
-            LogReader.Page page = log.after(from, throughMsgId);
+            LogReader.Page page = log.after(from, throughMsgId, 1);
             List<MessageSlot> slots = page.slots();
             if (!slots.isEmpty()) {
                 LogReader.Page last = lastPageBefore(throughMsgId + 1);
@@ -251,9 +251,9 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
     }
 
     private LogReader.Page lastPageBefore(long msgId) {
-        LogReader.Page page = log.before(msgId);
+        LogReader.Page page = log.before(msgId, 1);
         while (page.slots().isEmpty() && !page.isLast()) {
-            page = log.before(page.scannedThroughMsgId());
+            page = log.before(page.scannedThroughMsgId(), 1);
         }
         return page;
     }

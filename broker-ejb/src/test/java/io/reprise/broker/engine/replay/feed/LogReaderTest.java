@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that the replay log is read in order in both directions, despite unlogged messages, corrupt entries and concurrent
@@ -31,6 +34,7 @@ class LogReaderTest {
     private final VpnState state = new VpnState();
     private final LogReader reader = new LogReader(store, state.entries());
     private final List<Long> logged = new ArrayList<>();
+    private boolean indexKnowsSizes = true;
 
     LogReaderTest() {
         state.apply(store.openingCommitNo(), EntryCodec.decode(EntryCodec.openingHead(1)), 0);
@@ -69,7 +73,7 @@ class LogReaderTest {
                 List.of(effects));
         byte[] bytes = EntryCodec.encode(head);
         store.append(new LogEntry("v", commitNo, store.epoch(), commitNo, 0, 0, 0, 0, 0, bytes, new byte[0]));
-        state.apply(commitNo, head, 0);
+        state.apply(commitNo, head, indexKnowsSizes ? bytes.length : 0, 0);
         return commitNo;
     }
 
@@ -82,10 +86,10 @@ class LogReaderTest {
 
     private List<Long> readForward(long from, long through) {
         List<Long> ids = new ArrayList<>();
-        Page page = reader.after(from, through);
+        Page page = reader.after(from, through, 1);
         page.slots().forEach(slot -> ids.add(slot.msgId()));
         while (!page.isLast()) {
-            page = reader.after(page.scannedThroughMsgId(), through);
+            page = reader.after(page.scannedThroughMsgId(), through, ids.size() + 1);
             page.slots().forEach(slot -> ids.add(slot.msgId()));
         }
         assertThat(page.scannedThroughMsgId()).isEqualTo(through);
@@ -94,10 +98,10 @@ class LogReaderTest {
 
     private List<Long> readBackward(long from) {
         List<Long> ids = new ArrayList<>();
-        Page page = reader.before(from);
+        Page page = reader.before(from, 1);
         page.slots().forEach(slot -> ids.add(slot.msgId()));
         while (!page.isLast()) {
-            page = reader.before(page.scannedThroughMsgId());
+            page = reader.before(page.scannedThroughMsgId(), ids.size() + 1);
             page.slots().forEach(slot -> ids.add(slot.msgId()));
         }
         return ids;
@@ -143,8 +147,7 @@ class LogReaderTest {
         }
     }
 
-    @Test
-    void pageSizeIsLimited() {
+    private void commitThreeEntriesLargerThanAPage() {
         String longTopic = "t".repeat(250);
         for (int i = 0; i < 3; i++) {
             List<MessageSlot> slots = new ArrayList<>();
@@ -153,6 +156,34 @@ class LogReaderTest {
             }
             commit(slots);
         }
+    }
+
+    @Test
+    void aMissingEntryThatFillsAPageLosesOnlyItsOwnMessages() {
+        commitThreeEntriesLargerThanAPage();
+        store.deleteEntries(List.of(state.entries().find(1).commitNo()));
+
+        Page page = reader.after(0, ALL);
+
+        assertThat(page.lost()).extracting(entry -> entry.lastMsgId()).containsExactly(2_000L);
+        assertThat(page.slots()).hasSize(2_000);
+    }
+
+    @Test
+    void aPageEndsWithTheEntryThatHasTheLastWantedMessage() {
+        IntStream.range(0, 5).forEach(i -> commit(true, true, true));
+
+        assertThat(reader.after(2, ALL, 3).slots())
+                .extracting(MessageSlot::msgId)
+                .containsExactly(3L, 4L, 5L, 6L);
+        assertThat(reader.before(14, 3).slots()).extracting(MessageSlot::msgId).containsExactly(13L, 12L, 11L, 10L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void pageSizeIsLimited(boolean indexKnowsSizes) {
+        this.indexKnowsSizes = indexKnowsSizes;
+        commitThreeEntriesLargerThanAPage();
 
         Page first = reader.after(0, ALL);
 
@@ -190,7 +221,7 @@ class LogReaderTest {
         for (int i = 0; i < 300; i++) {
             commit(true);
         }
-        Page first = reader.after(0, ALL);
+        Page first = reader.after(0, ALL, 100);
         long next = first.scannedThroughMsgId();
 
         trim(next + 50);

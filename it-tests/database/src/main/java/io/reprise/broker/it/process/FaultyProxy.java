@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,8 @@ public final class FaultyProxy implements Closeable {
     private final Deque<DelayedRequest> delayedRequests = new ArrayDeque<>();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final AtomicInteger markedCount = new AtomicInteger();
+    private final AtomicLong roundTrips = new AtomicLong();
+    private final AtomicLong answerBytes = new AtomicLong();
     private volatile boolean blackHole;
     private volatile boolean dropsAllAnswers;
     private CountDownLatch held = new CountDownLatch(1);
@@ -80,6 +84,15 @@ public final class FaultyProxy implements Closeable {
     /** Returns the number of marked requests seen so far. */
     public int markedCount() {
         return markedCount.get();
+    }
+
+    /** Returns how often a client has sent a request after an answer. */
+    public long roundTrips() {
+        return roundTrips.get();
+    }
+
+    public long answerBytes() {
+        return answerBytes.get();
     }
 
     public synchronized void arm(Fault... faults) {
@@ -233,6 +246,7 @@ public final class FaultyProxy implements Closeable {
         private volatile boolean dropRequests;
         private volatile boolean dropAnswers;
         private volatile boolean holdAnswers;
+        private final AtomicBoolean awaitsAnswer = new AtomicBoolean();
 
         Link(Socket client, Socket server) {
             this.client = client;
@@ -256,6 +270,9 @@ public final class FaultyProxy implements Closeable {
 
         /** Returns whether the connection stays in use. */
         private boolean handleRequest(byte[] bytes, int length) throws IOException, InterruptedException {
+            if (!awaitsAnswer.getAndSet(true)) {
+                roundTrips.incrementAndGet();
+            }
             Fault fault = isMarked(bytes, length) ? nextFault() : Fault.NONE;
             switch (fault) {
                 case NONE -> forward(bytes, length);
@@ -320,6 +337,8 @@ public final class FaultyProxy implements Closeable {
                 InputStream in = server.getInputStream();
                 OutputStream out = client.getOutputStream();
                 for (int length = in.read(bytes); length >= 0; length = in.read(bytes)) {
+                    awaitsAnswer.set(false);
+                    answerBytes.addAndGet(length);
                     if (holdAnswers) {
                         signalHeldAndGetResumeLatch().await();
                         holdAnswers = false;
