@@ -136,7 +136,9 @@ class ProductionDefaultsIT {
         assertThat(set.ok()).contains("up to 40 times in 2h 8m, with delays from 1s to 4m.");
         assertThat(set.err()).contains("Add --existing");
 
-        assertThat(cli.run("defaults set --existing").err()).contains("Changed queue ordered.");
+        assertThat(cli.run("defaults set --existing").err())
+                .contains("Changed queue ordered. It has no delivery limit", "own. Its delivery limit stays 3.");
+        assertThat(client.statistic("ordered", "maxRedelivery")).isZero();
         assertThat(cli.run("defaults set --production").err()).isEmpty();
         assertThat(client.statistic("own", "maxRedelivery")).isEqualTo(3);
         assertThat(cli.run("defaults clear").ok()).contains("has no retry defaults");

@@ -13,7 +13,7 @@ import io.reprise.broker.model.work.ExponentialBackoff;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -66,12 +66,12 @@ public record DefaultsCommands(Session session) {
                 Objects.requireNonNullElse(firstDelay, base.firstDelay()),
                 Objects.requireNonNullElse(maxDelay, base.maxDelay()));
         print(store(wanted));
-        Map<Endpoint, Map<String, Object>> missing = missingOnExisting(wanted);
+        List<MissingDefaults> missing = MissingDefaults.find(session.semp(), wanted);
         if (existing) {
-            missing.forEach((endpoint, attributes) -> {
-                session.semp().change(endpoint.path(), attributes);
-                session.terminal().note("Changed " + endpoint.describe() + ".");
-            });
+            for (MissingDefaults each : missing) {
+                each.apply(session.semp());
+                session.terminal().note("Changed " + each.describe());
+            }
         } else if (!missing.isEmpty()) {
             session.terminal()
                     .note("Existing endpoints without these defaults: " + missing.size()
@@ -92,46 +92,10 @@ public record DefaultsCommands(Session session) {
         return read(session.semp().change("", defaults.vpnAttributes()));
     }
 
-    private static RetryDefaults read(JsonObject vpn) {
+    public static RetryDefaults read(JsonObject vpn) {
         Map<String, Object> values = new HashMap<>(RetryDefaults.NONE.vpnAttributes());
         values.replaceAll((name, none) -> Fields.number(vpn, name));
         return RetryDefaults.of(VpnSettings.DEFAULTS.with(values));
-    }
-
-    private Map<Endpoint, Map<String, Object>> missingOnExisting(RetryDefaults defaults) {
-        Map<Endpoint, Map<String, Object>> missing = new LinkedHashMap<>();
-        for (Endpoint.Kind kind : Endpoint.Kind.values()) {
-            session.semp().list("/" + kind.collection).stream()
-                    // A queue without a dead message queue would delete a message at its new limit.
-                    .filter(row ->
-                            !Fields.text(row, "deadMsgQueue").isEmpty() && !row.getBoolean("redeliveryDelayEnabled"))
-                    .map(row -> new Endpoint(kind, Fields.text(row, kind.nameField)))
-                    .filter(endpoint -> !endpoint.name().startsWith("#"))
-                    .forEach(endpoint -> missing.put(endpoint, missingOn(endpoint, defaults)));
-        }
-        missing.values().removeIf(Map::isEmpty);
-        return missing;
-    }
-
-    private Map<String, Object> missingOn(Endpoint endpoint, RetryDefaults defaults) {
-        Map<String, Object> attributes = defaults.endpointAttributes(endpoint.name());
-        for (JsonObject setting : session.semp().list(endpoint.path() + "/settings")) {
-            String name = Fields.text(setting, "settingName");
-            if (!isBuiltIn(setting)
-                    || Fields.text(setting, "settingValue").equals(String.valueOf(attributes.get(name)))) {
-                attributes.remove(name);
-            }
-        }
-        return attributes;
-    }
-
-    private static boolean isBuiltIn(JsonObject setting) {
-        return switch (Fields.text(setting, "settingSource")) {
-            case "default", "declaration" -> true;
-            case "creation" ->
-                Fields.text(setting, "settingValue").equals(Integer.toString(EndpointSettings.STANDARD_DELIVERIES));
-            default -> false;
-        };
     }
 
     private void print(RetryDefaults defaults) {
