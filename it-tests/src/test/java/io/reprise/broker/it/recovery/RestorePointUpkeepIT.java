@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @RunAsClient
 class RestorePointUpkeepIT {
     private static final AtomicInteger VPNS = new AtomicInteger();
+    private static final String HIDDEN_FAILURE = "false | cat && true; true";
 
     private final String vpn = "upkeep" + VPNS.incrementAndGet();
     private final Cli cli = new Cli("admin").with("REPRISE_VPN", vpn);
@@ -70,16 +71,34 @@ class RestorePointUpkeepIT {
     }
 
     @Test
-    void aLineThatCanHideAFailureKeepsThePreviousPoint() {
-        createNights(0, 1);
-        String line = "false | cat && true; true";
+    void hiddenFailuresInARowKeepTheLastGoodPoint() {
+        createNights(1, 30);
 
-        Cli.Result added = cli.run("restore-point create night2 --queue orders --keep 1 --exec", line);
-        cli.run("restore-point create night1 --queue orders --replace --exec", line)
+        for (int night = 31; night <= 33; night++) {
+            assertThat(cli.run("restore-point create night" + night + " --queue orders --keep 1 --exec", HIDDEN_FAILURE)
+                            .err())
+                    .contains("Warning: this command line", "the newest 30 stay");
+        }
+        assertThat(points()).hasSize(31).contains("other", "night4", "night30", "night33");
+
+        cli.run("restore-point create checked --queue orders --keep 1 --exec true")
                 .ok();
+        assertThat(points()).containsExactlyInAnyOrder("other", "checked");
+    }
 
-        assertThat(added.err()).contains("Warning: this command line", "--keep therefore also keeps");
-        assertThat(points()).containsExactlyInAnyOrder("other", "night1.previous", "night2", "night1");
+    @Test
+    void hiddenFailuresKeepABoundedNumberOfReplacedPoints() {
+        createNights(1, 2);
+
+        for (int run = 1; run <= 31; run++) {
+            cli.run("restore-point create night2 --queue orders --replace --exec", HIDDEN_FAILURE)
+                    .ok();
+
+            assertThat(points())
+                    .contains("other", "night1", "night2")
+                    .filteredOn(name -> name.startsWith("night2.previous-"))
+                    .hasSize(Math.min(run, 29));
+        }
     }
 
     @Test

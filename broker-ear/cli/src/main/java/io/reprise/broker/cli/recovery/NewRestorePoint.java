@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,9 @@ final class NewRestorePoint {
 
     /** The level from which the broker knows applications and backup files, and can keep a replaced point. */
     static final int FORMAT_LEVEL = 4;
+
+    private static final String PREVIOUS = ".previous-";
+    private static final int ALL = Integer.MAX_VALUE;
 
     @Parameters(index = "0", paramLabel = "NAME")
     String name = "";
@@ -115,21 +119,27 @@ final class NewRestorePoint {
     }
 
     private void protectPreviousPoint(Session session, List<JsonObject> points) {
-        if (keep != null && keep < 2) {
-            keep = 2;
-            session.terminal().note("--keep therefore also keeps the previous restore point.");
+        if (replace && FormatLevels.isReached(session, FORMAT_LEVEL)) {
+            points.stream().filter(point -> hasName(point, name)).forEach(replaced -> {
+                keepReplacedAs = name + PREVIOUS + Fields.number(replaced, "commitNo");
+                requireValid(keepReplacedAs);
+                session.terminal().note("The replaced point therefore stays, as " + keepReplacedAs + ".");
+            });
         }
-        if (replace
-                && points.stream().anyMatch(point -> hasName(point, name))
-                && FormatLevels.isReached(session, FORMAT_LEVEL)) {
-            keepReplacedAs = name + ".previous";
-            requireValid(keepReplacedAs);
-            session.terminal().note("The replaced point therefore stays, as " + keepReplacedAs + ".");
+        if (keptPoints() < PointRetention.KEPT_IF_UNCHECKED) {
+            session.terminal()
+                    .note("Any older point may be the last good one, so the newest " + PointRetention.KEPT_IF_UNCHECKED
+                            + " stay.");
         }
     }
 
+    /** Without {@code --keep}, a point that is replaced and kept counts as a series of one. */
+    private int keptPoints() {
+        return Objects.requireNonNullElse(keep, keepReplacedAs.isEmpty() ? ALL : 1);
+    }
+
     JsonObject create(Session session, Map<String, Object> position) {
-        if (keep != null) {
+        if (keptPoints() != ALL) {
             retention(session.semp()).requireRoom().ifPresent(oldest -> delete(session, oldest));
         }
         Map<String, Object> request = new HashMap<>(position);
@@ -147,7 +157,7 @@ final class NewRestorePoint {
     /** Applies {@code --keep}. A failure is only a warning, because a script would take an exit code to mean that the backup is bad. */
     void deleteSurplus(Session session) {
         try {
-            if (keep != null) {
+            if (keptPoints() != ALL) {
                 retention(session.semp()).surplus().forEach(old -> delete(session, old));
             }
         } catch (CommandFailure failure) {
@@ -173,8 +183,14 @@ final class NewRestorePoint {
                 points.stream()
                         .filter(point -> !hasName(point, keepReplacedAs.isEmpty() ? name : keepReplacedAs))
                         .toList(),
-                withoutAliases,
-                keep == null ? Integer.MAX_VALUE : keep);
+                point -> Set.copyOf(Endpoint.listedIn(point)).equals(withoutAliases)
+                        && (keep != null || isEarlierVersion(point)),
+                keptPoints(),
+                !keepsPreviousPoint);
+    }
+
+    private boolean isEarlierVersion(JsonObject point) {
+        return hasName(point, name) || Fields.text(point, "restorePointName").startsWith(name + PREVIOUS);
     }
 
     private static boolean hasName(JsonObject point, String name) {
