@@ -2,6 +2,8 @@ package io.reprise.broker.cli.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.reprise.broker.cli.connection.BrokerHttp;
+import io.reprise.broker.cli.connection.Connection;
 import io.reprise.broker.cli.terminal.ExitCode;
 import java.io.IOException;
 import java.io.StringReader;
@@ -9,8 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -45,6 +49,10 @@ record Administrator(WildFly wildFly, String name, String password) {
         return !stored.isEmpty() && roles().containsAll(ROLES);
     }
 
+    BrokerHttp connectTo(String address) {
+        return new BrokerHttp(BrokerHttp.baseUrl(address), Connection.basic(name, password));
+    }
+
     boolean hasLocalPassword() throws IOException {
         return !read(USERS_FILE).isEmpty();
     }
@@ -65,7 +73,18 @@ record Administrator(WildFly wildFly, String name, String password) {
     }
 
     private List<String> roles() throws IOException {
-        return Stream.of(read(ROLES_FILE).split(","))
+        return split(read(ROLES_FILE));
+    }
+
+    /** Returns the roles of all users in the files. */
+    static Map<String, List<String>> rolesByUser(WildFly wildFly) throws IOException {
+        Properties roles = load(wildFly, ROLES_FILE);
+        return roles.stringPropertyNames().stream()
+                .collect(Collectors.toMap(user -> user, user -> split(roles.getProperty(user))));
+    }
+
+    private static List<String> split(String roles) {
+        return Stream.of(roles.split(","))
                 .map(String::strip)
                 .filter(role -> !role.isEmpty())
                 .toList();

@@ -1,7 +1,5 @@
 package io.reprise.broker.cli.server;
 
-import io.reprise.broker.cli.connection.BrokerHttp;
-import io.reprise.broker.cli.connection.Connection;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.status.DatabaseTimes;
 import io.reprise.broker.cli.terminal.CommandFailure;
@@ -10,11 +8,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Does the steps of docs/installation.md that are not done yet. Every check that can precede the first change does. */
 @Command(
@@ -42,7 +43,10 @@ public final class InstallCommand implements Runnable {
     @Option(names = "--keep-on-failure", description = "Do not remove a first installation that fails its check.")
     private boolean keepOnFailure;
 
-    private boolean standsBy;
+    @Option(
+            names = "--production",
+            description = "Also add the missing production settings to WildFly and all VPNs, and close the VPNs.")
+    private boolean production;
 
     @Option(
             names = "--hold-format-level",
@@ -55,12 +59,19 @@ public final class InstallCommand implements Runnable {
                     "Keep new messages behind those that wait in Artemis, until 'reprise migrate drain' has moved these.")
     private boolean holdUntilDrained;
 
+    @Spec
+    private @Nullable CommandSpec options;
+
     private final Session session;
+    private final ProductionServer productionServer;
+    private Optional<ProductionVpns> productionVpns = Optional.empty();
+    private boolean brokerWorks;
 
     public InstallCommand(Session session) {
         this.session = session;
         this.target = new ServerTarget(session);
         this.datasource = new DatasourceOptions(session, target);
+        this.productionServer = new ProductionServer(target);
     }
 
     @Override
@@ -68,7 +79,32 @@ public final class InstallCommand implements Runnable {
         if (mode != null && !mode.matches("replace|coexist")) {
             throw ExitCode.USAGE.failure("--mode must be replace or coexist.");
         }
-        target.inspectAnd(this::install);
+        target.inspectAnd(production, state -> {
+            if (state.isProvisioned()) {
+                completeProvisioned(state);
+            } else {
+                install(state);
+            }
+        });
+    }
+
+    /** The build configures WildFly, but cannot reach the VPNs' settings, which are in the database. */
+    private void completeProvisioned(ServerState state) throws IOException, InterruptedException {
+        for (var option :
+                Objects.requireNonNull(options).commandLine().getParseResult().matchedOptions()) {
+            if (option.longestName().matches("--(db-.*|driver|mode|hold-.*|keep-on-failure)")) {
+                throw ExitCode.USAGE.failure(option.longestName() + " does not apply to a provisioned server.");
+            }
+        }
+        String address = target.runningAt()
+                .orElseThrow(() -> ExitCode.UNAVAILABLE.failure("Start this provisioned server first."));
+        if (state.property(ProductionProperty.RECOVERY_PERIOD.name()).isEmpty()) {
+            target.leave("add the layer reprise-production to the server's build");
+        }
+        Administrator administrator = administrator(state);
+        try (var http = administrator.connectTo(address)) {
+            vpns(state, administrator).apply(http);
+        }
     }
 
     private void install(ServerState state) throws IOException, InterruptedException {
@@ -91,6 +127,9 @@ public final class InstallCommand implements Runnable {
             target.report("Database", "is not checked, because only the server can resolve the datasource's values");
         }
         boolean lacksDatabase = database.isPresent() && !database.get().check();
+        if (production) {
+            planProduction(state, administrator, deployed);
+        }
         confirm(state, change);
 
         if (lacksDatabase
@@ -102,6 +141,7 @@ public final class InstallCommand implements Runnable {
         try {
             new ArrivalFile(target).announce(state, holdUntilDrained, () -> {
                 configure(state, database, change, ear);
+                productionServer.raiseHeap();
                 addUser(state, administrator, hasUser);
                 check(state, database, administrator);
             });
@@ -110,6 +150,18 @@ public final class InstallCommand implements Runnable {
         } finally {
             target.restrictPasswordFiles();
         }
+    }
+
+    private void planProduction(ServerState state, Administrator administrator, boolean deployed)
+            throws IOException, InterruptedException {
+        productionServer.plan(state);
+        ProductionVpns vpns = vpns(state, administrator);
+        vpns.plan(administrator, deployed);
+        productionVpns = Optional.of(vpns);
+    }
+
+    private ProductionVpns vpns(ServerState state, Administrator administrator) throws IOException {
+        return new ProductionVpns(session, target, state, new KnownClients(state, administrator.name()));
     }
 
     private void warnOfAliases(ServerState state) {
@@ -169,7 +221,7 @@ public final class InstallCommand implements Runnable {
     /** In replace mode no application starts without the broker, so one that does not work must not stay. One that stands by or rejects the login works. */
     private CommandFailure undoFirstInstallation(CommandFailure failure) throws IOException, InterruptedException {
         ServerState state = target.readState();
-        if (keepOnFailure || !state.isSetUp() || standsBy || failure.exitCode() == ExitCode.DENIED) {
+        if (keepOnFailure || !state.isSetUp() || brokerWorks || failure.exitCode() == ExitCode.DENIED) {
             return failure;
         }
         try {
@@ -214,7 +266,7 @@ public final class InstallCommand implements Runnable {
             String script = Distribution.script("reprise-setup.cli");
             commands.append(script, 0, script.indexOf(END_OF_CHECKS));
         }
-        commands.append(holdCommand(state));
+        commands.append(holdCommand(state)).append(productionServer.propertyCommands());
         boolean needsReload = target.runningAt().isPresent() && !(state.isSetUp() && state.hasBroker());
         if (needsReload && target.begin("Server", "reload")) {
             commands.append("reload\n");
@@ -224,6 +276,7 @@ public final class InstallCommand implements Runnable {
         } else if (target.begin("Broker", change)) {
             commands.append("deploy " + ServerState.EAR + (state.hasBroker() ? " --force --enabled\n" : "\n"));
         }
+        commands.append(productionServer.identifierCommand());
         if (!commands.isEmpty()) {
             Map<String, String> values = new HashMap<>(Map.of("reprise.mode", chosenMode));
             database.map(datasource::scriptValues).ifPresent(values::putAll);
@@ -251,10 +304,14 @@ public final class InstallCommand implements Runnable {
         if (state.isClusterNode() && address == null) {
             // A node starts only with its own transaction node identifier, which is on its usual command line.
             target.report("Check", "skipped on a stopped cluster node. Start it as usual, and run this command again");
+            productionVpns.ifPresent(
+                    vpns -> target.leave("set up the VPNs, by running this command on one running node"));
             return;
         }
         if (!state.hasHttpListener()) {
             target.report("Check", "skipped on a server without an HTTP listener. Run 'reprise status' over HTTPS");
+            productionVpns.ifPresent(vpns ->
+                    target.leave("give the VPNs their production settings over HTTPS; see docs/installation.md"));
             return;
         }
         if (!target.begin(
@@ -276,19 +333,22 @@ public final class InstallCommand implements Runnable {
     }
 
     private void roundTrip(String address, Administrator administrator) throws InterruptedException {
-        String authorization = Connection.basic(administrator.name(), administrator.password());
-        try (var http = new BrokerHttp(BrokerHttp.baseUrl(address), authorization)) {
+        try (var http = administrator.connectTo(address)) {
             RoundTrip trip = new RoundTrip(http, session.vpnWithoutContext());
             try {
                 trip.awaitReady();
                 new ArrivalFile(target).awaitTaken();
                 trip.run();
             } catch (CommandFailure failure) {
-                standsBy = trip.standsBy();
+                brokerWorks = trip.standsBy();
                 throw failure;
             }
             target.report("Check", "a message was stored, received and acknowledged");
             DatabaseTimes.measure(http).ifPresent(times -> target.report("Database", times.describe()));
+            brokerWorks = true;
+            if (productionVpns.isPresent()) {
+                productionVpns.get().apply(http);
+            }
         }
     }
 }

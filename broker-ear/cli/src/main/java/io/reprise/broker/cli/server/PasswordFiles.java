@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Keeps other users from reading the files that hold database passwords. WildFly makes new copies of its configuration at each start and
- * each change, so their folder is closed as well.
+ * Keeps other users from reading the files that hold database passwords. At each change, WildFly creates its configuration file anew,
+ * with the permissions of its umask. So the lasting protection is that of the folders.
  *
  * @param warnings gets the reason if a file stays readable
  */
@@ -46,7 +46,7 @@ record PasswordFiles(Consumer<String> warnings) {
             }
             keepOnly(byGroup ? OWNER_AND_GROUP : OWNER, folder);
             try (Stream<Path> all = Files.walk(folder)) {
-                all.filter(Files::isRegularFile).forEach(file -> restrictCopy(file, server, byGroup));
+                all.forEach(file -> restrictCopy(file, server, byGroup));
             }
         } catch (IOException | UncheckedIOException failure) {
             warn(given, failure);
@@ -99,6 +99,9 @@ record PasswordFiles(Consumer<String> warnings) {
     }
 
     private static boolean isConfiguration(Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return file.toString().endsWith("_xml_history");
+        }
         try (InputStream in = Files.newInputStream(file)) {
             return new String(in.readNBytes(HEADER_BYTES), ISO_8859_1).contains("urn:jboss:domain:");
         }

@@ -16,6 +16,9 @@ record Removal(ServerTarget target, ServerState state) {
         StringBuilder commands = new StringBuilder();
         if (state.isSetUp() && target.begin("Server", "run reprise-undo.cli")) {
             commands.append(Distribution.script("reprise-undo.cli"));
+            ProductionProperty.OF_BROKER.stream()
+                    .filter(property -> property.isIn(state))
+                    .forEach(property -> commands.append(property.removeCommand()));
         }
         if (state.hasBroker() && target.begin("Broker", "undeploy " + ServerState.EAR)) {
             commands.append("undeploy " + ServerState.EAR + "\n");

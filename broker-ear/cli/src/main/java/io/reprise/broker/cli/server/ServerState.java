@@ -90,6 +90,11 @@ record ServerState(WildFly wildFly, Document file, List<String> scannedDeploymen
         return has(path) ? Optional.of(text(path + "/@value")) : Optional.empty();
     }
 
+    /** Returns the roles that Artemis's security settings name. */
+    List<String> artemisRoles() {
+        return each("//security-setting/role/@name").map(this::text).toList();
+    }
+
     boolean hasBridge() {
         return has("//jms-bridge[starts-with(@name, 'reprise-')]");
     }

@@ -91,13 +91,17 @@ final class ServerTarget {
     }
 
     void inspectAnd(Steps steps) {
+        inspectAnd(false, steps);
+    }
+
+    void inspectAnd(boolean mayBeProvisioned, Steps steps) {
         try {
             ServerState state = readState();
-            if (state.isProvisioned()) {
+            if (state.isProvisioned() && !mayBeProvisioned) {
                 throw ExitCode.FAILED.failure(
                         "This server was provisioned with the layer reprise. Change its build, and provision it again.");
             }
-            if (state.scannedDeployments().contains(ServerState.EAR)) {
+            if (!state.isProvisioned() && state.scannedDeployments().contains(ServerState.EAR)) {
                 throw ExitCode.FAILED.failure("Remove " + ServerState.EAR + " from standalone/deployments first.");
             }
             if (wildFly().isRunning()) {
@@ -106,7 +110,7 @@ final class ServerTarget {
             report(
                     "WildFly",
                     wildFly().configuration(configurationFile()) + (runningAt == null ? ", stopped" : ", running"));
-            steps.run(state);
+            runKeepingSignOfCrash(steps, state);
         } catch (IOException failure) {
             throw ExitCode.FAILED.failure("Cannot access a file or program: " + failure);
         } catch (InterruptedException interrupted) {
@@ -114,6 +118,19 @@ final class ServerTarget {
             throw ExitCode.FAILED.failure("Interrupted. Run the command again to complete it.");
         } finally {
             pending.forEach(step -> report("Pending", step));
+        }
+    }
+
+    /** A short start deletes the marker without recovering anything, and {@link NodeIdentifier} depends on it. */
+    private void runKeepingSignOfCrash(Steps steps, ServerState state) throws IOException, InterruptedException {
+        Path marker = wildFly().startupMarker();
+        boolean crashed = runningAt == null && Files.exists(marker);
+        try {
+            steps.run(state);
+        } finally {
+            if (crashed && Files.notExists(marker)) {
+                Files.createFile(marker);
+            }
         }
     }
 

@@ -39,7 +39,7 @@ final class TrialStart implements AutoCloseable {
         output = Files.createDirectories(wildFly.home().resolve("standalone/log"))
                 .resolve("reprise-install.log");
         Path temporary = Files.createDirectories(wildFly.home().resolve("standalone/tmp"));
-        marker = temporary.resolve("startup-marker");
+        marker = wildFly.startupMarker();
         Files.deleteIfExists(marker);
         configured = new TrialAddress(state, System.getenv(), freeOffset());
         List<String> arguments =

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 
 /** A WildFly installation on this machine, and the programs in its {@code bin} folder. */
 record WildFly(Path home) {
+    private static final boolean WINDOWS = System.getProperty("os.name").startsWith("Windows");
     private static final Pattern BASE_FOLDER = Pattern.compile("-Djboss\\.server\\.base\\.dir=(.+?)(?= -|$)");
 
     /** Takes the folder from an option, which is named in errors, or from {@code JBOSS_HOME}. */
@@ -32,7 +33,16 @@ record WildFly(Path home) {
     }
 
     Path script(String name) {
-        return home.resolve("bin/" + name + (System.getProperty("os.name").startsWith("Windows") ? ".bat" : ".sh"));
+        return home.resolve("bin/" + name + (WINDOWS ? ".bat" : ".sh"));
+    }
+
+    Path javaOptionsFile() {
+        return home.resolve("bin/standalone.conf" + (WINDOWS ? ".bat" : ""));
+    }
+
+    /** WildFly writes this file when it has started, and deletes it when it stops normally. */
+    Path startupMarker() {
+        return home.resolve("standalone/tmp/startup-marker");
     }
 
     Path configuration(String file) {
