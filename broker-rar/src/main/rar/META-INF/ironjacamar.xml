@@ -46,6 +46,30 @@
         </recover-credential>
       </recovery>
     </connection-definition>
+    <!-- A context with one factory for each VPN, such as java:/jms/RepriseVpn/hr. -->
+    <connection-definition jndi-name="java:/jms/RepriseVpn"
+                           class-name="io.reprise.broker.ra.outbound.AllVpnsManagedConnectionFactory"
+                           pool-name="RepriseVpn"
+                           use-java-context="true"
+                           tracking="false">
+      <xa-pool>
+        <min-pool-size>0</min-pool-size>
+        <max-pool-size>200</max-pool-size>
+      </xa-pool>
+      <!-- Gives each VPN and user a pool of its own. -->
+      <security>
+        <application/>
+      </security>
+      <validation>
+        <validate-on-match>true</validate-on-match>
+      </validation>
+      <recovery>
+        <recover-credential>
+          <user-name>recovery</user-name>
+          <password>recovery</password>
+        </recover-credential>
+      </recovery>
+    </connection-definition>
     <!-- Its connections bypass the pool. The factories above recover the branches of its XA sessions. -->
     <connection-definition jndi-name="java:/jms/RepriseUnmanagedConnectionFactory"
                            class-name="io.reprise.broker.ra.outbound.RepriseManagedConnectionFactory"

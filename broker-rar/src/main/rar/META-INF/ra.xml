@@ -76,6 +76,13 @@
         <connection-interface>java.lang.AutoCloseable</connection-interface>
         <connection-impl-class>io.reprise.broker.ra.outbound.PooledSession</connection-impl-class>
       </connection-definition>
+      <connection-definition>
+        <managedconnectionfactory-class>io.reprise.broker.ra.outbound.AllVpnsManagedConnectionFactory</managedconnectionfactory-class>
+        <connectionfactory-interface>javax.naming.Context</connectionfactory-interface>
+        <connectionfactory-impl-class>io.reprise.broker.ra.outbound.VpnFactories</connectionfactory-impl-class>
+        <connection-interface>java.lang.AutoCloseable</connection-interface>
+        <connection-impl-class>io.reprise.broker.ra.outbound.PooledSession</connection-impl-class>
+      </connection-definition>
       <transaction-support>XATransaction</transaction-support>
       <reauthentication-support>false</reauthentication-support>
     </outbound-resourceadapter>

@@ -4,6 +4,7 @@ import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.spi.management.VpnFactoryNames;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.artemis.ArtemisNames;
@@ -117,6 +118,11 @@ public final class DestinationResolver {
         } catch (NamingException e) {
             if (STANDARD_FACTORIES.contains(connectionFactory)) {
                 return DEFAULT_SCOPE;
+            }
+            // During a boot, the adapter can activate a bean just before its own factories are bound.
+            String ofVpn = VpnFactoryNames.of("");
+            if (connectionFactory.startsWith(ofVpn)) {
+                return new ClientScope(connectionFactory.substring(ofVpn.length()), "");
             }
             throw new InvalidPropertyException(problem + "nothing is bound there", e);
         }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Opens the connections of one factory, pooled or unmanaged, once the broker has started. Thread-safe. */
 final class ConnectionSource {
     private final RepriseManagedConnectionFactory factory;
+    private final String vpnName;
     private final ConnectionManager manager;
     private final ConnectionMode mode;
     private final StartupWait startup;
@@ -24,10 +25,12 @@ final class ConnectionSource {
 
     ConnectionSource(
             RepriseManagedConnectionFactory factory,
+            String vpnName,
             ConnectionManager manager,
             ConnectionMode mode,
             StartupWait startup) {
         this.factory = factory;
+        this.vpnName = vpnName;
         this.manager = manager;
         this.mode = mode;
         this.startup = startup;
@@ -47,7 +50,7 @@ final class ConnectionSource {
         Login suppliedLogin =
                 user == null || user.isEmpty() ? Login.NONE : new Login(user, password == null ? "" : password);
         if (!suppliedLogin.equals(Login.NONE)) {
-            await(() -> suppliedLogin.authenticate(broker(), factory.getVpn()));
+            await(() -> suppliedLogin.authenticate(broker(), vpnName));
         }
         if (mode != ConnectionMode.UNMANAGED) {
             return pooled.apply(new ConnectionHandle(this, suppliedLogin));
@@ -55,10 +58,7 @@ final class ConnectionSource {
         awaitStart(suppliedLogin);
         Login login = suppliedLogin.equals(Login.NONE) ? factory.configuredLogin() : suppliedLogin;
         RepriseConnectionFactory plain = new RepriseConnectionFactory(
-                this::broker,
-                factory.getVpn(),
-                factory.settings(),
-                environment().shortTasks());
+                this::broker, vpnName, factory.settings(), environment().shortTasks());
         return unmanaged.open(plain, login.username(), login.password());
     }
 
@@ -66,7 +66,7 @@ final class ConnectionSource {
     PooledSession allocate(Login login) throws JMSException {
         awaitStart(login);
         try {
-            return (PooledSession) manager.allocateConnection(factory, new SessionRequest(login));
+            return (PooledSession) manager.allocateConnection(factory, new SessionRequest(vpnName, login));
         } catch (ResourceException e) {
             if (e.getCause() instanceof JMSException cause) {
                 throw cause;
@@ -80,7 +80,7 @@ final class ConnectionSource {
 
     /** Runs {@code release} if the application drops the connection without closing it. */
     LeakDetector.Watch watch(ConnectionHandle connection, Runnable release) throws JMSException {
-        String description = "A pooled connection to VPN '" + factory.getVpn() + "', opened by thread '"
+        String description = "A pooled connection to VPN '" + vpnName + "', opened by thread '"
                 + Thread.currentThread().getName() + "',";
         try {
             return LeakDetector.of(broker()).watch(connection, description, release);
@@ -95,6 +95,10 @@ final class ConnectionSource {
         } catch (BrokerException e) {
             throw JmsErrors.of(e);
         }
+    }
+
+    String vpnName() {
+        return vpnName;
     }
 
     ConnectionMode mode() {
@@ -116,14 +120,14 @@ final class ConnectionSource {
             return;
         }
         try {
-            await(() -> broker().requireStarted(factory.getVpn()));
+            await(() -> broker().requireStarted(vpnName));
         } finally {
             // After the deadline, stop waiting: each operation reports its own failure, and a working VPN is usable.
             startupWaitDone = startup.hasExpired();
         }
         if (suppliedLogin.equals(Login.NONE)) {
             // The security domain becomes available independently of the engine.
-            await(() -> factory.configuredLogin().authenticate(broker(), factory.getVpn()));
+            await(() -> factory.configuredLogin().authenticate(broker(), vpnName));
         }
         startupWaitDone = true;
     }

@@ -101,7 +101,7 @@ public final class ManagedJmsConnectionFactory extends FactoryOverloads implemen
     }
 
     public String vpnName() {
-        return managedFactory.getVpn();
+        return source.vpnName();
     }
 
     /** Returns the client id of this factory's connections, or an empty string if there is none. */

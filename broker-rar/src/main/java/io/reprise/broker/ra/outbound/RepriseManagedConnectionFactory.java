@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Function;
 import javax.security.auth.Subject;
 import org.jspecify.annotations.Nullable;
 
@@ -54,9 +55,17 @@ public class RepriseManagedConnectionFactory
 
     @Override
     public Object createConnectionFactory(ConnectionManager manager) throws ResourceException {
-        StartupWait startup = new StartupWait(parseStartupTimeout(), InstantSource.system(), this::isStartAdvancing);
-        return new ManagedJmsConnectionFactory(
-                this, new ConnectionSource(this, manager, ConnectionMode.parse(connectionMode), startup));
+        return factories(manager).apply(vpn);
+    }
+
+    /** Returns what creates a factory with these settings for a given VPN. */
+    Function<String, ManagedJmsConnectionFactory> factories(ConnectionManager manager) throws InvalidPropertyException {
+        Duration timeout = parseStartupTimeout();
+        ConnectionMode mode = ConnectionMode.parse(connectionMode);
+        return vpnName -> {
+            StartupWait startup = new StartupWait(timeout, InstantSource.system(), this::isStartAdvancing);
+            return new ManagedJmsConnectionFactory(this, new ConnectionSource(this, vpnName, manager, mode, startup));
+        };
     }
 
     private boolean isStartAdvancing() {
@@ -91,10 +100,15 @@ public class RepriseManagedConnectionFactory
     public ManagedConnection createManagedConnection(Subject subject, ConnectionRequestInfo request)
             throws ResourceException {
         try {
-            return new RepriseManagedConnection(adapter(), vpn, login(subject, request), settings());
+            return new RepriseManagedConnection(adapter(), vpnOf(request), login(subject, request), settings());
         } catch (BrokerException e) {
             throw new UnavailableException(e.getMessage(), e);
         }
+    }
+
+    /** XA recovery makes no request. */
+    private String vpnOf(@Nullable ConnectionRequestInfo request) {
+        return request instanceof SessionRequest sessionRequest ? sessionRequest.vpnName() : vpn;
     }
 
     private Login login(@Nullable Subject subject, @Nullable ConnectionRequestInfo request) {
@@ -132,7 +146,7 @@ public class RepriseManagedConnectionFactory
         for (Object connection : connections) {
             if (connection instanceof RepriseManagedConnection candidate
                     && candidate.isValid()
-                    && candidate.vpnName().equals(vpn)
+                    && candidate.vpnName().equals(vpnOf(request))
                     && candidate.login().equals(login(subject, request))) {
                 return candidate;
             }

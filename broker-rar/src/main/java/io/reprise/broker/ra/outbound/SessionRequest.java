@@ -4,4 +4,4 @@ import io.reprise.broker.ra.environment.Login;
 import jakarta.resource.spi.ConnectionRequestInfo;
 
 /** A request for a pooled connection, with the credentials that the application supplied, if any. */
-record SessionRequest(Login login) implements ConnectionRequestInfo {}
+record SessionRequest(String vpnName, Login login) implements ConnectionRequestInfo {}

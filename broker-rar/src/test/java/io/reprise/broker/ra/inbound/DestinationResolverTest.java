@@ -146,6 +146,13 @@ class DestinationResolverTest {
     }
 
     @Test
+    void aVpnsFactoryNamesTheVpnBeforeItIsBound() throws Exception {
+        assertThat(resolve(Map.of("destination", "q", "connectionFactoryLookup", "java:/jms/RepriseVpn/hr"))
+                        .vpnName())
+                .isEqualTo("hr");
+    }
+
+    @Test
     void refusesAConnectionFactoryThatIsMissingOrOfAnotherType() {
         jndi.put("java:/JmsXA", "foreign");
 

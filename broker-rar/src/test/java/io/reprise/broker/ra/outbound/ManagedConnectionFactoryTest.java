@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the managed connection factory as the container's pool uses it. */
 class ManagedConnectionFactoryTest {
-    private static final SessionRequest REQUEST = new SessionRequest(Login.NONE);
+    private static final SessionRequest REQUEST = new SessionRequest("shop", Login.NONE);
 
     @RegisterExtension
     final ObservedBroker broker = new ObservedBroker();

@@ -23,6 +23,8 @@ public final class WebHooks implements ServletContextListener {
         Map<ServerHook, Probe> probes = Map.of(
                 ServerHook.DEFAULT_FACTORY,
                 DefaultFactoryBinding::keepReadable,
+                ServerHook.EXTERNAL_CONTEXTS,
+                VpnFactoryInjection::declareContext,
                 ServerHook.ARTEMIS_ACCEPTORS,
                 ArtemisAcceptors::read,
                 ServerHook.HTTP_HOST,

@@ -25,6 +25,7 @@ public enum ServerHook {
             "the queues, settings and pauses that the messaging subsystem declares, and moving messages from and to Artemis"),
     ARTEMIS_ACCEPTORS("the list of Artemis's open acceptors in reprise status"),
     DEFAULT_FACTORY("the restart of applications when the broker is redeployed"),
+    EXTERNAL_CONTEXTS("injecting a VPN's connection factory with @Resource"),
     LDAP_REALM("logins and aliases in an LDAP realm that does not supply reprise-username"),
     REALM_IDENTITY("the aliases of a locked-out user, and the advice realm-without-username"),
     HTTP_HOST("/SEMP/v2 at the server's root, and the status 503 while the broker stops"),
