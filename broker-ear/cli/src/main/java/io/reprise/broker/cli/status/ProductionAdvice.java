@@ -1,6 +1,6 @@
 package io.reprise.broker.cli.status;
 
-import io.reprise.broker.cli.connection.Session;
+import io.reprise.broker.cli.connection.Semp;
 import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
@@ -16,12 +16,12 @@ record ProductionAdvice(List<JsonObject> rows) {
     private static final int MAX_SUBJECTS = 5;
 
     /** Empty if the broker does not answer it, as one of an earlier release. Advice never fails a command. */
-    static Optional<List<JsonObject>> read(Session session) {
+    static Optional<List<JsonObject>> read(Semp vpn, Terminal terminal) {
         try {
-            return Optional.of(session.semp().list("/advice"));
+            return Optional.of(vpn.list("/advice"));
         } catch (CommandFailure unavailable) {
             if (unavailable.exitCode() == ExitCode.UNAVAILABLE) {
-                session.terminal().note("Advice is unavailable: " + unavailable.getMessage());
+                terminal.note("Advice is unavailable: " + unavailable.getMessage());
             }
             return Optional.empty();
         }
@@ -41,12 +41,14 @@ record ProductionAdvice(List<JsonObject> rows) {
 
     private static void describe(String name, List<JsonObject> group, Terminal terminal) {
         terminal.line("  " + name + ": " + Fields.text(group.get(0), "whatToDo"));
-        group.stream()
-                .limit(MAX_SUBJECTS)
-                .forEach(row ->
-                        terminal.line("      " + Fields.text(row, "subject") + ": " + Fields.text(row, "detail")));
-        if (group.size() > MAX_SUBJECTS) {
-            terminal.line("      and " + (group.size() - MAX_SUBJECTS) + " more, which --json lists");
+        // Each VPN repeats the advice on the server.
+        List<String> findings = group.stream()
+                .map(row -> Fields.text(row, "subject") + ": " + Fields.text(row, "detail"))
+                .distinct()
+                .toList();
+        findings.stream().limit(MAX_SUBJECTS).forEach(finding -> terminal.line("      " + finding));
+        if (findings.size() > MAX_SUBJECTS) {
+            terminal.line("      and " + (findings.size() - MAX_SUBJECTS) + " more, which --json lists");
         }
     }
 }

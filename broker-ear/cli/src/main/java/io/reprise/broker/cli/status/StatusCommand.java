@@ -1,6 +1,7 @@
 package io.reprise.broker.cli.status;
 
 import io.reprise.broker.cli.connection.Response;
+import io.reprise.broker.cli.connection.Semp;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
@@ -9,6 +10,7 @@ import io.reprise.broker.cli.terminal.Table;
 import io.reprise.broker.cli.terminal.Terminal;
 import io.reprise.broker.model.build.BuildInfo;
 import jakarta.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,10 +21,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "status",
         description =
-                "Show health, versions, the format level, totals, endpoints in trouble, the active alarms of all VPNs and advice for production. Exits with 4 if the broker or the VPN is not ready, or if a bean cannot consume.")
+                "Show health, versions, the format level, alarms, and the totals, endpoints in trouble and advice of each VPN, or of the one that --vpn names. Exits with 4 if the broker or the VPN is not ready, or if a bean cannot consume.")
 public record StatusCommand(Session session) implements Callable<Integer> {
 
-    private static final int MAX_ENDPOINTS = 100;
     private static final List<String> SEVERITIES = List.of("critical", "warning", "info");
 
     @Override
@@ -38,15 +39,18 @@ public record StatusCommand(Session session) implements Callable<Integer> {
             fields.putAll(Fields.child(session.http().get("/SEMP/v2/monitor/about"), "data"));
             fields.put("nodes", NodeVersions.read(session).nodes());
             fields.put("alarms", alarms());
-            fields.put("vpn", session.semp().monitor(""));
-            fields.put("queues", session.semp().list("/queues", "condition!=ok", MAX_ENDPOINTS));
-            fields.put("topicEndpoints", session.semp().list("/topicEndpoints", "condition!=ok", MAX_ENDPOINTS));
+            List<String> names = VpnStatuses.names(session);
+            String selected = names.contains(session.vpn()) ? session.vpn() : names.get(0);
+            ready &= !isDown(health, "committer." + selected);
+            List<JsonObject> vpns = new ArrayList<>();
+            for (String name : names) {
+                vpns.add(readVpn(name, health, ready && name.equals(selected)));
+            }
+            // Scripts find the selected VPN at the top level.
+            fields.putAll(vpns.get(names.indexOf(selected)));
+            fields.put("vpns", vpns);
             if (ready) {
                 DatabaseTimes.measure(session.http()).ifPresent(times -> fields.put("databaseLatency", times.fields()));
-            }
-            if (!isDown(health, "database")
-                    && !isDown(health, "committer." + session.semp().vpn())) {
-                ProductionAdvice.read(session).ifPresent(advice -> fields.put("advice", advice));
             }
         } catch (CommandFailure failure) {
             if (ready) {
@@ -57,6 +61,24 @@ public record StatusCommand(Session session) implements Callable<Integer> {
         JsonObject status = Fields.object(fields);
         session.print(status, () -> describe(status));
         return ready ? 0 : ExitCode.UNAVAILABLE.value();
+    }
+
+    /** A VPN that does not answer fails the command only if it is {@code required}. */
+    private JsonObject readVpn(String name, JsonObject health, boolean required) {
+        Semp vpn = new Semp(session.http(), name);
+        Map<String, Object> entry = new LinkedHashMap<>(Map.of("msgVpnName", name));
+        try {
+            VpnStatuses.read(vpn, entry);
+            if (!isDown(health, "database") && !isDown(health, "committer." + name)) {
+                ProductionAdvice.read(vpn, session.terminal()).ifPresent(advice -> entry.put("advice", advice));
+            }
+        } catch (CommandFailure failure) {
+            if (required) {
+                throw failure;
+            }
+            session.terminal().note("Statistics are unavailable for VPN '" + name + "': " + failure.getMessage());
+        }
+        return Fields.object(entry);
     }
 
     /** Returns the active alarms, most severe first. */
@@ -102,18 +124,8 @@ public record StatusCommand(Session session) implements Callable<Integer> {
                                 ? ""
                                 : Fields.text(Fields.child(check, "data"), "detail"))
                 .append(Fields.rows(status, "checks"), terminal);
-        if (status.containsKey("vpn")) {
-            new Table()
-                    .column("VPN", "msgVpnName")
-                    .column("STATE", "state")
-                    .column("MESSAGES", "spooledMsgCount")
-                    .column("BYTES", "spooledBytes")
-                    .column("IN FLIGHT", "inFlightMsgCount")
-                    .column("REPLAYS", "runningReplays")
-                    .append(List.of(Fields.child(status, "vpn")), terminal);
-        }
-        conditions("QUEUE", "queueName").append(Fields.rows(status, "queues"), terminal);
-        conditions("TOPIC ENDPOINT", "topicEndpointName").append(Fields.rows(status, "topicEndpoints"), terminal);
+        VpnStatuses vpns = new VpnStatuses(Fields.rows(status, "vpns"));
+        vpns.describe(terminal);
         for (JsonObject alarm : Fields.rows(status, "alarms")) {
             terminal.line("");
             new Table()
@@ -128,15 +140,8 @@ public record StatusCommand(Session session) implements Callable<Integer> {
                     .column("Link", "subjectUri")
                     .describe(alarm, terminal);
         }
-        new ProductionAdvice(Fields.rows(status, "advice")).describe(terminal);
+        new ProductionAdvice(vpns.rows("advice")).describe(terminal);
         describeAcceptors(Fields.text(status, "artemisAcceptors"), terminal);
-    }
-
-    private static Table conditions(String heading, String nameField) {
-        return new Table()
-                .column(heading, nameField)
-                .column("CONDITION", "condition")
-                .column("NOTE", "conditionReason");
     }
 
     private static void describeAcceptors(String addresses, Terminal terminal) {
