@@ -46,6 +46,7 @@ import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Suggestions;
 import io.reprise.broker.cli.terminal.Terminal;
+import io.reprise.broker.cli.vpn.VpnCommands;
 import io.reprise.broker.model.build.BuildInfo;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -177,6 +178,7 @@ public final class Reprise {
                 Branch.of(new StatusCommand(session)),
                 Branch.of(new NodesCommand(session)),
                 Branch.of(new UpgradeCommands(session)),
+                Branch.of(new VpnCommands(session)),
                 Branch.of(new QueueCommands(session)),
                 Branch.of(new TopicEndpointCommands(session)),
                 Branch.of(new DefaultsCommands(session)),

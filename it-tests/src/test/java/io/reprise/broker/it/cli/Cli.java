@@ -93,11 +93,11 @@ public final class Cli {
         return run(input.getBytes(UTF_8), new ByteArrayOutputStream(), command);
     }
 
-    JsonObject object(String command) {
+    public JsonObject object(String command) {
         return Json.createReader(new StringReader(run(command, "--json").ok())).readObject();
     }
 
-    List<JsonObject> rows(String command) {
+    public List<JsonObject> rows(String command) {
         return Json.createReader(new StringReader(run(command, "--json").ok()))
                 .readArray()
                 .getValuesAs(JsonObject.class);
