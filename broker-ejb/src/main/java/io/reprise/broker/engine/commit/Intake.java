@@ -75,18 +75,24 @@ public final class Intake {
 
     private void enqueue(Operation operation) {
         operation.setTimeouts(timeouts);
+        // A committer that is still draining could take a queued operation before it is withdrawn.
+        if (withdrawIfClosed(operation)) {
+            return;
+        }
         queued.incrementAndGet();
         boolean mustWake =
                 operation.intakeKib() > 0 ? publishes.add(operation) : settlements.add(operation, System.nanoTime());
-        CommitOutcome closed = closedWith;
-        if (closed != null) {
-            operation.withdraw(closed);
-        }
+        withdrawIfClosed(operation);
         if (operation.hasWaitingCaller() && groupCommit.arrived()) {
             LockSupport.unpark(committer);
         } else if (mustWake) {
             wake();
         }
+    }
+
+    private boolean withdrawIfClosed(Operation operation) {
+        CommitOutcome closed = closedWith;
+        return closed != null && operation.withdraw(closed);
     }
 
     GroupCommit groupCommit() {
@@ -115,11 +121,8 @@ public final class Intake {
 
     /** Queues a direct message to be stored. It is rejected if there is no capacity within {@code waitMillis}. */
     public void offerPromoted(Operation operation, long waitMillis) {
-        if (promotions.offer(operation, waitMillis)) {
-            CommitOutcome closed = closedWith;
-            if (closed != null) {
-                operation.withdraw(closed);
-            }
+        if (!withdrawIfClosed(operation) && promotions.offer(operation, waitMillis)) {
+            withdrawIfClosed(operation);
             // The first queued direct message also wakes the committer, which may be parked without a timeout.
             if (promotions.isFirst(operation) || promotions.nanosUntilDue(System.nanoTime()) <= 0) {
                 wake();
