@@ -99,9 +99,12 @@ test("the recovery of an application's point redeploys it without further choice
 
   await ui.link("Recover").click();
   await ui.sees("The recovery restarts alerts.war");
+  await ui.field("Messages per transaction").fill("50");
   await ui.button("Show what is redone").click();
   await ui.sees("alerts.war is redeployed on");
   await ui.button("Stop delivery").click();
+  await ui.sees("Step 3 of 4");
+  await ui.sees("up to 50 messages in one transaction");
   await ui.field("The database has been restored").check();
   await ui.button("Redo the work").click();
   await ui.sees("The recovery is complete");

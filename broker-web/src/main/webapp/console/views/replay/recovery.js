@@ -5,6 +5,7 @@ import { can } from "../../api/session.js";
 import { refresh, usePolling } from "../../state/polling.js";
 import { link, route, setQuery } from "../../state/route.js";
 import { button, Field, Form, linkButton } from "../../ui/controls.js";
+import { duration } from "../../ui/format.js";
 import { Card, hint, notice } from "../../ui/layout.js";
 import { confirmChange, Dialog, openDialog } from "../../ui/overlays.js";
 import { whenLoaded } from "../../ui/states.js";
@@ -17,12 +18,13 @@ const STEP_TITLES = ["Choose the endpoints", "Stop delivery", "Restore the datab
 const lines = (text = "") => [...new Set(text.split(/\r?\n/).filter((line) => line.trim()))];
 
 /** @type {(restorePoint: string, values: Row) => Row} */
-const requestOf = (restorePoint, { queues, topicEndpoints, dropSends, parallel }) => ({
+const requestOf = (restorePoint, { queues, topicEndpoints, dropSends, parallel, batchSize }) => ({
   restorePoint,
   queueNames: lines(queues),
   topicEndpointNames: lines(topicEndpoints),
   dropSends: Boolean(dropSends),
   parallel: Boolean(parallel),
+  batchSize: Number(batchSize || 1),
 });
 
 /** @type {(point: string, step: number, content: Children) => Children} */
@@ -77,7 +79,7 @@ function Choose({ point }) {
   /** @param {Row} values */
   async function onSubmit(values) {
     await previewRecovery(requestOf(point, values));
-    setQuery({ dropSends: "", parallel: "", ...values, step: 2 });
+    setQuery({ dropSends: "", parallel: "", batchSize: "", ...values, step: 2 });
   }
   /** @type {(label: string, name: string, initial: string[]) => Children} */
   const names = (label, name, initial) =>
@@ -100,6 +102,15 @@ function Choose({ point }) {
         type: "checkbox",
         name: "parallel",
         label: "Work in parallel, because no message depends on another",
+      }),
+      h(Field, {
+        type: "number",
+        name: "batchSize",
+        label: "Messages per transaction",
+        help: "Batches keep the order and are much faster. Rehearse them with your application first.",
+        min: 1,
+        max: 1000,
+        placeholder: "1",
       }),
     ),
   );
@@ -137,7 +148,8 @@ function Restore({ recovery }) {
 
 /** @param {Row} recovery */
 function progress(recovery) {
-  const { state, reason } = recovery;
+  const { state, reason, remainingTime } = recovery;
+  const left = remainingTime > 0 ? ` About ${duration(remainingTime)} left.` : "";
   const count = `Messages redone: ${recovery.redoneMsgCount} of ${recovery.totalMsgCount}.`;
   if (recovery.differingTransactionCount > 0)
     return notice("bad", `The redo differs from the original. ${count} ${reason}`, [
@@ -147,7 +159,7 @@ function progress(recovery) {
   switch (state) {
     case "redoing":
       return [
-        notice("info", count, abandonButton(recovery)),
+        notice("info", count + left, abandonButton(recovery)),
         reason && notice("warning", reason, recovery.blockingMsgId > 0 && blockingMessageButton(recovery)),
       ];
     case "failed":
@@ -197,6 +209,7 @@ function plan(preview) {
     gaps.map((row) => notice("bad", `${row.name}: ${row.gap}.`)),
     notice("warning", preview.warnings.join(" ")),
     risks(preview),
+    preview.estimatedTime > 0 && notice("info", `The redo will take about ${duration(preview.estimatedTime)}.`),
     gaps.length > 0 && acceptGapField(),
   ];
 }

@@ -31,6 +31,7 @@ public final class EndpointRedo {
     private static final int STOCK = 500;
 
     private final DispatchMonitor monitor;
+    private final TransactionTimes times = new TransactionTimes();
     private final Map<Long, RedoStep> byMsgId = new ConcurrentHashMap<>(0);
     private final NavigableMap<Long, RedoStep> unfinished = new ConcurrentSkipListMap<>();
 
@@ -88,11 +89,13 @@ public final class EndpointRedo {
     }
 
     void removed(long msgId, boolean acknowledged) {
-        EngineDelivery copy = beansTakeTurns() && monitor.backlogs().isCopy(msgId)
-                ? monitor.messages().claims().deliveryOf(msgId)
-                : null;
-        if (copy != null) {
-            committingMsgId = copy.session().beanCommit().unfinishedMsgId().orElse(0);
+        EngineDelivery delivery = monitor.messages().claims().deliveryOf(msgId);
+        TransactionTimes.Submission submission = delivery == null ? null : delivery.submission();
+        if (acknowledged && submission != null) {
+            times.committed(submission, System.nanoTime());
+        }
+        if (delivery != null && beansTakeTurns() && monitor.backlogs().isCopy(msgId)) {
+            committingMsgId = delivery.session().beanCommit().unfinishedMsgId().orElse(0);
         }
         if (!recovered.isEmpty()) {
             recovered.remove(msgId);
@@ -304,6 +307,17 @@ public final class EndpointRedo {
 
     // ---- The recovery ----
 
+    public TransactionTimes times() {
+        return times;
+    }
+
+    /** Returns how a recovery redoes the message on this endpoint; empty if none does. */
+    public Optional<Redo> recoveryOf(long msgId) {
+        return gate == null || step(msgId) == null
+                ? Optional.empty()
+                : Optional.ofNullable(replay.scope().redo());
+    }
+
     /** Returns the gate of the recovery that holds the endpoint. */
     public Optional<RecoveryGate> gate() {
         return Optional.ofNullable(gate);
@@ -342,7 +356,8 @@ public final class EndpointRedo {
         return monitor;
     }
 
-    private @Nullable RedoStep step(long msgId) {
+    @Nullable
+    RedoStep step(long msgId) {
         return byMsgId.isEmpty() ? null : byMsgId.get(msgId);
     }
 

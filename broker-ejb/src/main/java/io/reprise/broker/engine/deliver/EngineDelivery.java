@@ -89,6 +89,8 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Explai
     private volatile OptionalInt strikesAfterLoss = OptionalInt.empty();
 
     private volatile BatchRole batchRole = BatchRole.NONE;
+    private volatile OptionalInt sendsBefore = OptionalInt.empty();
+    private volatile TransactionTimes.@Nullable Submission submission;
     /** The record to store in the log before presenting; null if none is needed. */
     private final @Nullable PendingDeliveryMark requiredMark;
     /** Whether the message was passed to application code, so that a failure counts as an attempt. */
@@ -360,6 +362,26 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Explai
             previous.batchRole = BatchRole.MEMBER;
         }
         return joined;
+    }
+
+    /** If it has extended an {@link EngineRedoBatch}, how many messages that transaction had sent by then. */
+    public OptionalInt sendsBefore() {
+        return sendsBefore;
+    }
+
+    void sendsBefore(int messages) {
+        sendsBefore = OptionalInt.of(messages);
+    }
+
+    /** Notes that its transaction begins to commit. The broker does not see when a remote consumer begins its work. */
+    public void submitted(int acknowledgements) {
+        if (presented && original == null) {
+            submission = new TransactionTimes.Submission(presentedNanos, System.nanoTime(), acknowledgements);
+        }
+    }
+
+    TransactionTimes.@Nullable Submission submission() {
+        return submission;
     }
 
     boolean mustRunAlone() {

@@ -147,6 +147,10 @@ public abstract class EngineFlow implements ConsumerFlow, ProbingFlow, WebhookFl
         }
     }
 
+    EndpointDispatch dispatch() {
+        return dispatch;
+    }
+
     boolean isClosed() {
         return closed;
     }

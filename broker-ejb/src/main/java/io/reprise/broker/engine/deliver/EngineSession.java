@@ -23,9 +23,13 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.RedoBatch;
 import io.reprise.broker.model.work.HandOff;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -38,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * A serial stream of deliveries from one flow. One thread receives, and any thread may signal, settle or close. Its own
  * state is volatile, and the {@link DispatchMonitor} guards its deliveries in flight.
  */
-final class EngineSession implements ConsumerSession, Claimant {
+final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant {
     private static final System.Logger LOG = SafeLogger.of(EngineSession.class);
     private static final long NOTHING = -1;
 
@@ -46,7 +50,10 @@ final class EngineSession implements ConsumerSession, Claimant {
     private final SessionDispatcher dispatcher;
     private final EngineFlow flow;
     private final WaitingSessions.Place place = new WaitingSessions.Place();
-    private final BeanCommit beanCommit = new BeanCommit();
+    private final BeanCommit beanCommit;
+
+    /** The sessions through which its {@link EngineRedoBatch}es take from other flows. They never wait, and their flows do not list them. */
+    private final Map<EngineFlow, EngineSession> guests = new ConcurrentHashMap<>(0);
 
     private final AtomicReference<@Nullable Runnable> wakeUp = new AtomicReference<>();
     private volatile @Nullable Thread parkedThread;
@@ -58,6 +65,11 @@ final class EngineSession implements ConsumerSession, Claimant {
     private volatile @Nullable EngineConnection connection;
 
     EngineSession(EndpointDispatch dispatch, EngineFlow flow) {
+        this(dispatch, flow, new BeanCommit());
+    }
+
+    private EngineSession(EndpointDispatch dispatch, EngineFlow flow, BeanCommit beanCommit) {
+        this.beanCommit = beanCommit;
         this.dispatch = dispatch;
         this.dispatcher = dispatch.sessionDispatcher();
         this.flow = flow;
@@ -266,6 +278,26 @@ final class EngineSession implements ConsumerSession, Claimant {
         EngineDelivery next = find(taken.token());
         EngineDelivery last = find(previous.token());
         return next != null && last != null && !next.mustRunAlone() && next.joinBatch(last);
+    }
+
+    @Override
+    public @Nullable RedoBatch redoBatch(Delivery first) {
+        if (!guests.isEmpty()) {
+            guests.values().stream().filter(EngineSession::isEnded).forEach(EngineSession::close);
+            guests.values().removeIf(EngineSession::isClosed);
+        }
+        return dispatch.redo()
+                .gate()
+                .filter(gate -> gate.batchSize() > 0)
+                .flatMap(gate -> Optional.ofNullable(find(first.token())).map(own -> new EngineRedoBatch(gate, own)))
+                .orElse(null);
+    }
+
+    /** Returns this session, or its guest at another flow. */
+    EngineSession sessionAt(EngineFlow other) {
+        return other == flow
+                ? this
+                : guests.computeIfAbsent(other, key -> new EngineSession(key.dispatch(), key, beanCommit));
     }
 
     private boolean isPartitioned() {
@@ -481,7 +513,7 @@ final class EngineSession implements ConsumerSession, Claimant {
     @Override
     public @Nullable EngineDelivery find(long token) {
         EngineDelivery found = context().tokens().find(token);
-        return found != null && found.session() == this ? found : null;
+        return found != null && (found.session() == this || guests.containsValue(found.session())) ? found : null;
     }
 
     void markFailed(EngineDelivery delivery) {
@@ -538,6 +570,7 @@ final class EngineSession implements ConsumerSession, Claimant {
         flow.removeSession(this);
         dispatcher.sessionClosed(this);
         dispatcher.presentedTo(this).forEach(unsettledHandler);
+        guests.values().forEach(guest -> guest.close(unsettledHandler));
         signalClosed();
     }
 

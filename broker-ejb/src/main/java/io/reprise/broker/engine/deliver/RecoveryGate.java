@@ -10,21 +10,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what the endpoints of one recovery may deliver: only the copies of its replays, and in a serial recovery one original
- * transaction at a time [LOG.md L45]. It takes no lock, so each endpoint can ask under its own monitor.
+ * transaction at a time or one batch of them [LOG.md L45, L51]. It takes no lock, so each endpoint can ask under its own monitor.
  */
 public final class RecoveryGate {
 
     private final String label;
     private final Map<EndpointRedo, Integer> generations;
+    private final int batchSize;
     private final AtomicLong highestCommitted = new AtomicLong();
     private volatile @Nullable EngineSession lastCommitter;
     private volatile @Nullable Consumption overtaken;
+    private volatile @Nullable EngineRedoBatch latestBatch;
 
     /**
      * @param label names the recovery
      * @param generations the replay of each endpoint; empty to deliver nothing
+     * @param batchSize the most messages in a batch; 0 for no batches
      */
-    public RecoveryGate(String label, Map<EndpointRedo, Integer> generations) {
+    public RecoveryGate(String label, Map<EndpointRedo, Integer> generations, int batchSize) {
+        this.batchSize = batchSize;
         this.label = label;
         this.generations = generations;
     }
@@ -55,11 +59,21 @@ public final class RecoveryGate {
         return generations.getOrDefault(endpoint, -1) == endpoint.replay().generation();
     }
 
-    /** A step may begin before earlier ones have committed only if it was in their transaction the first time. */
+    int batchSize() {
+        return batchSize;
+    }
+
+    void extending(EngineRedoBatch batch) {
+        latestBatch = batch;
+    }
+
+    /** A step may begin before earlier ones have committed only if it was in their transaction the first time, or joins their batch. */
     boolean admits(EngineSession session, RedoStep offered) {
-        return firstUntaken(holder -> mayShareTransaction(holder, session)) == offered
-                && !isCommitting()
-                && overtaken == null;
+        EngineRedoBatch batch = latestBatch;
+        RedoStep due = batch != null && batch.isTakingWith(session)
+                ? batch.nextStep()
+                : firstUntaken(holder -> mayShareTransaction(holder, session));
+        return due == offered && !isCommitting() && overtaken == null;
     }
 
     /** A bean's session begins a transaction of its own, and so does a consumer that competes for the same messages. */
@@ -76,8 +90,11 @@ public final class RecoveryGate {
                         || next.beanCommit().isBean());
     }
 
+    /** Begins at the end of an open batch, whose bean may receive a further message itself, as it did the first time. */
     private @Nullable RedoStep firstUntaken(Predicate<EngineSession> mayFollow) {
-        RedoStep step = after(0);
+        EngineRedoBatch batch = latestBatch;
+        RedoStep open = batch == null ? null : batch.openStep();
+        RedoStep step = open == null ? after(0) : open;
         while (step != null) {
             EngineSession holder = step.holder();
             if (holder == null) {
@@ -92,7 +109,8 @@ public final class RecoveryGate {
     }
 
     /** Returns the next unfinished step of all endpoints; null if a feeder may still add an earlier one. */
-    private @Nullable RedoStep after(long order) {
+    @Nullable
+    RedoStep after(long order) {
         RedoStep first = null;
         long knownOrder = Long.MAX_VALUE;
         for (EndpointRedo endpoint : generations.keySet()) {

@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.Alias;
@@ -12,10 +11,13 @@ import io.reprise.broker.engine.log.SendsDigest;
 import io.reprise.broker.engine.log.WorkOrder;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link #of} gives each acknowledgement its place in the order of work, and notes how it is committed.
  *   <li>The first acknowledgement also gets a digest of the sends or, if they were removed, their difference from the original ones.
  * </ol>
+ *
+ * <p>A batch of a redo counts as the transactions that it repeats [LOG.md L51].
  *
  * <p>For example, a bean consumes order 7 and sends payment 41, whose digest is recorded. In the redo it sends payment 43. That message is
  * dropped, and the difference is recorded for the recovery's result. Thread-safe.
@@ -52,11 +56,59 @@ final class ConsumedWork {
                 || !core.formatLevel().allows(FormatLevel.THREE)) {
             return List.of();
         }
+        List<WorkUnit> transactions = transactionsOf(unit);
+        List<Optional<Sends>> sends = new ArrayList<>(transactions.size());
+        transactions.forEach(each -> sends.add(sends(each)));
+        DroppedSends.allowForLateSends(sends);
+        List<Consumption> consumed = new ArrayList<>(unit.acknowledgements().size());
+        for (int n = 0; n < transactions.size(); n++) {
+            consumed.addAll(number(
+                    transactions.get(n),
+                    coordinated,
+                    sends.get(n)
+                            .filter(found -> !found.digest().equals(SendsDigest.NOTHING))
+                            .orElse(null)));
+        }
+        return consumed;
+    }
+
+    /** Splits a batch of a redo where its original transactions began. Any other unit stays whole. */
+    private List<WorkUnit> transactionsOf(WorkUnit unit) {
+        if (unit.acknowledgements().size() < 2) {
+            return List.of(unit);
+        }
+        List<WorkUnit> transactions = new ArrayList<>();
+        WorkUnit current = new WorkUnit();
+        int firstSend = 0;
+        long continuingOrder = 0;
+        for (Delivery acknowledged : unit.acknowledgements()) {
+            EngineDelivery delivery = core.dispatch().tokens().find(acknowledged.token());
+            Consumption original = delivery == null ? null : delivery.original();
+            if (delivery != null && original != null) {
+                if (delivery.sendsBefore().isPresent() && original.order() != continuingOrder) {
+                    int nextSend = delivery.sendsBefore().getAsInt();
+                    transactions.add(current.withPublishes(unit.publishes().subList(firstSend, nextSend)));
+                    current = new WorkUnit();
+                    firstSend = nextSend;
+                }
+                continuingOrder = WorkOrder.following(original.order());
+            }
+            current.acknowledge(acknowledged);
+        }
+        transactions.add(current.withPublishes(
+                unit.publishes().subList(firstSend, unit.publishes().size())));
+        return transactions;
+    }
+
+    private List<Consumption> number(WorkUnit unit, boolean coordinated, @Nullable Sends sends) {
         List<EngineDelivery> deliveries = recordedDeliveries(unit);
         List<Consumption> consumed = new ArrayList<>(deliveries.size());
         boolean recordsDetails = core.formatLevel().allows(FormatLevel.FOUR);
         long order = orders.reserve(
                 core.summary().lastCommitNo(), unit.acknowledgements().size());
+        if (!deliveries.isEmpty()) {
+            deliveries.get(0).submitted(deliveries.size());
+        }
         for (EngineDelivery delivery : deliveries) {
             consumed.add(new Consumption(
                     delivery.ref().endpointId(),
@@ -67,7 +119,7 @@ final class ConsumedWork {
                     recordsDetails
                             ? new Consumption.Commit(coordinated, delivery.isConcurrent(), delivery.isRemote())
                             : null,
-                    recordsDetails && consumed.isEmpty() ? sends(unit, deliveries) : null));
+                    recordsDetails && consumed.isEmpty() ? sends : null));
             order = WorkOrder.following(order);
         }
         return consumed;
@@ -85,12 +137,17 @@ final class ConsumedWork {
         return deliveries;
     }
 
-    private @Nullable Sends sends(WorkUnit unit, List<EngineDelivery> deliveries) {
+    /** Returns nothing if the sends cannot be compared. */
+    private Optional<Sends> sends(WorkUnit unit) {
+        List<EngineDelivery> deliveries = recordedDeliveries(unit);
+        if (deliveries.isEmpty() || !core.formatLevel().allows(FormatLevel.FOUR)) {
+            return Optional.empty();
+        }
         SendsDigest digest = SendsDigest.of(unit.publishes());
-        Sends sends = dropsSends(unit)
-                ? DroppedSends.compare(digest, deliveries)
-                : new Sends(Sends.Kind.SENT, deliveries.size(), digest);
-        return sends == null || sends.digest().equals(SendsDigest.NOTHING) ? null : sends;
+        return Optional.ofNullable(
+                dropsSends(unit)
+                        ? DroppedSends.compare(digest, deliveries)
+                        : new Sends(Sends.Kind.SENT, deliveries.size(), digest));
     }
 
     /**
@@ -111,28 +168,32 @@ final class ConsumedWork {
 
     /** A transaction that also consumes a new message keeps its sends, because some of them may be new. */
     WorkUnit withoutRepeatedSends(WorkUnit unit) {
-        if (unit.publishes().isEmpty() || !dropsSends(unit)) {
+        if (unit.publishes().isEmpty() || unit.acknowledgements().isEmpty()) {
             return unit;
         }
-        unit.discardUploads();
-        return unit.withPublishes(List.of());
+        List<Message> kept = new ArrayList<>();
+        for (WorkUnit transaction : transactionsOf(unit)) {
+            if (dropsSends(transaction)) {
+                transaction.discardUploads();
+            } else {
+                kept.addAll(transaction.publishes());
+            }
+        }
+        return kept.size() == unit.publishes().size() ? unit : unit.withPublishes(kept);
     }
 
     /**
-     * Returns whether a send to this missing destination may be redone work, which succeeded once and must not fail now: a reply whose
-     * requester is long gone, or a send that will be dropped. A send does not name its delivery, so this visits every endpoint.
+     * Returns whether a send to this missing destination is redone work, which succeeded once and must not fail now: a reply whose
+     * requester is long gone, or a send that will be dropped.
+     *
+     * @param replayedMsgId the replayed message that the sender's transaction is processing, or 0
      */
-    boolean mayBeRepeated(TopicName missing) {
-        return core.directory().all().stream()
-                .map(endpoint -> runningRedo(endpoint.id()))
-                .anyMatch(redo -> redo != null && (redo.dropsSends() || missing.isTemporaryDestination()));
-    }
-
-    private @Nullable Redo runningRedo(long endpointId) {
-        EndpointDispatch endpoint = core.dispatch().endpoint(endpointId);
-        return endpoint == null || endpoint.redo().gate().isEmpty()
-                ? null
-                : endpoint.storedSummary().replay().scope().redo();
+    boolean isRepeated(TopicName missing, long replayedMsgId) {
+        return replayedMsgId != 0
+                && core.directory().all().stream()
+                        .flatMap(endpoint -> Stream.ofNullable(core.dispatch().endpoint(endpoint.id())))
+                        .flatMap(endpoint -> endpoint.redo().recoveryOf(replayedMsgId).stream())
+                        .anyMatch(redo -> redo.dropsSends() || missing.isTemporaryDestination());
     }
 
     private boolean dropsSends(WorkUnit unit) {

@@ -8,6 +8,7 @@ import io.reprise.broker.engine.log.WorkOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,34 @@ final class DroppedSends {
         originals.sort(Comparator.comparingLong(Consumption::order));
         return new Sends(
                 isRegrouped(originals) ? Sends.Kind.REGROUPED : Sends.Kind.DIFFERENCE, redone.size(), difference);
+    }
+
+    /**
+     * A message that is sent during JPA's flush, or just before the commit, appears under a later transaction of its batch. So if one
+     * transaction may have too few sends, and a later one too many, only the sum of the batch's differences counts.
+     *
+     * @param batch the sends of each transaction, which are changed in place
+     */
+    static void allowForLateSends(List<Optional<Sends>> batch) {
+        boolean mayOwe = false;
+        boolean mayBeLate = false;
+        for (Optional<Sends> each : batch) {
+            Sends sends = each.orElse(null);
+            if (sends != null && sends.kind() != Sends.Kind.SENT) {
+                boolean isPartial = sends.kind() == Sends.Kind.REGROUPED;
+                mayBeLate |= mayOwe && (isPartial || sends.digest().messages() > 0);
+                mayOwe |= isPartial || sends.digest().messages() < 0;
+            }
+        }
+        if (mayBeLate) {
+            batch.replaceAll(each -> each.map(DroppedSends::regrouped));
+        }
+    }
+
+    private static Sends regrouped(Sends sends) {
+        return sends.kind() == Sends.Kind.SENT
+                ? sends
+                : new Sends(Sends.Kind.REGROUPED, sends.acknowledgements(), sends.digest());
     }
 
     /** The start of a transaction that sent nothing can be judged alone, so its size does not matter. */

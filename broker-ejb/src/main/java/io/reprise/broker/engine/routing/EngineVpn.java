@@ -369,7 +369,7 @@ public final class EngineVpn implements VpnSpi {
     }
 
     @Override
-    public Message requireSend(Message message) {
+    public Message requireSend(Message message, long replayedMsgId) {
         Message attributed = attribute(message);
         TopicName topic = message.topic();
         try {
@@ -378,7 +378,7 @@ public final class EngineVpn implements VpnSpi {
                 throw PublishPlanner.noSuchQueue(topic.queueName());
             }
         } catch (BrokerException missing) {
-            if (!scope.epoch().state(Publishing.class).consumedWork().mayBeRepeated(topic)) {
+            if (!scope.epoch().state(Publishing.class).consumedWork().isRepeated(topic, replayedMsgId)) {
                 throw missing;
             }
         }

@@ -189,8 +189,8 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
     }
 
     @Override
-    public Message requireSend(Message message) {
-        return vpn.requireSend(message);
+    public Message requireSend(Message message, long replayedMsgId) {
+        return vpn.requireSend(message, replayedMsgId);
     }
 
     @Override

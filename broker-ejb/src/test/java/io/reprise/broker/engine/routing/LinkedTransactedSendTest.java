@@ -24,13 +24,13 @@ class LinkedTransactedSendTest {
         try (InMemoryBroker broker = InMemoryBroker.startAt(FormatLevel.THREE)) {
             VpnSpi vpn = broker.broker().routing().open(Caller.management(Broker.DEFAULT_VPN));
             Message reply = TestVpn.message("#P2P/QUE/#TEMP/gone", "reply");
-            assertThat(vpn.commit(WorkUnit.publishing(vpn.requireSend(reply)).transacted()))
+            assertThat(vpn.commit(WorkUnit.publishing(vpn.requireSend(reply, 0)).transacted()))
                     .isInstanceOf(CommitOutcome.Rejected.class);
 
             broker.finalizeUpgrade();
 
             await().untilAsserted(() ->
-                    assertThatThrownBy(() -> vpn.requireSend(reply)).hasMessageContaining("does not exist"));
+                    assertThatThrownBy(() -> vpn.requireSend(reply, 0)).hasMessageContaining("does not exist"));
             assertThat(vpn.commit(WorkUnit.publishing(reply).transacted())).isInstanceOf(CommitOutcome.Stored.class);
         }
     }

@@ -3,8 +3,6 @@ package io.reprise.broker.engine.simulation;
 import io.reprise.broker.engine.fixture.TestApplications;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -16,9 +14,13 @@ import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.RedoBatch;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,9 +31,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Recovers all drained endpoints with two consumers each. They must get what the trace consumed, one message at a time, in the order in
+ * Recovers all drained endpoints with two consumers each. They must get what the trace consumed, one message or one batch at a time, in the order in
  * which its transactions began to commit. They send the same again, and in half of the runs one more message, which the result must report.
  */
 record RecoverAll(long seed) implements Step {
@@ -60,7 +63,7 @@ record RecoverAll(long seed) implements Step {
         List.copyOf(world.clients.values()).forEach(client -> ConsumerSteps.close(world, client));
         world.awaitEngine();
         Recoveries recoveries = world.deployment.spi(1).replay().recoveries(Caller.management(Broker.DEFAULT_VPN));
-        RecoveryOptions options = new RecoveryOptions(true, false, true, 0);
+        RecoveryOptions options = new RecoveryOptions(true, false, true, 0, batchSize());
         RecoveryRequest request = new RecoveryRequest(
                 POINT,
                 new EndpointNames(names(world, EndpointKind.QUEUE), names(world, EndpointKind.TOPIC_ENDPOINT)),
@@ -158,46 +161,98 @@ record RecoverAll(long seed) implements Step {
         return expected.get(index).sent().msgId();
     }
 
+    private int batchSize() {
+        return List.of(1, 1, 2, 5).get(Math.floorMod(seed, 4));
+    }
+
     private void redo(World world, List<Work> expected) {
-        MessageVpn vpn = world.deployment.owner().vpn(Broker.DEFAULT_VPN);
-        List<Flow> flows = new ArrayList<>();
-        Map<DeliverySession, EndpointLedger> sessions = new LinkedHashMap<>();
+        BrokerSpi owner = world.deployment.spi(world.deployment.ownerNode());
+        VpnSpi vpn = owner.vpn(Broker.DEFAULT_VPN);
+        Map<EndpointLedger, ConsumerFlow> flows = new LinkedHashMap<>();
+        Map<ConsumerSession, EndpointLedger> sessions = new LinkedHashMap<>();
         for (EndpointLedger endpoint : world.ledger.endpoints()) {
-            Flow flow = vpn.bind(new BindRequest(endpoint.kind(), endpoint.name, "recovery"));
-            flows.add(flow);
+            ConsumerFlow flow = owner.redelivery()
+                    .bindFlow(
+                            Caller.management(Broker.DEFAULT_VPN),
+                            new BindRequest(endpoint.kind(), endpoint.name, "recovery"));
+            flows.put(endpoint, flow);
             sessions.put(flow.openSession(), endpoint);
             sessions.put(flow.openSession(), endpoint);
         }
         long beganTick = ++world.ledger.tick;
-
         Random random = new Random(seed);
-        for (Work work : expected) {
+        for (int done = 0, singlyUpTo = 0; done < expected.size(); ) {
             world.awaitEngine();
-            List<DeliverySession> askers = new ArrayList<>(sessions.keySet());
-            Collections.shuffle(askers, random);
-            Map<Delivery, EndpointLedger> open = new LinkedHashMap<>();
-            askers.forEach(session -> Optional.ofNullable(session.receive(Duration.ZERO))
-                    .ifPresent(delivery -> open.put(delivery, sessions.get(session))));
+            List<Work> left = expected.subList(done, expected.size());
+            WorkUnit unit = work(takeFirst(sessions, left.get(0), random), flows, left);
+            int size = unit.acknowledgements().size();
             Violation.check(
-                    open.size() == 1
-                            && open.containsValue(work.endpoint())
-                            && open.keySet().iterator().next().msgId()
-                                    == work.sent().msgId(),
-                    "recovery order",
-                    "expected message %d on %s, but got %s",
-                    work.sent().msgId(),
-                    work.endpoint().name,
-                    open.keySet());
-            open.keySet()
-                    .forEach(delivery -> vpn.commit(
-                                    WorkUnit.acknowledging(delivery).withPublishes(work.outputs()))
-                            .orThrow());
-            long tick = ++world.ledger.tick;
-            work.endpoint()
-                    .acks
-                    .add(new ConsumedSelection.Ack(
-                            work.sent(), world.ledger.nowMillis(), beganTick, tick, tick, List.of()));
+                    size <= (done < singlyUpTo ? 1 : batchSize()), "recovery batch", "%s", unit.acknowledgements());
+            if (size > 1 && random.nextInt(4) == 0) {
+                unit.acknowledgements().forEach(vpn::fail);
+                singlyUpTo = done + size;
+                continue;
+            }
+            vpn.commit(unit).orThrow();
+            for (Work work : left.subList(0, size)) {
+                long tick = ++world.ledger.tick;
+                work.endpoint()
+                        .acks
+                        .add(new ConsumedSelection.Ack(
+                                work.sent(), world.ledger.nowMillis(), beganTick, tick, tick, List.of()));
+            }
+            done += size;
         }
-        flows.forEach(Flow::close);
+        flows.values().forEach(ConsumerFlow::close);
+    }
+
+    /** All sessions ask, and only one may get a message. */
+    private static Map.Entry<ConsumerSession, Delivery> takeFirst(
+            Map<ConsumerSession, EndpointLedger> sessions, Work work, Random random) {
+        List<ConsumerSession> askers = new ArrayList<>(sessions.keySet());
+        Collections.shuffle(askers, random);
+        List<Map.Entry<ConsumerSession, Delivery>> open = new ArrayList<>();
+        for (ConsumerSession session : askers) {
+            Delivery taken = session.take(Duration.ZERO);
+            if (taken != null && session.beginBatch(taken)) {
+                checkOrder(work, taken, sessions.get(session));
+                open.add(Map.entry(session, taken));
+            }
+        }
+        Violation.check(
+                open.size() == 1,
+                "recovery order",
+                "expected message %d, but got %s",
+                work.sent().msgId(),
+                open);
+        return open.get(0);
+    }
+
+    /** Processes a message, and those that the recovery lets join its transaction. */
+    private static WorkUnit work(
+            Map.Entry<ConsumerSession, Delivery> first, Map<EndpointLedger, ConsumerFlow> flows, List<Work> left) {
+        RedoBatch batch = ((RedoBatch.Source) first.getKey()).redoBatch(first.getValue());
+        WorkUnit unit = WorkUnit.acknowledging(first.getValue())
+                .withPublishes(left.get(0).outputs());
+        for (int size = 0; batch != null && size < unit.acknowledgements().size(); size++) {
+            flows.forEach((endpoint, flow) -> Optional.ofNullable(
+                            batch.extend(flow, unit.publishes().size()))
+                    .ifPresent(next -> {
+                        Work work = left.get(unit.acknowledgements().size());
+                        checkOrder(work, next, endpoint);
+                        work.outputs().forEach(unit.acknowledge(next)::publish);
+                    }));
+        }
+        return unit;
+    }
+
+    private static void checkOrder(Work work, Delivery delivery, @Nullable EndpointLedger endpoint) {
+        Violation.check(
+                endpoint == work.endpoint() && delivery.msgId() == work.sent().msgId(),
+                "recovery order",
+                "expected message %d on %s, but got %s",
+                work.sent().msgId(),
+                work.endpoint().name,
+                delivery);
     }
 }

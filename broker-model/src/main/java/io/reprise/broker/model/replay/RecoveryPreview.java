@@ -2,21 +2,25 @@ package io.reprise.broker.model.replay;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.forwarding.SinceLevel;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a recovery would redo.
  *
  * @param warnings sentences on what could make the result differ from the original
+ * @param estimatedTime how long the redo would take; empty if the VPN's owner has not timed a transaction of each endpoint
  */
 @SinceLevel(3)
 public record RecoveryPreview(
         List<Part> endpoints,
         List<String> warnings,
-        @SinceLevel(value = 4, optional = true) List<RecoveryRisk> risks) {
-    /** A preview without risks. */
+        @SinceLevel(value = 4, optional = true) List<RecoveryRisk> risks,
+        @SinceLevel(value = 4, optional = true) Optional<Duration> estimatedTime) {
+    /** A preview without risks or an estimate. */
     public RecoveryPreview(List<Part> endpoints, List<String> warnings) {
-        this(endpoints, warnings, List.of());
+        this(endpoints, warnings, List.of(), Optional.empty());
     }
 
     /**

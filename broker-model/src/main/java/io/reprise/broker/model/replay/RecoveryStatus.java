@@ -1,8 +1,10 @@
 package io.reprise.broker.model.replay;
 
 import io.reprise.broker.model.forwarding.SinceLevel;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A recovery and its progress. The counts are 0 until the redo begins.
@@ -15,6 +17,7 @@ import java.util.List;
  * @param blockingMsgFailed whether the blocking message itself has failed or is damaged, so that skipping it could help
  * @param differingTransactions once it has ended, the redone transactions whose dropped sends differed from the original ones
  * @param firstDifferingMsgId the message that the first of those consumed; otherwise 0
+ * @param remainingTime how long the redo still takes at its recent rate; empty if it has made no recent progress
  */
 @SinceLevel(3)
 public record RecoveryStatus(
@@ -31,7 +34,8 @@ public record RecoveryStatus(
         @SinceLevel(value = 4, optional = true) boolean blockingMsgFailed,
         @SinceLevel(value = 4, optional = true) long differingTransactions,
         @SinceLevel(value = 4, optional = true) long firstDifferingMsgId,
-        @SinceLevel(value = 4, optional = true) List<RecoveryRisk> risks) {
+        @SinceLevel(value = 4, optional = true) List<RecoveryRisk> risks,
+        @SinceLevel(value = 4, optional = true) Optional<Duration> remainingTime) {
     /** A status without differences or risks. */
     public RecoveryStatus(
             long id,
@@ -58,6 +62,7 @@ public record RecoveryStatus(
                 false,
                 0,
                 0,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 }

@@ -67,8 +67,12 @@ public interface VpnSpi extends DeliverySettler {
 
     Message requirePublish(Message message);
 
-    /** Like {@link #requirePublish}, for a send in a transaction: it also refuses a queue that does not exist. Reads no database. */
-    Message requireSend(Message message);
+    /**
+     * Like {@link #requirePublish}, for a send in a transaction: it also refuses a queue that does not exist. Reads no database.
+     *
+     * @param replayedMsgId the transaction's latest message if a replay delivered it, and otherwise 0. A send that a recovery will drop needs no destination
+     */
+    Message requireSend(Message message, long replayedMsgId);
 
     void requirePermission(EndpointKind kind, String endpointName, Permission wanted);
 

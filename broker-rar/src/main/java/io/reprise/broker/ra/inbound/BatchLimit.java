@@ -19,7 +19,7 @@ record BatchLimit(int maxMessages, long maxMillis, InstantSource clock) {
         return maxMessages > 1;
     }
 
-    boolean isReached(int messages, long bodyBytes, long startMillis) {
-        return messages >= maxMessages || bodyBytes >= MAX_BYTES || clock.millis() - startMillis >= maxMillis;
+    boolean isSpent(long bodyBytes, long startMillis) {
+        return bodyBytes >= MAX_BYTES || clock.millis() - startMillis >= maxMillis;
     }
 }

@@ -36,12 +36,14 @@ final class BeanEndpoint {
 
     /** The messages of one transaction. */
     interface Messages {
-        /** Called right before the listener, when everything else is ready. Returns null if the message must not be delivered. */
-        @Nullable
-        Message first();
+        /** Called right before the listener, when everything else is ready. Returns false if the message must not be delivered. */
+        boolean presentFirst();
 
-        /** Returns the delivery of the message that was returned last. */
+        /** Returns the delivery of the latest message. */
         Delivery current();
+
+        /** Returns the listener for that message, given the one that began the transaction. */
+        MessageListener listener(MessageListener own) throws UnavailableException;
 
         /** Whether the transaction has room for another message. */
         boolean hasRoom();
@@ -81,7 +83,7 @@ final class BeanEndpoint {
      *
      * @param voteRollback called if the delivery fails, before the transaction ends
      */
-    DeliveryAttempt deliver(Messages messages, Runnable voteRollback) {
+    DeliveryAttempt deliver(Message first, Messages messages, Runnable voteRollback) {
         MessageEndpoint target = endpoint;
         if (target == null) {
             return DeliveryAttempt.refused(new UnavailableException("no endpoint"));
@@ -89,7 +91,7 @@ final class BeanEndpoint {
         Thread thread = Thread.currentThread();
         ClassLoader originalLoader = thread.getContextClassLoader();
         try {
-            return deliver(target, messages, voteRollback);
+            return deliver(target, first, messages, voteRollback);
         } finally {
             transactions.clearThread();
             thread.setContextClassLoader(originalLoader);
@@ -116,15 +118,19 @@ final class BeanEndpoint {
         MessageEndpoint current = endpoint;
         endpoint = null;
         if (current != null) {
-            try {
-                current.release();
-            } catch (RuntimeException e) {
-                LOG.log(Level.DEBUG, "an endpoint could not be released", e);
-            }
+            release(current);
         }
     }
 
-    private DeliveryAttempt deliver(MessageEndpoint target, Messages messages, Runnable voteRollback) {
+    static void release(MessageEndpoint unused) {
+        try {
+            unused.release();
+        } catch (RuntimeException e) {
+            LOG.log(Level.DEBUG, "an endpoint could not be released", e);
+        }
+    }
+
+    private DeliveryAttempt deliver(MessageEndpoint target, Message first, Messages messages, Runnable voteRollback) {
         Throwable refusal = beforeDelivery(target);
         if (refusal != null) {
             voteRollback.run();
@@ -133,7 +139,7 @@ final class BeanEndpoint {
             close();
             return DeliveryAttempt.refused(refusal);
         }
-        DeliveryAttempt attempt = explainRollback(present((MessageListener) target, messages));
+        DeliveryAttempt attempt = explainRollback(present((MessageListener) target, first, messages));
         if (attempt.failure() != null) {
             voteRollback.run();
             transactions.markRollbackOnly();
@@ -176,10 +182,10 @@ final class BeanEndpoint {
      * Catches any Throwable, because an undeploying container throws without marking the transaction for rollback, and
      * would then commit it [WILDFLY.md 2].
      */
-    private DeliveryAttempt present(MessageListener listener, Messages messages) {
+    private DeliveryAttempt present(MessageListener listener, Message first, Messages messages) {
         Message message;
         try {
-            message = messages.first();
+            message = messages.presentFirst() ? first : null;
         } catch (BrokerException e) {
             return DeliveryAttempt.refused(e);
         }
@@ -194,7 +200,7 @@ final class BeanEndpoint {
                             messages.current().message(),
                             factory.getEndpointClass().getClassLoader());
                 }
-                listener.onMessage(message);
+                messages.listener(listener).onMessage(message);
                 message = messages.hasRoom()
                                 && transactions.isActive()
                                 && !Thread.currentThread().isInterrupted()

@@ -62,6 +62,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
     private String registeredName = "";
     private @Nullable FlowDelivery delivery;
     private volatile Optional<FlowPause> flowPause = Optional.empty();
+    private volatile Optional<BoundBean> bound = Optional.empty();
 
     /** The engine's pause as last reported. The flow stays bound during it, so the {@link #status} does not change. */
     private Optional<ConsumerPause> reportedPause = Optional.empty();
@@ -407,10 +408,12 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         FlowDelivery created = new FlowDelivery(flow, sessions, this::sessionClosed);
         Outages outages = new Outages(settings.pause().outageExceptions(), presenters.sharedDataSource());
         FlowPause pause = new FlowPause(flow, settings.pausePolicy(name), outages, counters, this::unbindAfterFailures);
+        BoundBean bean = presenters.boundTo(flow, calls, pause);
         synchronized (this) {
             delivery = created;
             attempts = 0;
             flowPause = Optional.of(pause);
+            bound = Optional.of(bean);
             reportedPause = Optional.empty();
             status.transitionTo(ActivationState.RUNNING, "");
         }
@@ -421,7 +424,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
             created.start(
                     previous,
                     environment.engine().vpn(vpn()).vpn(),
-                    receiver -> presenters.create(receiver, vpn(), calls, pause),
+                    receiver -> presenters.create(receiver, vpn(), bean, this::partners),
                     sessionThreads);
         } catch (RuntimeException | Error e) {
             synchronized (this) {
@@ -431,6 +434,13 @@ public final class EndpointActivation implements Activation, ManagedActivation {
             flow.close();
             throw e;
         }
+    }
+
+    private List<BoundBean> partners() {
+        return requireSharedState().activations().ofType(EndpointActivation.class).stream()
+                .filter(other -> presenters.canShareTransactionWith(other.presenters))
+                .flatMap(other -> other.bound.stream())
+                .toList();
     }
 
     private void onBound() {

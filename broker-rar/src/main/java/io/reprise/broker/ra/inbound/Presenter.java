@@ -3,29 +3,26 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
-import io.reprise.broker.ra.jms.ClientMessageContext;
-import io.reprise.broker.ra.jms.DeserializationAllowList;
-import io.reprise.broker.ra.jms.message.InboundMessages;
-import jakarta.jms.Message;
 import jakarta.resource.spi.UnavailableException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
-/** Converts one session's deliveries, passes them to the bean and settles them. Not thread-safe. */
+/**
+ * Converts one session's deliveries, passes them to the bean and settles them. Not thread-safe.
+ *
+ * @param partners lists the beans that can share a transaction with this one in a recovery, including itself
+ */
 record Presenter(
         CreditReceiver receiver,
         BeanEndpoint endpoint,
         Settlement settlement,
-        DeserializationAllowList allowList,
         BatchLimit limit,
-        BeanCalls calls,
-        OutcomeListener outcomes) {
+        BoundBean bean,
+        Supplier<List<BoundBean>> partners) {
     private static final Logger LOG = SafeLogger.of(Presenter.class);
 
     /** Receives the outcome of each delivery, on the delivery thread. */
@@ -53,25 +50,22 @@ record Presenter(
     /** Runs one transaction, which begins with this delivery. */
     DeliveryOutcome present(Delivery delivery) {
         settlement.begin(delivery);
-        List<Delivery> deliveries = new ArrayList<>();
-        deliveries.add(delivery);
+        DeliveryBatch batch = new DeliveryBatch(this, delivery);
         DeliveryAttempt attempt;
-        calls.begin(delivery);
-        try {
-            attempt = endpoint.deliver(new Batch(deliveries), settlement::voteRollback);
+        try (batch) {
+            attempt = endpoint.deliver(batch.convertCurrent(), batch, settlement::voteRollback);
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "message " + delivery.msgId() + " could not be handed to the bean", e);
             attempt = DeliveryAttempt.threw(e);
-        } finally {
-            calls.end();
         }
-        DeliveryOutcome outcome = settle(deliveries, attempt);
-        deliveries.forEach(each -> outcomes.onOutcome(each, outcome));
+        DeliveryOutcome outcome = settle(batch, attempt);
+        batch.report(outcome);
         return outcome;
     }
 
     /** Records the cause of a failure first, because the entry that counts the attempt may also dead-letter the message. */
-    private DeliveryOutcome settle(List<Delivery> deliveries, DeliveryAttempt attempt) {
+    private DeliveryOutcome settle(DeliveryBatch batch, DeliveryAttempt attempt) {
+        List<Delivery> deliveries = batch.deliveries();
         Delivery first = deliveries.get(0);
         Throwable cause = settlement.causeOf(attempt);
         DeliveryFailure failure = cause == null ? null : BeanFailures.describe(cause);
@@ -80,13 +74,22 @@ record Presenter(
             DeliveryFailure recorded = deliveries.size() == 1 ? failure : BeanFailures.forBatch(failure);
             deliveries.forEach(each -> each.recordFailure(recorded));
         }
-        if (cause != null && !attempt.wasRefused()) {
-            outcomes.onFailure(
-                    first, cause, () -> deliveries.forEach(each -> receiver.settle(each.token(), Outcome.RELEASE)));
+        if (failure != null && batch.isRedoBatch()) {
+            // The single attempts will show which bean has an outage, if any has.
+            LOG.log(
+                    Level.WARNING,
+                    "A recovery's batch of " + deliveries.size() + " messages, from message " + first.msgId()
+                            + ", failed with " + failure.kind() + ". They are redone singly");
+        } else if (cause != null && !attempt.wasRefused()) {
+            bean.outcomes()
+                    .onFailure(
+                            first,
+                            cause,
+                            () -> deliveries.forEach(each -> receiver.settle(each.token(), Outcome.RELEASE)));
         }
         DeliveryOutcome outcome = settlement.end(first, attempt);
         if (outcome == DeliveryOutcome.FAILED) {
-            calls.failed(first, failure);
+            bean.calls().failed(first, failure);
         }
         return outcome;
     }
@@ -99,61 +102,5 @@ record Presenter(
     void close() {
         settlement.close();
         endpoint.close();
-    }
-
-    /** The messages of one transaction. It starts with one delivery, and adds more as the bean consumes them. */
-    private final class Batch implements BeanEndpoint.Messages {
-        private final List<Delivery> deliveries;
-        private final Message first;
-        private final long startMillis = limit.clock().millis();
-        private long bodyBytes;
-
-        Batch(List<Delivery> deliveries) {
-            this.deliveries = deliveries;
-            this.first = convert(deliveries.get(0));
-        }
-
-        @Override
-        public @Nullable Message first() {
-            long token = deliveries.get(0).token();
-            boolean presented = limit.allowsBatches() ? receiver.beginBatch(token) : receiver.present(token);
-            return presented ? first : null;
-        }
-
-        @Override
-        public Delivery current() {
-            return deliveries.get(deliveries.size() - 1);
-        }
-
-        @Override
-        public boolean hasRoom() {
-            return !limit.isReached(deliveries.size(), bodyBytes, startMillis);
-        }
-
-        @Override
-        public @Nullable Message next() {
-            Delivery next;
-            try {
-                next = receiver.extendBatch(current());
-            } catch (BrokerException e) {
-                LOG.log(Level.DEBUG, "A batch ends early because the next message cannot be read", e);
-                return null;
-            }
-            if (next == null) {
-                return null;
-            }
-            deliveries.add(next);
-            settlement.add(next);
-            calls.begin(next);
-            return convert(next);
-        }
-
-        private Message convert(Delivery delivery) {
-            bodyBytes += delivery.message().bodyLength();
-            ClientMessageContext context = new ClientMessageContext(allowList);
-            return delivery.doubted() && (limit.allowsBatches() || outcomes.expectsUncountedFailures())
-                    ? InboundMessages.redelivered(delivery, context)
-                    : InboundMessages.of(delivery, context);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.XaOverlap;
@@ -12,6 +13,7 @@ import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the {@link Presenter} for each session of one bean. Thread-safe. */
@@ -86,18 +88,26 @@ final class PresenterFactory {
         return Optional.ofNullable(sharedDataSource);
     }
 
-    Presenter create(CreditReceiver receiver, String vpnName, BeanCalls calls, Presenter.OutcomeListener outcomes) {
+    /** Whether one transaction can call both beans. Another module can have its own persistence unit for the same tables. */
+    boolean canShareTransactionWith(PresenterFactory other) {
+        return transacted
+                && other.transacted
+                && module().equals(other.module())
+                && sharedDataSource()
+                        .map(SharedDataSource::settings)
+                        .equals(other.sharedDataSource().map(SharedDataSource::settings));
+    }
+
+    BoundBean boundTo(ConsumerFlow flow, BeanCalls calls, Presenter.OutcomeListener outcomes) {
+        return new BoundBean(flow, factory, settings.allowList(), calls, outcomes);
+    }
+
+    Presenter create(CreditReceiver receiver, String vpnName, BoundBean bean, Supplier<List<BoundBean>> partners) {
         Settlement settlement = settlement(receiver, environment.engine().vpn(vpnName));
         BeanEndpoint endpoint = new BeanEndpoint(
                 factory, environment.transactions(), settings.transactionTimeout(), settlement.resource());
         return new Presenter(
-                receiver,
-                endpoint,
-                settlement,
-                settings.allowList(),
-                BatchLimit.of(settings, environment.clock()),
-                calls,
-                outcomes);
+                receiver, endpoint, settlement, BatchLimit.of(settings, environment.clock()), bean, partners);
     }
 
     private Settlement settlement(CreditReceiver receiver, VpnAccess vpn) {

@@ -19,6 +19,11 @@ interface Settlement {
         throw new IllegalStateException("A batch requires a transaction");
     }
 
+    /** Returns how many messages the running transaction has sent. */
+    default int sentMessages() {
+        return 0;
+    }
+
     /** Ensures that the delivery's transaction cannot commit, whatever the container does. */
     default void voteRollback() {}
 

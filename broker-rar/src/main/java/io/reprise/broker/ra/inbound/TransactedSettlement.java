@@ -76,6 +76,11 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
                 .acknowledge(next);
     }
 
+    @Override
+    public int sentMessages() {
+        return branch == null ? 0 : branch.unit().publishes().size();
+    }
+
     /** Also applies to a branch that the container starts for this delivery later. */
     @Override
     public void voteRollback() {

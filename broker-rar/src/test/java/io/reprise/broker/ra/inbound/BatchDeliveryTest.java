@@ -146,9 +146,9 @@ class BatchDeliveryTest {
         spec.setTransactionTimeout("1");
         BatchLimit limit = BatchLimit.of(spec.settings().delivery(), () -> now);
 
-        assertThat(limit.isReached(2, (4 << 20) - 1, -499)).isFalse();
-        assertThat(limit.isReached(2, 4 << 20, 0)).isTrue();
-        assertThat(limit.isReached(2, 0, -500)).isTrue();
+        assertThat(limit.isSpent((4 << 20) - 1, -499)).isFalse();
+        assertThat(limit.isSpent(4 << 20, 0)).isTrue();
+        assertThat(limit.isSpent(0, -500)).isTrue();
     }
 
     @Test

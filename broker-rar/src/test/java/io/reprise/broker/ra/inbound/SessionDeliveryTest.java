@@ -36,6 +36,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import org.awaitility.Awaitility;
@@ -511,10 +512,14 @@ class SessionDeliveryTest {
                     receiver,
                     endpoint,
                     settling,
-                    DeserializationAllowList.EVERYTHING,
                     new BatchLimit(1, 0, InstantSource.system()),
-                    calls,
-                    (delivered, outcome) -> {});
+                    new BoundBean(
+                            Objects.requireNonNull(flow),
+                            container,
+                            DeserializationAllowList.EVERYTHING,
+                            calls,
+                            (delivered, outcome) -> {}),
+                    List::of);
         };
         SessionDelivery sessionDelivery =
                 new SessionDelivery(vpn.spi(), flow, presenterFactory, executor, () -> ended.add("ended"));

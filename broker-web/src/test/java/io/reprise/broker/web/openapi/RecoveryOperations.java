@@ -3,6 +3,7 @@ package io.reprise.broker.web.openapi;
 import static io.reprise.broker.web.openapi.RestorePointOperations.texts;
 
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.swagger.v3.oas.models.media.Schema;
 import java.util.LinkedHashMap;
@@ -84,6 +85,9 @@ final class RecoveryOperations {
                 "RecoveryPreview",
                 Fields.of("What a recovery would redo.")
                         .list("endpoints", "RecoveryPreviewEndpoint", "The counts of each endpoint.")
+                        .number(
+                                "estimatedTime",
+                                "The seconds that the redo would take, judged by recent transactions; 0 if unknown.")
                         .add("warnings", texts(), "What could make the result differ from the original.")
                         .list("risks", "RecoveryRisk", "What the broker knows to be outside its control.")
                         .schema());
@@ -112,6 +116,11 @@ final class RecoveryOperations {
                         "dropSends",
                         "Drops what consumers send in a redone transaction. Always true for an application's point.")
                 .flag("parallel", "Lets consumers work at the same time. Only for independent messages.")
+                .number(
+                        "batchSize",
+                        "The most consecutive messages that beans redo in one transaction. Not with parallel.",
+                        1,
+                        RecoveryOptions.MAX_BATCH_SIZE)
                 .flag("acceptGap", "Continues although some work cannot be redone.")
                 .number(
                         "ratePerSecond",

@@ -63,6 +63,16 @@ class RehearsalIT {
     }
 
     @Test
+    void namesAColumnThatOnlyBatchesChange() {
+        assertThatThrownBy(() -> broker.rehearseRecovery(
+                        "stamps.war", database, 10, RehearsalIT::order, "order.id", "order.created", "order.token"))
+                .hasMessageContaining("order.remark: ")
+                .hasMessageNotContaining("The recovery is");
+        assertThatThrownBy(() -> broker.rehearseRecovery("stamps.war", database, 0, RehearsalIT::order))
+                .hasMessageContaining("allowed: 1 to 1000");
+    }
+
+    @Test
     void refusesARehearsalThatWouldProveNothing() {
         assertThatThrownBy(() -> broker.rehearseRecovery("stamps.war", database, () -> {}))
                 .hasMessageContaining("nothing to recover");

@@ -7,6 +7,7 @@ import jakarta.jms.JMSDestinationDefinition;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -23,11 +24,17 @@ public class Stamper implements MessageListener {
     @Resource(lookup = DATASOURCE)
     private DataSource database;
 
+    @Resource
+    private TransactionSynchronizationRegistry transaction;
+
     @Override
     public void onMessage(Message message) {
         try (Connection connection = database.getConnection();
-                PreparedStatement insert = connection.prepareStatement("INSERT INTO `order` (item) VALUES (?)")) {
+                PreparedStatement insert =
+                        connection.prepareStatement("INSERT INTO `order` (item, remark) VALUES (?, ?)")) {
             insert.setString(1, message.getBody(String.class));
+            insert.setString(2, (String) transaction.getResource(Stamper.class));
+            transaction.putResource(Stamper.class, "not the first in its transaction");
             insert.executeUpdate();
         } catch (JMSException | SQLException e) {
             throw new IllegalStateException(e);

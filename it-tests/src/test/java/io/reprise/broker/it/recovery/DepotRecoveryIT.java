@@ -23,6 +23,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each recovery of the {@link Depot} ends with the right tables, or with a result that names the cause. */
 @Tag("system")
@@ -124,7 +126,32 @@ class DepotRecoveryIT {
     }
 
     @Test
-    void aGeneratedKeyInAMessageIsReported() throws SQLException {
+    void twoBeansShareTheTransactionsOfABatchedRedo() throws SQLException {
+        depot.command().run("nodes hand-over " + depot.cluster.node(0).name()).ok();
+        depot.deploy(0, Depot.ARCHIVE, ParcelBean.class, NoteBean.class);
+        depot.backUp(APPLICATION).ok();
+        for (int round = 0; round < 10; round++) {
+            depot.process("parcels", 1);
+            depot.process("notes", 1);
+        }
+        List<String> events = depot.events();
+
+        String result = depot.recover("--batch 10").ok();
+
+        assertThat(result)
+                .contains("The redo will take about", "Recovered. Messages redone: 20.")
+                .doesNotContainIgnoringCase("risk");
+        assertThat(depot.parcels()).isEqualTo(10);
+        assertThat(depot.events()).isEqualTo(events);
+        assertThat(depot.broker().depth("receipts")).isEqualTo(10);
+        assertThat(depot.tables.column("SELECT DISTINCT xmin::text FROM event"))
+                .as("transactions")
+                .hasSizeBetween(2, 19);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--batch 100"})
+    void aGeneratedKeyInAMessageIsReported(String options) throws SQLException {
         depot.deploy(0, "billing.ear", InvoiceBean.class, PaymentBean.class);
         depot.backUp("--application billing.ear").ok();
         depot.process("invoices", 6);
@@ -132,12 +159,14 @@ class DepotRecoveryIT {
         depot.tables.execute("SELECT nextval('invoice_id_seq')");
         depot.process("invoices", 4);
 
-        Cli.Result result = depot.recover("");
+        Cli.Result result = depot.recover(options);
 
         assertThat(depot.tables.column("SELECT id FROM invoice WHERE payer <> customer"))
                 .hasSize(4);
         assertThat(result.exitCode()).isOne();
-        assertThat(result.out() + result.err()).contains("generated key").doesNotContain("Recovered");
+        assertThat(result.out() + result.err())
+                .contains("generated key", "the first time: 4.")
+                .doesNotContain("Recovered");
     }
 
     @Test

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ShopRecoveryIT {
 
     private static final int CAMPAIGN_ROUNDS = 15;
+    private static final int BATCH_SIZE = 8;
 
     @Tag("system")
     @ParameterizedTest
@@ -24,8 +25,8 @@ class ShopRecoveryIT {
             throws Exception {
         try (ShopRounds rounds = new ShopRounds(transactions, 1, folder)) {
             rounds.start();
-            rounds.run(ShopRounds.Fault.NONE);
-            rounds.run(ShopRounds.Fault.NONE);
+            rounds.run(ShopRounds.Fault.NONE, 1);
+            rounds.run(ShopRounds.Fault.NONE, BATCH_SIZE);
             rounds.recoverAgain(1, "--drop-sends");
 
             assertThatThrownBy(() -> rounds.recoverAgain(2, "--drop-sends --parallel"))
@@ -43,10 +44,11 @@ class ShopRecoveryIT {
         try (ShopRounds rounds = new ShopRounds(transactions, 2, folder)) {
             rounds.start();
             for (int round = 0; round < CAMPAIGN_ROUNDS; round++) {
-                rounds.run(round < faults.size() ? faults.get(round) : ShopRounds.Fault.NONE);
+                // Each fault occurs once in batches, and once without.
+                rounds.run(faults.get(round / 2 < faults.size() ? round / 2 : 0), round % 2 == 0 ? BATCH_SIZE : 1);
                 Campaign.log(transactions + " round " + (round + 1) + "; redone so far: " + rounds.redone());
             }
-            rounds.recoverAgain(CAMPAIGN_ROUNDS - 2, "--drop-sends");
+            rounds.recoverAgain(CAMPAIGN_ROUNDS - 2, "--drop-sends --batch " + BATCH_SIZE);
             Campaign.recordResult(
                     "Backups of the shop with " + transactions + " transactions, restored and recovered in order",
                     CAMPAIGN_ROUNDS,

@@ -42,7 +42,9 @@ final class ShopRounds implements AutoCloseable {
         KILL_BEFORE_RECOVERY,
         HANDOVER_DURING_RESTORE,
         HANDOVER_DURING_REDO,
-        KILL_DURING_REDO
+        KILL_DURING_REDO,
+        /** Without a rate limit, so that batches are full. */
+        KILL_DURING_FAST_REDO
     }
 
     final Shop shop;
@@ -85,7 +87,7 @@ final class ShopRounds implements AutoCloseable {
         return redone;
     }
 
-    void run(Fault fault) throws Exception {
+    void run(Fault fault, int batchSize) throws Exception {
         String point = "round" + ++round;
         if (fault != Fault.NONE) {
             handOverTo(0);
@@ -99,7 +101,7 @@ final class ShopRounds implements AutoCloseable {
         if (fault == Fault.KILL_BEFORE_RECOVERY) {
             killOwner();
         }
-        recover(point, fault, "--drop-sends");
+        recover(point, fault, "--drop-sends --batch " + batchSize);
     }
 
     /** Recovers the idle shop from an earlier round's backup, after which every table must be the same. */
@@ -149,7 +151,8 @@ final class ShopRounds implements AutoCloseable {
         CompletableFuture<Cli.Result> result = CompletableFuture.supplyAsync(
                 () -> shop.command().run("recover " + point + " --restored" + (interrupts ? " --rate 10" : "")));
         await(() -> result.isDone() || journal().size() > saved + 3);
-        if (fault == Fault.KILL_DURING_REDO) {
+        if (fault == Fault.KILL_DURING_REDO || fault == Fault.KILL_DURING_FAST_REDO) {
+            Campaign.log("killing the owner at " + (journal().size() - saved) + " of " + (original.size() - saved));
             killOwner();
         } else if (interrupts) {
             handOverTo(1);

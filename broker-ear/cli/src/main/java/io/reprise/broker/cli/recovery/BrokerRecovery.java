@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 /** A recovery that the broker runs. */
 final class BrokerRecovery implements Recovery {
 
+    static final String BATCH_SIZE = "batchSize";
+
     private static final int FORMAT_LEVEL = 3;
     private static final long REFRESH_MILLIS = 200;
 
@@ -65,9 +67,13 @@ final class BrokerRecovery implements Recovery {
                         .filter(row -> !Fields.text(row, "gap").isEmpty())
                         .map(row -> Endpoint.nameIn(row) + ": " + Fields.text(row, "gap") + ".")
                         .toList(),
-                Stream.concat(
+                Stream.of(
                                 preview.getJsonArray("warnings").getValuesAs(JsonString::getString).stream(),
-                                risks(preview))
+                                risks(preview),
+                                RecoveryCommands.time(preview, "estimatedTime")
+                                        .map(time -> "The redo will take about " + time + ".")
+                                        .stream())
+                        .flatMap(lines -> lines)
                         .toList());
     }
 
@@ -106,6 +112,9 @@ final class BrokerRecovery implements Recovery {
         } else {
             id = Fields.number(begun, RecoveryCommands.ID);
             Stream.of("dropSends", "parallel").filter(begun::getBoolean).forEach(option -> options.put(option, true));
+            if (begun.getInt(BATCH_SIZE, 1) > 1) {
+                options.putIfAbsent(BATCH_SIZE, begun.getInt(BATCH_SIZE));
+            }
             if (!Fields.text(begun, "restorePoint").equals(point)) {
                 stop();
             }
@@ -181,7 +190,10 @@ final class BrokerRecovery implements Recovery {
         for (int unchanged = 0; state(status).equals("redoing"); ) {
             long done = Fields.number(status, "redoneMsgCount");
             long total = Fields.number(status, "totalMsgCount");
-            session.terminal().progress(done, total, done + " of " + total + " messages");
+            String left = RecoveryCommands.time(status, "remainingTime")
+                    .map(time -> ", about " + time + " left")
+                    .orElse("");
+            session.terminal().progress(done, total, done + " of " + total + " messages" + left);
             if (unchanged == REFRESHES_BEFORE_HINT && !reason(status).isEmpty()) {
                 session.terminal().note(hint(status));
             }

@@ -8,6 +8,7 @@ import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.SuggestedCommand;
 import jakarta.json.JsonObject;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -23,6 +24,8 @@ import picocli.CommandLine.Parameters;
         description =
                 "Recover an application's database: stop delivery, wait for the restore, and redo what was consumed since a restore point.")
 public final class RecoverCommand implements Callable<Integer> {
+
+    private static final int BATCH_FORMAT_LEVEL = 4;
 
     @Parameters(paramLabel = "POINT", description = "The restore point of the backup. Its endpoints are the default.")
     String point = "";
@@ -48,6 +51,14 @@ public final class RecoverCommand implements Callable<Integer> {
             description =
                     "Redo the work with all sessions at once. Only for messages that do not depend on each other.")
     boolean parallel;
+
+    @Option(
+            names = "--batch",
+            paramLabel = "N",
+            converter = Count.class,
+            description =
+                    "Keep the order, and let beans redo up to N messages (at most 1000) in one transaction. Rehearse it first.")
+    int batchSize;
 
     @Option(names = "--dry-run", description = "Only show what would be redone.")
     boolean dryRun;
@@ -120,28 +131,32 @@ public final class RecoverCommand implements Callable<Integer> {
     private Recovery recoveryOf(List<Endpoint> endpoints) {
         UnorderedRecovery replays = new UnorderedRecovery(
                 session, endpoints, Map.of("restorePoint", point, "acceptGap", acceptGap, "ratePerSecond", rate));
+        if (batchSize > 0 && !FormatLevels.isReached(session, BATCH_FORMAT_LEVEL)) {
+            throw needsRelease("--batch", "1.2");
+        }
         if (BrokerRecovery.isSupported(session)) {
-            return new BrokerRecovery(
-                    replays,
-                    point,
-                    Map.of(
-                            "dropSends",
-                            dropSends,
-                            "parallel",
-                            parallel,
-                            "acceptGap",
-                            acceptGap,
-                            "ratePerSecond",
-                            rate));
+            Map<String, Object> options = new HashMap<>(Map.of(
+                    "dropSends", dropSends, "parallel", parallel, "acceptGap", acceptGap, "ratePerSecond", rate));
+            if (batchSize > 0) {
+                options.put(BrokerRecovery.BATCH_SIZE, batchSize);
+            }
+            return new BrokerRecovery(replays, point, options);
         }
         if (dropSends) {
-            throw ExitCode.FAILED.failure("--drop-sends needs release 1.1. Upgrade all nodes, then run "
-                    + session.mention("upgrade finalize") + ".");
+            throw needsRelease("--drop-sends", "1.1");
         }
         return replays;
     }
 
+    private CommandFailure needsRelease(String option, String release) {
+        return ExitCode.FAILED.failure(option + " needs release " + release + ". Upgrade all nodes, then run "
+                + session.mention("upgrade finalize") + ".");
+    }
+
     private void checkOptions() {
+        if (parallel && batchSize > 1) {
+            throw ExitCode.USAGE.failure("Give only one of --batch and --parallel.");
+        }
         long ways = Stream.of(restore != null, pauseOnly, restored)
                 .filter(given -> given)
                 .count();
@@ -203,6 +218,7 @@ public final class RecoverCommand implements Callable<Integer> {
         SuggestedCommand command = session.suggest("recover --restored")
                 .with("--drop-sends", dropSends)
                 .with("--parallel", parallel)
+                .with("--batch", batchSize > 0 ? Integer.toString(batchSize) : null)
                 .with("--accept-gap", acceptGap)
                 .with("--rate", rate > 0 ? Integer.toString(rate) : null)
                 .with("--timeout", timeout.equals(Pause.DEFAULT_LIMIT) ? null : timeout.toString())

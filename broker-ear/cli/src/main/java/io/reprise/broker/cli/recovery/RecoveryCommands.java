@@ -1,5 +1,6 @@
 package io.reprise.broker.cli.recovery;
 
+import io.reprise.broker.cli.argument.Durations;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.endpoint.Endpoint;
 import io.reprise.broker.cli.terminal.Fields;
@@ -7,6 +8,7 @@ import io.reprise.broker.cli.terminal.Table;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -28,7 +30,11 @@ public record RecoveryCommands(Session session) {
                         .column("REDONE", "redoneMsgCount")
                         .column("TOTAL", "totalMsgCount")
                         .column("ENDPOINTS", row -> Endpoint.names(Endpoint.listedIn(row)))
-                        .column("REASON", "reason"));
+                        .column(
+                                "REASON",
+                                row -> time(row, "remainingTime")
+                                        .map(left -> "About " + left + " left.")
+                                        .orElse(Fields.text(row, "reason"))));
     }
 
     @Command(description = "Go on without the message at which a recovery waits.")
@@ -50,6 +56,13 @@ public record RecoveryCommands(Session session) {
         session.confirm("If the database has been restored, it will lack work since "
                 + Fields.text(get(id), "restorePoint") + ".");
         session.print(act(id, "cancel", Map.of()), "Cancelled recovery " + id + ". Delivery has resumed.");
+    }
+
+    /** Formats an estimate, which is 0 or absent if the broker has none. */
+    static Optional<String> time(JsonObject row, String field) {
+        return Optional.of(Fields.number(row, field))
+                .filter(seconds -> seconds > 0)
+                .map(Durations::format);
     }
 
     /** A VPN's recoveries fit on one page. */

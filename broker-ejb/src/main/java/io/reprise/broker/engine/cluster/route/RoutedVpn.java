@@ -211,15 +211,15 @@ record RoutedVpn(
     }
 
     @Override
-    public Message requireSend(Message message) {
+    public Message requireSend(Message message, long replayedMsgId) {
         ClientIdentity client = caller.client();
-        return vpn.route().call(() -> local.requireSend(message), link -> {
+        return vpn.route().call(() -> local.requireSend(message, replayedMsgId), link -> {
             String topic = message.topic().text();
             VpnCalls.send(
                     link,
                     caller,
                     link.formatLevel().allows(FormatLevel.FOUR)
-                            ? new VpnCall.RequireSend(topic)
+                            ? new VpnCall.RequireSend(topic, replayedMsgId)
                             : new VpnCall.RequirePublish(topic));
             return client == null ? message : message.of(client.username());
         });

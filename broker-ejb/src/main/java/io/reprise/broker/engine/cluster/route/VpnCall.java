@@ -34,11 +34,11 @@ sealed interface VpnCall {
     }
 
     @SinceLevel(4)
-    record RequireSend(String topic) implements VpnCall {
+    record RequireSend(String topic, long replayedMsgId) implements VpnCall {
         @Override
         public byte[] run(ClusterEngine engine, Caller caller) {
             engine.connection(caller)
-                    .requireSend(Message.to(TopicName.of(topic)).build());
+                    .requireSend(Message.to(TopicName.of(topic)).build(), replayedMsgId);
             return new byte[0];
         }
     }

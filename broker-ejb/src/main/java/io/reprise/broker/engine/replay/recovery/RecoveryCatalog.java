@@ -17,6 +17,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.store.RecoveryRow;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -45,6 +46,7 @@ public final class RecoveryCatalog implements RecoveryHistory {
     private final VpnCore core;
     private final NodeCommits commits;
     private final Map<Long, AwaitedCommits> awaitedById = new ConcurrentHashMap<>();
+    private final Map<Long, RedoPace> paceById = new ConcurrentHashMap<>();
     private final RestorePointCatalog points;
     private final NavigableMap<Long, StoredRecovery> rows = new ConcurrentSkipListMap<>();
     private final NavigableMap<Long, StoredRecovery> recoveries = rows.tailMap(0L, true);
@@ -243,7 +245,10 @@ public final class RecoveryCatalog implements RecoveryHistory {
         boolean redoes = recovery.state() == RecoveryState.REDOING
                 && !recovery.awaitsRestart()
                 && members.size() == recovery.generations().size();
-        RecoveryGate gate = new RecoveryGate(recovery.label(), redoes ? members : Map.of());
+        RecoveryGate gate = new RecoveryGate(
+                recovery.label(),
+                redoes ? members : Map.of(),
+                recovery.request().options().batchSize());
         for (EndpointRedo member : members.keySet()) {
             if (!recovery.state().hasEnded()) {
                 member.setGate(gate);
@@ -259,6 +264,20 @@ public final class RecoveryCatalog implements RecoveryHistory {
     RecoveryStatus statusOf(StoredRecovery recovery) {
         awaitedById.keySet().retainAll(all().stream().map(StoredRecovery::id).toList());
         return new RecoveryCheck(core, recovery)
-                .status(awaitedById.computeIfAbsent(recovery.id(), id -> new AwaitedCommits(core, commits)));
+                .status(
+                        awaitedById.computeIfAbsent(recovery.id(), id -> new AwaitedCommits(core, commits)),
+                        measurePace(recovery));
+    }
+
+    /** Returns the remaining time of a redo, if that is known. Call it periodically. */
+    Optional<Duration> measurePace(StoredRecovery recovery) {
+        paceById.keySet().retainAll(recoveries.keySet());
+        StoredRecovery.Progress progress = new RecoveryCheck(core, recovery).counted();
+        return progress.state() == RecoveryState.REDOING
+                ? paceById.computeIfAbsent(recovery.id(), id -> new RedoPace())
+                        .observe(
+                                core.clock().millis(),
+                                Math.max(0, progress.total() - progress.redone() - progress.skipped()))
+                : Optional.empty();
     }
 }

@@ -11,6 +11,7 @@ import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.replay.ReplayState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +106,7 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
                 .become(reason.isEmpty() ? RecoveryState.COMPLETE : RecoveryState.INCOMPLETE, reason);
     }
 
-    RecoveryStatus status(AwaitedCommits commits) {
+    RecoveryStatus status(AwaitedCommits commits, Optional<Duration> remainingTime) {
         StoredRecovery.Progress progress = counted();
         Optional<String> pause =
                 recovery.awaitsRestart() ? Optional.of(recovery.freshStart().obstacle()) : pause();
@@ -123,6 +124,7 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
                     RecoveryState.REDOING,
                     head.map(this::obstacle).or(() -> pause).orElseGet(this::obstacleOfAny));
         }
+        boolean isWaiting = !progress.reason().isEmpty();
         return new RecoveryStatus(
                 recovery.id(),
                 recovery.request(),
@@ -137,7 +139,8 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
                 !progress.reason().isEmpty() && head.filter(this::hasFailed).isPresent(),
                 progress.differing().transactions(),
                 progress.differing().firstMsgId(),
-                progress.risks());
+                progress.risks(),
+                remainingTime.filter(time -> !isWaiting));
     }
 
     /** The failure of a paused bean's probe is recorded, although it does not count as an attempt. */

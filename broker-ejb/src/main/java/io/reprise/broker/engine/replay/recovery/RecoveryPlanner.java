@@ -20,6 +20,7 @@ import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.ConsumedPeriod;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.RecoveryOptions;
@@ -65,6 +66,9 @@ final class RecoveryPlanner {
 
     RecoveryPlanner(VpnEpoch epoch, RecoveryRequest given) {
         core = epoch.core();
+        if (given.options().batchSize() > 0) {
+            core.formatLevel().require(FormatLevel.FOUR, "A recovery in batches");
+        }
         RestorePointCatalog points = epoch.state(RestorePointCatalog.class);
         recoveries = epoch.state(RecoveryCatalog.class);
         point = points.require(given.restorePoint());
@@ -99,7 +103,8 @@ final class RecoveryPlanner {
     private static RecoveryOptions optionsFor(StoredPoint point, RecoveryOptions given) {
         return point.applications().isEmpty()
                 ? given
-                : new RecoveryOptions(true, given.parallel(), given.acceptGap(), given.ratePerSecond());
+                : new RecoveryOptions(
+                        true, given.parallel(), given.acceptGap(), given.ratePerSecond(), given.batchSize());
     }
 
     /** It never defaults to all endpoints, because other applications would repeat work that they have not lost. */
@@ -196,7 +201,11 @@ final class RecoveryPlanner {
     }
 
     RecoveryPreview preview() {
-        return new RecoveryPreview(parts.stream().map(this::preview).toList(), warnings(), risks());
+        return new RecoveryPreview(
+                parts.stream().map(this::preview).toList(),
+                warnings(),
+                risks(),
+                new RedoEstimate(core, request.options()).of(parts));
     }
 
     private List<RecoveryRisk> risks() {
@@ -246,6 +255,12 @@ final class RecoveryPlanner {
                             warnings.add("The point also names " + named.label() + ", which is not recovered."));
         }
         warnings.addAll(applicationRisks().announcements());
+        if (request.options().batchSize() > 0) {
+            warnings.add(
+                    "Beans with container-managed transactions on the VPN's owner redo up to "
+                            + request.options().batchSize()
+                            + " messages in one transaction. A shared persistence context, REQUIRES_NEW and after-commit observers can change their results.");
+        }
         if (request.options().parallel()) {
             warnings.add(
                     "Consumers will work in parallel, so messages that depend on each other can give other results.");

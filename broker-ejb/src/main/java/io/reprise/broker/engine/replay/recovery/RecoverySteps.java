@@ -151,6 +151,7 @@ public final class RecoverySteps implements BackgroundTask {
             RecoveryCheck check = new RecoveryCheck(core, seen.awaitsRestart() ? advanceRestart(seen) : seen);
             check.gate().ifPresent(RecoveryGate::wakeNext);
             check.endpoints().forEach(endpoint -> endpoint.redo().measureWaitMillis());
+            catalog.measurePace(seen);
             if (check.outcome().isPresent()) {
                 conclude(seen.id());
             }

@@ -174,7 +174,8 @@ record StoredRecovery(
                 each -> out.writeVarLong(each.getKey()).writeVarLong(each.getValue()));
         if (!progress.risks().isEmpty()
                 || !progress.differing().equals(DifferingSends.NONE)
-                || !freshStart.equals(FreshStart.NONE)) {
+                || !freshStart.equals(FreshStart.NONE)
+                || options.batchSize() > 0) {
             writeFindings(out);
         }
         out.writeInt(EntryCodec.crc32c(out.toByteArray(), 0, out.size()));
@@ -191,8 +192,12 @@ record StoredRecovery(
                 risk -> out.writeByte(risk.kind().ordinal())
                         .writeString(risk.subject())
                         .writeString(risk.text()));
-        if (!freshStart.equals(FreshStart.NONE)) {
+        int batchSize = request.options().batchSize();
+        if (!freshStart.equals(FreshStart.NONE) || batchSize > 0) {
             freshStart.write(out);
+        }
+        if (batchSize > 0) {
+            out.writeVarInt(batchSize);
         }
     }
 
@@ -202,15 +207,17 @@ record StoredRecovery(
                         in,
                         () -> new RecoveryRisk(
                                 RecoveryRisk.Kind.values()[in.readByte()], in.readString(), in.readString())));
+        FreshStart restarts = in.hasMore() ? FreshStart.read(in) : FreshStart.NONE;
+        RecoveryOptions options = request.options().inBatchesOf(in.hasMore() ? in.readVarInt() : 0);
         return new StoredRecovery(
                 id,
-                request,
+                new RecoveryRequest(request.restorePoint(), request.endpoints(), options),
                 timeMillis,
                 commits,
                 generations,
                 found,
                 supersededCommitNos,
-                in.hasMore() ? FreshStart.read(in) : FreshStart.NONE);
+                restarts);
     }
 
     /** A damaged row becomes a failed recovery without endpoints, which can be cancelled. */

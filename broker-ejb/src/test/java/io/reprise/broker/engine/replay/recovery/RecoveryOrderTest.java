@@ -241,11 +241,15 @@ class RecoveryOrderTest extends RecoveryFixture {
         VpnSpi vpn = broker.broker().routing().open(Caller.management(VPN));
         Message reply = TestVpn.message("#P2P/QUE/#TEMP/gone", "reply");
         process("request");
-        assertThatThrownBy(() -> vpn.requireSend(reply)).hasMessageContaining("does not exist");
+        assertThatThrownBy(() -> vpn.requireSend(reply, 0)).hasMessageContaining("does not exist");
         long id = recover(drops ? RecoveryOptions.DROP_SENDS : RecoveryOptions.DEFAULT);
 
-        WorkUnit unit = WorkUnit.acknowledging(TestVpn.next(session("q")));
-        vpn.commit(unit.transacted().publish(vpn.requireSend(reply))).orThrow();
+        Delivery request = TestVpn.next(session("q"));
+        for (long other : List.of(0L, request.msgId() + 1)) {
+            assertThatThrownBy(() -> vpn.requireSend(reply, other)).hasMessageContaining("does not exist");
+        }
+        vpn.commit(WorkUnit.acknowledging(request).transacted().publish(vpn.requireSend(reply, request.msgId())))
+                .orThrow();
 
         await(id, RecoveryState.COMPLETE);
     }
@@ -261,7 +265,8 @@ class RecoveryOrderTest extends RecoveryFixture {
         broker.administration().deleteEndpoint(EndpointKind.QUEUE, "export");
         long id = recover(RecoveryOptions.DROP_SENDS);
 
-        vpn.commit(WorkUnit.acknowledging(TestVpn.next(session("q"))).publish(vpn.requireSend(export)))
+        Delivery order = TestVpn.next(session("q"));
+        vpn.commit(WorkUnit.acknowledging(order).publish(vpn.requireSend(export, order.msgId())))
                 .orThrow();
 
         await(id, RecoveryState.COMPLETE);

@@ -46,5 +46,18 @@ class StoredRecoveryTest {
         assertThat(HexFormat.of().formatHex(judged.toRow("vpn").content()))
                 .contains("bc05" + "0e8307" + "010401710174");
         assertThat(StoredRecovery.of(judged.toRow("vpn"))).isEqualTo(judged);
+
+        StoredRecovery batched = new StoredRecovery(
+                7,
+                new RecoveryRequest("p", EndpointNames.ALL, RecoveryOptions.DEFAULT.inBatchesOf(1_000)),
+                1_000,
+                recovery.commits(),
+                Map.of(),
+                recovery.progress(),
+                recovery.supersededCommitNos(),
+                FreshStart.NONE);
+        assertThat(HexFormat.of().formatHex(batched.toRow("vpn").content()))
+                .contains("bc05" + "000000" + "000000" + "e807");
+        assertThat(StoredRecovery.of(batched.toRow("vpn"))).isEqualTo(batched);
     }
 }

@@ -150,6 +150,11 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
         return session.extendBatch(previous);
     }
 
+    /** See {@link RedoBatch.Source#redoBatch}. Use it only within {@link ConsumerHandler#onDelivery}. It needs no credit. */
+    public @Nullable RedoBatch redoBatch(Delivery first) {
+        return session instanceof RedoBatch.Source source ? source.redoBatch(first) : null;
+    }
+
     /**
      * Settles a delivery. Failing or rejecting one that has reached neither application code nor a remote client only
      * releases it.

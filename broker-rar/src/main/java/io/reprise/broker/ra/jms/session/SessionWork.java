@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.jms.session;
 
+import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
@@ -76,7 +77,16 @@ public final class SessionWork {
             sendAndCommit(message);
         } else {
             // Checked now: the committing code does not know the sender, and the sender cannot catch its failure.
-            sendInTransaction(vpn.requireSend(message));
+            sendInTransaction(vpn.requireSend(message, replayedMsgId()));
+        }
+    }
+
+    private long replayedMsgId() {
+        WorkUnit joined = enlistment.joinedUnit();
+        synchronized (joined == null ? this : joined) {
+            List<Delivery> consumed = (joined == null ? transaction : joined).acknowledgements();
+            Delivery latest = consumed.isEmpty() ? null : consumed.get(consumed.size() - 1);
+            return latest == null || latest.replay() == 0 ? 0 : latest.msgId();
         }
     }
 

@@ -76,6 +76,11 @@ public final class XaEnlistment {
         return joinedUnit != null;
     }
 
+    /** Returns the joined work unit, whose monitor guards it; null if there is none. */
+    synchronized @Nullable WorkUnit joinedUnit() {
+        return joinedUnit;
+    }
+
     /** Adds a message to the joined work unit. Returns false if no unit is joined. */
     public synchronized boolean publish(Message message) {
         if (joinedUnit == null) {

@@ -33,6 +33,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -53,6 +54,7 @@ public final class RecoveryResource extends EngineResource {
     private static final String PARALLEL = "parallel";
     private static final String ACCEPT_GAP = "acceptGap";
     private static final String RATE = "ratePerSecond";
+    private static final String BATCH_SIZE = "batchSize";
     private static final String MSG_ID = "msgId";
     private static final String RISKS = "risks";
 
@@ -67,6 +69,7 @@ public final class RecoveryResource extends EngineResource {
                     .flag("blockingMsgFailed", RecoveryStatus::blockingMsgFailed)
                     .number("totalMsgCount", RecoveryStatus::totalMsgs)
                     .number("redoneMsgCount", RecoveryStatus::redoneMsgs)
+                    .number("remainingTime", status -> seconds(status.remainingTime()))
                     .number("skippedMsgCount", RecoveryStatus::skippedMsgs)
                     .number("missingMsgCount", RecoveryStatus::missingMsgs)
                     .number("differingTransactionCount", RecoveryStatus::differingTransactions)
@@ -74,6 +77,9 @@ public final class RecoveryResource extends EngineResource {
                     .add(RISKS, List.class, status -> describe(status.risks()))
                     .flag(DROP_SENDS, status -> status.request().options().dropSends())
                     .flag(PARALLEL, status -> status.request().options().parallel())
+                    .number(
+                            BATCH_SIZE,
+                            status -> Math.max(1, status.request().options().batchSize()))
                     .flag(ACCEPT_GAP, status -> status.request().options().acceptGap())
                     .number(RATE, status -> status.request().options().ratePerSecond()),
             status -> status.request().endpoints());
@@ -96,6 +102,8 @@ public final class RecoveryResource extends EngineResource {
                                 .toList(),
                         "warnings",
                         preview.warnings(),
+                        "estimatedTime",
+                        seconds(preview.estimatedTime()),
                         RISKS,
                         describe(preview.risks())));
     }
@@ -128,7 +136,8 @@ public final class RecoveryResource extends EngineResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @RolesAllowed(Roles.ADMIN)
     public Response redo(@BeanParam VpnCall call, @PathParam("id") String id, InputStream json) {
-        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(DROP_SENDS, PARALLEL, ACCEPT_GAP, RATE));
+        JsonFields fields =
+                JsonFields.ofBody(call.semp().uri(), json, Set.of(DROP_SENDS, PARALLEL, ACCEPT_GAP, RATE, BATCH_SIZE));
         UnaryOperator<RecoveryOptions> change = options(fields);
         fields.problems().throwIfAny();
         return respond(call, recoveries -> {
@@ -169,7 +178,8 @@ public final class RecoveryResource extends EngineResource {
                         DROP_SENDS,
                         PARALLEL,
                         ACCEPT_GAP,
-                        RATE));
+                        RATE,
+                        BATCH_SIZE));
         String allowed = "the name of a restore point";
         fields.require(POINT, allowed);
         RecoveryRequest request = new RecoveryRequest(
@@ -186,11 +196,18 @@ public final class RecoveryResource extends EngineResource {
         Optional<Boolean> parallel = fields.flag(PARALLEL);
         Optional<Boolean> acceptGap = fields.flag(ACCEPT_GAP);
         Optional<Long> rate = fields.number(RATE, 0, ReplayRequest.MAX_RATE_PER_SECOND);
+        Optional<Long> batchSize = fields.number(BATCH_SIZE, 1, RecoveryOptions.MAX_BATCH_SIZE);
         return defaults -> new RecoveryOptions(
                 dropSends.orElse(defaults.dropSends()),
                 parallel.orElse(defaults.parallel()),
                 acceptGap.orElse(defaults.acceptGap()),
-                rate.map(Long::intValue).orElse(defaults.ratePerSecond()));
+                rate.map(Long::intValue).orElse(defaults.ratePerSecond()),
+                batchSize.map(Long::intValue).orElse(defaults.batchSize()));
+    }
+
+    /** Returns 0 only for an unknown time. */
+    private static long seconds(Optional<Duration> time) {
+        return time.map(known -> Math.max(1, known.toSeconds())).orElse(0L);
     }
 
     private static long parse(String id) {

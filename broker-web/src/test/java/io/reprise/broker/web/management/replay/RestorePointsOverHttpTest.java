@@ -62,7 +62,7 @@ class RestorePointsOverHttpTest {
         assertThat(call("POST", RECOVERIES, "{'restorePoint':'p'}").sempDescription())
                 .contains("must name");
 
-        call("POST", RECOVERIES, "{'restorePoint':'p','queueNames':['q'],'dropSends':true}");
+        call("POST", RECOVERIES, "{'restorePoint':'p','queueNames':['q'],'dropSends':true,'batchSize':9}");
         assertThat(call("PUT", RECOVERIES + "/1/skip", "{'msgId':7}").sempDescription())
                 .contains("waits at no message");
         assertThat(call("PUT", RECOVERIES + "/one/redo", "{}").sempDescription())
@@ -70,7 +70,7 @@ class RestorePointsOverHttpTest {
         call("PUT", RECOVERIES + "/1/redo", "{'ratePerSecond':5}");
 
         assertThat(server.as("monitor")
-                        .get(RECOVERIES + "?where=dropSends==true,ratePerSecond==5")
+                        .get(RECOVERIES + "?where=dropSends==true,ratePerSecond==5,batchSize==9")
                         .column("restorePoint"))
                 .containsExactly("p");
     }
@@ -87,6 +87,8 @@ class RestorePointsOverHttpTest {
                 PAUSES + "|{'queueNames':'q'}|a list of strings",
                 PAUSES + "|{'queueNames':['q','typo']}|'typo' does not exist",
                 RECOVERIES + "|{}|restorePoint is missing",
+                RECOVERIES + "|{'restorePoint':'p','batchSize':1001}|1–1000",
+                RECOVERIES + "|{'restorePoint':'p','batchSize':2,'parallel':true}|both parallel and in batches",
                 RECOVERIES + "|{'restorePoint':'typo'}|'typo' does not exist",
                 PAUSES + "|{'timeout':3601}|1–3600",
                 PAUSES + "|{'timeout':'61m'}|1–3600 s",

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 record Rehearsal(BrokerDriver driver, RestorableDatabase database, List<String> ignored) {
     static final String POINT = "rehearsal";
 
-    void recoverAndCompare() {
+    void recoverAndCompare(int batchSize) {
         driver.awaitProcessed(POINT, TestBroker.DEFAULT_TIMEOUT);
         Map<String, TableRows> original = TableRows.readAll(database);
         requireKnownNames(original.values());
@@ -24,7 +24,7 @@ record Rehearsal(BrokerDriver driver, RestorableDatabase database, List<String> 
         database.restore();
         List<String> findings = new ArrayList<>();
         try {
-            driver.finishRecovery(id, true, TestBroker.RESTART_TIMEOUT);
+            driver.finishRecovery(id, true, batchSize, TestBroker.RESTART_TIMEOUT);
         } catch (IllegalStateException unfinished) {
             findings.add(String.valueOf(unfinished.getMessage()).strip());
         }

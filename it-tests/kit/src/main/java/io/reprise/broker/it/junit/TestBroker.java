@@ -4,6 +4,7 @@ import io.reprise.broker.it.junit.driver.BrokerDriver;
 import io.reprise.broker.it.junit.driver.DriverCall;
 import io.reprise.broker.it.junit.driver.MessageFilter;
 import io.reprise.broker.it.junit.driver.Polling;
+import io.reprise.broker.model.replay.RecoveryOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -139,9 +140,24 @@ public final class TestBroker {
      * @throws AssertionError naming the columns that differ, and why the recovery was not complete
      */
     public void rehearseRecovery(String application, RestorableDatabase database, Runnable traffic, String... ignored) {
+        rehearseRecovery(application, database, 1, traffic, ignored);
+    }
+
+    /**
+     * As {@link #rehearseRecovery(String, RestorableDatabase, Runnable, String...)}, in the batches of {@code reprise recover --batch}. Let
+     * the traffic have several messages that change the same rows.
+     *
+     * @param batchSize from 1 to 1,000
+     */
+    public void rehearseRecovery(
+            String application, RestorableDatabase database, int batchSize, Runnable traffic, String... ignored) {
+        if (batchSize < 1 || batchSize > RecoveryOptions.MAX_BATCH_SIZE) {
+            throw new IllegalArgumentException(
+                    "The batch size is " + batchSize + "; allowed: 1 to " + RecoveryOptions.MAX_BATCH_SIZE);
+        }
         createRestorePoint(Rehearsal.POINT, application, database::backUp);
         traffic.run();
-        new Rehearsal(driver, database, List.of(ignored)).recoverAndCompare();
+        new Rehearsal(driver, database, List.of(ignored)).recoverAndCompare(batchSize);
     }
 
     /** Recovers from an application's point: stops delivery, runs the restore, redeploys the application, and redoes its work without the sends. */
@@ -160,7 +176,7 @@ public final class TestBroker {
     private void recover(String point, List<String> queues, Runnable restore, boolean dropSends) {
         long id = driver.beginRecovery(point, List.copyOf(queues), DEFAULT_TIMEOUT);
         restore.run();
-        driver.finishRecovery(id, dropSends, queues.isEmpty() ? RESTART_TIMEOUT : DEFAULT_TIMEOUT);
+        driver.finishRecovery(id, dropSends, 1, queues.isEmpty() ? RESTART_TIMEOUT : DEFAULT_TIMEOUT);
     }
 
     /** As {@link #recover(String, List, Runnable)}, and drops what the consumers send in the redone transactions. */

@@ -234,8 +234,8 @@ public final class EngineDriver implements BrokerDriver {
     }
 
     @Override
-    public void finishRecovery(long id, boolean dropSends, Duration timeout) {
-        broker.replay().recoveries(KIT).redo(id, dropSends ? RecoveryOptions.DROP_SENDS : RecoveryOptions.DEFAULT);
+    public void finishRecovery(long id, boolean dropSends, int batchSize, Duration timeout) {
+        broker.replay().recoveries(KIT).redo(id, new RecoveryOptions(dropSends, false, false, 0, batchSize));
         awaitRecovery(id, RecoveryState.REDOING, RecoveryState.COMPLETE, timeout);
     }
 

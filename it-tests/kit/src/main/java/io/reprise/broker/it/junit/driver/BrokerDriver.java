@@ -47,7 +47,7 @@ public interface BrokerDriver {
     long beginRecovery(String point, List<String> queues, Duration timeout);
 
     /** Returns once all work is redone. */
-    void finishRecovery(long id, boolean dropSends, Duration timeout);
+    void finishRecovery(long id, boolean dropSends, int batchSize, Duration timeout);
 
     @Nullable
     String snapshot(String topic);

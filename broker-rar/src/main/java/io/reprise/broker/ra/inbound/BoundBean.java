@@ -1,0 +1,13 @@
+package io.reprise.broker.ra.inbound;
+
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.ra.jms.DeserializationAllowList;
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+
+/** A bean with its current flow: what a session needs to pass it a message, also a session of another bean. */
+record BoundBean(
+        ConsumerFlow flow,
+        MessageEndpointFactory factory,
+        DeserializationAllowList allowList,
+        BeanCalls calls,
+        Presenter.OutcomeListener outcomes) {}
