@@ -141,7 +141,7 @@ public final class InstallCommand implements Runnable {
         try {
             new ArrivalFile(target).announce(state, holdUntilDrained, () -> {
                 configure(state, database, change, ear);
-                productionServer.raiseHeap();
+                productionServer.finish();
                 addUser(state, administrator, hasUser);
                 check(state, database, administrator);
             });

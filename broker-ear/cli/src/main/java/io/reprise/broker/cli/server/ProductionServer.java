@@ -34,11 +34,6 @@ final class ProductionServer {
         planProperty(state, ProductionProperty.RECOVERY_PERIOD, state.text(ANY_RECOVERY_PERIOD));
         ProductionProperty.OF_BROKER.forEach(property -> planProperty(state, property, property.name()));
         planHeap(target.wildFly().javaOptionsFile());
-        if (target.runningAt().isPresent() && (raisesHeap || !(propertyCommands + identifierCommand).isEmpty())) {
-            target.leave("stop and start the server"
-                    + (identifierCommand.isEmpty() ? "" : " before you deploy an application")
-                    + ". A reload does not apply all of its new settings");
-        }
     }
 
     private void planIdentifier(NodeIdentifier identifier) throws IOException {
@@ -85,14 +80,24 @@ final class ProductionServer {
         return identifierCommand;
     }
 
-    void raiseHeap() throws IOException {
+    /** Completes the changes, once the commands have run. */
+    void finish() throws IOException {
         if (raisesHeap) {
+            raiseHeap();
+        }
+        if (target.runningAt().isPresent() && (raisesHeap || !(propertyCommands + identifierCommand).isEmpty())) {
+            target.leave("stop and start the server"
+                    + (identifierCommand.isEmpty() ? "" : " before you deploy an application")
+                    + ". A reload does not apply all of its new settings");
+        }
+    }
+
+    private void raiseHeap() throws IOException {
             Path file = target.wildFly().javaOptionsFile().toRealPath();
             Path copy = Files.copy(
                     file, file.resolveSibling(file.getFileName() + ".reprise"), COPY_ATTRIBUTES, REPLACE_EXISTING);
             Files.writeString(
                     copy, STOCK_HEAP.matcher(Files.readString(file, ISO_8859_1)).replaceAll("$1 -Xmx1g"), ISO_8859_1);
             Files.move(copy, file, ATOMIC_MOVE);
-        }
     }
 }
