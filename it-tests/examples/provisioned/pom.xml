@@ -91,6 +91,7 @@
           </feature-packs>
           <layers>
             <layer>${reprise.layer}</layer>
+            <layer>reprise-production</layer>
           </layers>
           <packaging-scripts>
             <packaging-script>
@@ -188,6 +189,7 @@
                 <version>${wildfly.version}</version>
                 <addOns>
                   <addOn>${reprise.layer}</addOn>
+                  <addOn>reprise-production</addOn>
                 </addOns>
               </discover-provisioning-info>
             </configuration>

@@ -35,6 +35,12 @@ missing=
 for name in REPRISE_DB_URL REPRISE_DB_PASSWORD REPRISE_CLUSTER_MEMBERS REPRISE_CLUSTER_KEYSTORE REPRISE_CLUSTER_KEYSTORE_PASSWORD; do
     if reads $name && [ -z "$(printenv $name)" ]; then missing="$missing $name"; fi
 done
+if grep -Fqs '"${jboss.tx.node.id}"' "$configuration" && ! grep -Fq 'name="jboss.tx.node.id"' "$configuration"; then
+    case ${SERVER_ARGUMENTS:-}${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-} in
+        *-Djboss.tx.node.id=* | *--properties* | *-P*) ;;
+        *) [ -n "${JBOSS_TX_NODE_ID:-}" ] || missing="$missing JBOSS_TX_NODE_ID" ;;
+    esac
+fi
 [ -z "$missing" ] || refuse "these variables are empty or not set:$missing"
 if [ -n "${REPRISE_CLUSTER_MEMBERS:-}" ] && ! reads REPRISE_CLUSTER_MEMBERS; then
     refuse "REPRISE_CLUSTER_MEMBERS is set, but the server was built without the layer reprise-cluster."

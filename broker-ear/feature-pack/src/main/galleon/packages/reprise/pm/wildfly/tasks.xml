@@ -10,6 +10,6 @@
   <!-- Not standalone.conf: applications replace that file, and it is read before the configuration's folder is known -->
   <append-file target="bin/standalone.sh" match="^# Display our environment" ignore="false">
     <line>. "$DIRNAME/reprise-secrets.sh"</line>
-    <line>sh "$DIRNAME/reprise-prepare.sh" "$JBOSS_CONFIG_DIR" || exit 1</line>
+    <line>SERVER_ARGUMENTS="$JAVA_OPTS $SERVER_OPTS" sh "$DIRNAME/reprise-prepare.sh" "$JBOSS_CONFIG_DIR" || exit 1</line>
   </append-file>
 </tasks>

@@ -25,6 +25,11 @@ class ServerIT {
             server.broker().awaitListener("amqp", TIMEOUT);
             assertTrue(server.health("ready").contains("reprise-ready"), "the probe covers the broker");
 
+            String plan = server.installForProduction();
+            assertFalse(plan.contains("Pending"), plan);
+            String status = server.reprise("status");
+            assertFalse(status.matches("(?s).*(no-outage|open-acl|default-node|datasource-|unknown-).*"), status);
+
             server.broker().publish("orders/web", "coffee");
             server.broker().publish("orders/phone", "tea");
             await().atMost(TIMEOUT).untilAsserted(() -> assertEquals(List.of("coffee", "tea"), server.sales()));

@@ -114,6 +114,12 @@ final class ShopServer implements AutoCloseable {
         return run(builder);
     }
 
+    /** Gives the VPNs their production settings, and returns the command's output. */
+    String installForProduction() throws IOException, InterruptedException {
+        return reprise(
+                "server", "install", "--production", "--yes", "--wildfly=" + home, "--controller=127.0.0.1:" + managementPort);
+    }
+
     /** Returns the sold items in alphabetical order. */
     List<String> sales() throws IOException, InterruptedException {
         return get(httpPort, "/shop/sales").lines().sorted().toList();

@@ -104,6 +104,16 @@ class ProvisionedEnvironmentTest {
                 .contains("REPRISE_CLUSTER_MEMBERS REPRISE_CLUSTER_KEYSTORE REPRISE_CLUSTER_KEYSTORE_PASSWORD");
     }
 
+    @ParameterizedTest
+    @CsvSource({"JBOSS_TX_NODE_ID, a", "SERVER_OPTS, -Djboss.tx.node.id=a"})
+    void productionServerNeedsANodeIdentifier(String variable, String value) throws Exception {
+        configure("layers/standalone/reprise-production/layer-spec.xml");
+        assertThat(prepare().output()).contains("not set: JBOSS_TX_NODE_ID");
+
+        variables.put(variable, value);
+        prepare().assertSuccess();
+    }
+
     @Test
     void warnsOfAMisspeltVariableButOfNoneInTheExample() throws Exception {
         configure(CLUSTER);

@@ -93,11 +93,11 @@ final class ProductionServer {
     }
 
     private void raiseHeap() throws IOException {
-            Path file = target.wildFly().javaOptionsFile().toRealPath();
-            Path copy = Files.copy(
-                    file, file.resolveSibling(file.getFileName() + ".reprise"), COPY_ATTRIBUTES, REPLACE_EXISTING);
-            Files.writeString(
-                    copy, STOCK_HEAP.matcher(Files.readString(file, ISO_8859_1)).replaceAll("$1 -Xmx1g"), ISO_8859_1);
-            Files.move(copy, file, ATOMIC_MOVE);
+        Path file = target.wildFly().javaOptionsFile().toRealPath();
+        Path copy = Files.copy(
+                file, file.resolveSibling(file.getFileName() + ".reprise"), COPY_ATTRIBUTES, REPLACE_EXISTING);
+        Files.writeString(
+                copy, STOCK_HEAP.matcher(Files.readString(file, ISO_8859_1)).replaceAll("$1 -Xmx1g"), ISO_8859_1);
+        Files.move(copy, file, ATOMIC_MOVE);
     }
 }
