@@ -38,8 +38,8 @@ record EngineAdvice(Supplier<BrokerSpi> broker, Supplier<VpnCatalog> database, I
                 "database",
                 (vpn, report) ->
                         database.get().advise(broker.get().cluster().nodes().size(), report));
-        checklist.register("access rules", this::checkAccess);
-        checklist.register("replay log", this::checkReplayLog);
+        checklist.registerForVpn("access rules", this::checkAccess);
+        checklist.registerForVpn("replay log", this::checkReplayLog);
         checklist.register("listeners", (vpn, report) -> checkListeners(report));
         return checklist;
     }

@@ -5,6 +5,8 @@ import io.reprise.broker.model.spi.management.Activations;
 import io.reprise.broker.model.spi.management.AdviceCode;
 import io.reprise.broker.model.spi.management.Checklist;
 import io.reprise.broker.model.spi.management.Checklist.Report;
+import io.reprise.broker.model.spi.management.VpnFactoryNames;
+import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.server.ServerServices;
 import io.reprise.broker.ra.shared.SharingSettings;
@@ -23,9 +25,12 @@ public final class BeanAdvice {
     public static void register(BrokerSpi broker) {
         BeanAdvice advice = new BeanAdvice(broker);
         Checklist checklist = Checklist.of(broker);
-        checklist.register("beans", advice::check);
+        checklist.register("defaults of beans", advice::checkDefaults);
+        checklist.registerForVpn("beans", advice::check);
         if (ServerServices.isInServer()) {
             checklist.register("pools", (vpn, report) -> new PoolAdvice(advice.beans(), report).check());
+            checklist.registerForVpn(
+                    "pools of beans", (vpn, report) -> new PoolAdvice(advice.beans(), report).checkVpn(vpn));
         }
     }
 
@@ -35,36 +40,51 @@ public final class BeanAdvice {
                 .toList();
     }
 
-    private void check(String vpn, Report report) {
+    /** These settings can come from the server, and name another team's datasource or classes. */
+    private void checkDefaults(String vpn, Report report) {
         checkSharing("senders", SharingSettings.ofSenders(), report);
+        beansWithRedelivery(vpn).forEach(bean -> checkSharing(bean.className(), bean.sharing(), report));
         checkExceptionNames(vpn, report);
-        for (BeanProfile bean : beans()) {
-            // A live subscriber has no redelivery.
-            if (bean.destination().vpnName().equals(vpn)
-                    && bean.settings().flow().live().isEmpty()) {
-                checkSharing(bean.className(), bean.sharing(), report);
-                checkOutages(bean, report);
-                if (lacksDeliveryLimit(bean)) {
-                    report.add(
-                            AdviceCode.NO_DELIVERY_LIMIT,
-                            bean.className(),
-                            "A poison message is redelivered for ever.");
-                }
+    }
+
+    private void check(String vpn, Report report) {
+        beans().stream().filter(bean -> bean.isIn(vpn)).forEach(bean -> checkFactory(bean, report));
+        for (BeanProfile bean : beansWithRedelivery(vpn)) {
+            checkOutages(bean, report);
+            if (lacksDeliveryLimit(bean)) {
+                report.add(AdviceCode.NO_DELIVERY_LIMIT, bean.className(), "A poison message is redelivered for ever.");
             }
         }
+    }
+
+    private List<BeanProfile> beansWithRedelivery(String vpn) {
+        return beans().stream()
+                .filter(bean -> bean.isIn(vpn) && bean.settings().flow().live().isEmpty())
+                .toList();
     }
 
     /** The server's list may name the exceptions of several applications, so it is enough that one bean can load a class. */
     private void checkExceptionNames(String vpn, Report report) {
         List<BeanProfile> beans = beans();
         beans.stream()
-                .filter(bean -> bean.destination().vpnName().equals(vpn))
+                .filter(bean -> bean.isIn(vpn))
                 .flatMap(bean -> bean.unknownExceptions().stream())
                 .filter(name -> beans.stream().noneMatch(bean -> bean.loadsOutageException(name)))
                 .forEach(name -> report.add(
                         AdviceCode.UNKNOWN_OUTAGE_EXCEPTION,
                         name,
                         "No bean can load an exception of this name." + OutageExceptions.suggestionFor(name)));
+    }
+
+    private static void checkFactory(BeanProfile bean, Report report) {
+        if (!bean.isIn(Broker.DEFAULT_VPN) && bean.usedResources().hasSentToDefaultVpn()) {
+            String vpn = bean.destination().vpnName();
+            report.add(
+                    AdviceCode.BEAN_SENDS_TO_DEFAULT_VPN,
+                    bean.className(),
+                    "It receives from VPN '" + vpn + "', but has sent to VPN 'default'. Its own VPN's factory is "
+                            + VpnFactoryNames.of(vpn) + ".");
+        }
     }
 
     private static void checkSharing(String subject, Optional<SharingSettings> sharing, Report report) {

@@ -29,6 +29,10 @@ record BeanProfile(
         return settings.pause().outageExceptions().names().contains(name) && !unknownExceptions.contains(name);
     }
 
+    boolean isIn(String vpnName) {
+        return destination.vpnName().equals(vpnName);
+    }
+
     int sessions() {
         return settings.delivery().maxSession();
     }

@@ -18,17 +18,39 @@ import java.util.TreeSet;
 record PoolAdvice(List<BeanProfile> beans, Report report) {
     private static final Duration MAX_RECOVERY_PERIOD = Duration.ofSeconds(30);
 
+    /** Checks one VPN's beans, and the datasources that no bean of another VPN is known to use. */
+    void checkVpn(String vpnName) throws Exception {
+        List<BeanProfile> own =
+                beans.stream().filter(bean -> bean.isIn(vpnName)).toList();
+        if (own.isEmpty()) {
+            return;
+        }
+        checkBeanPools(own);
+        checkAtomicity(own);
+        Set<String> names = new TreeSet<>();
+        own.stream().flatMap(BeanProfile::resources).forEach(names::add);
+        beans.stream()
+                .filter(bean -> !bean.isIn(vpnName))
+                .flatMap(BeanProfile::resources)
+                .forEach(names::remove);
+        checkDataSources(names);
+    }
+
+    /** Checks the transaction manager and all datasources. */
     void check() throws Exception {
-        checkBeanPools();
         checkRecovery();
         checkPrepare();
-        checkAtomicity();
+        checkJta();
         checkXaSetting("same-rm-override", true, "other resources join its branch and are never asked to commit");
         checkXaSetting("wrap-xa-resource", false, "the broker cannot identify its branches");
         checkXaSetting("no-recovery", true, "XA recovery cannot reach it");
         ConfiguredPools.mariaDbXaOfAgroal().forEach(name -> reportSwitchover(name, "It belongs to datasources-agroal"));
         Set<String> names = new TreeSet<>(ConfiguredPools.dataSources());
         beans.stream().flatMap(BeanProfile::resources).forEach(names::add);
+        checkDataSources(names);
+    }
+
+    private void checkDataSources(Set<String> names) throws Exception {
         Set<String> inMemory = ConfiguredPools.inMemoryDataSources();
         for (String name : names) {
             Optional<ServerPool> pool = ConfiguredPools.named(name);
@@ -43,9 +65,9 @@ record PoolAdvice(List<BeanProfile> beans, Report report) {
         }
     }
 
-    private void checkAtomicity() {
+    private void checkAtomicity(List<BeanProfile> own) {
         Set<String> ofAgroal = ConfiguredPools.nonXaOfAgroal();
-        for (BeanProfile bean : beans) {
+        for (BeanProfile bean : own) {
             UsedResources used = bean.usedResources();
             used.names().stream()
                     .filter(name -> used.nonXaNames().contains(name) || ofAgroal.contains(name))
@@ -55,6 +77,9 @@ record PoolAdvice(List<BeanProfile> beans, Report report) {
                             bean.className(),
                             name + " is neither XA nor shared, so a crash can repeat the bean's writes."));
         }
+    }
+
+    private void checkJta() {
         if (!beans.isEmpty()) {
             ConfiguredPools.dataSourcesWithoutJta()
                     .forEach(name -> report.add(
@@ -101,9 +126,9 @@ record PoolAdvice(List<BeanProfile> beans, Report report) {
         }
     }
 
-    private void checkBeanPools() {
+    private void checkBeanPools(List<BeanProfile> own) {
         Map<String, Integer> sizes = ConfiguredPools.beanPoolSizes();
-        for (BeanProfile bean : beans) {
+        for (BeanProfile bean : own) {
             int instances = sizes.getOrDefault(bean.className(), Integer.MAX_VALUE);
             if (instances < bean.sessions()) {
                 report.add(

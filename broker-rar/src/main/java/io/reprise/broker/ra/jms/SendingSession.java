@@ -3,6 +3,7 @@ package io.reprise.broker.ra.jms;
 import io.reprise.broker.ra.jms.message.ArtemisObjects;
 import io.reprise.broker.ra.jms.message.ForeignStreams;
 import io.reprise.broker.ra.jms.session.AsyncSends;
+import io.reprise.broker.ra.server.UsedResources;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
@@ -55,6 +56,7 @@ abstract class SendingSession extends JmsSession {
             message.setObjectProperty(property.getKey(), property.getValue());
         }
         guardBridge(message);
+        UsedResources.recordSend(provider.vpn().name());
         JmsDestination target = resolve(destination, true);
         ensureReplyQueue(message);
         if (target instanceof RepriseTemporaryTopic topic) {

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.server;
 
+import io.reprise.broker.model.vpn.Broker;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,6 +12,8 @@ public final class UsedResources {
 
     private final Set<String> names = ConcurrentHashMap.newKeySet();
     private final Set<String> nonXaNames = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean sentToDefaultVpn;
 
     /** Counts the calling thread's transactions as this bean's, until {@link #leave}. */
     public void enter() {
@@ -27,6 +30,18 @@ public final class UsedResources {
 
     public Set<String> nonXaNames() {
         return Set.copyOf(nonXaNames);
+    }
+
+    public boolean hasSentToDefaultVpn() {
+        return sentToDefaultVpn;
+    }
+
+    /** Notes an attempt to send, with or without a transaction, if the calling thread runs a bean. */
+    public static void recordSend(String vpnName) {
+        UsedResources used = OF_THREAD.get();
+        if (used != null && !used.sentToDefaultVpn && vpnName.equals(Broker.DEFAULT_VPN)) {
+            used.sentToDefaultVpn = true;
+        }
     }
 
     static void record(List<String> enlisted, Predicate<String> isNonXa) {

@@ -153,6 +153,23 @@ class SecondTeamIT {
     }
 
     @Test
+    void aTeamIsAdvisedOfItsBeansPoolAndOfASendToTheDefaultVpn() {
+        send("commit").ok();
+        assertEachVpnGetsOneMessage();
+        assertThat(as(HANNA).run("status").out())
+                .contains("30 instances for 31 sessions")
+                .doesNotContain("bean-sends-to-default-vpn");
+
+        send("use-default").ok();
+
+        assertEachVpnGetsOneMessage();
+        eventually(() -> assertThat(admin.rows("queue browse out")).hasSize(1));
+        assertThat(as(HANNA).run("status").out()).contains("bean-sends-to-default-vpn", "java:/jms/RepriseVpn/hr");
+        assertThat(admin.object("status --vpn audit").getJsonArray("advice").toString())
+                .doesNotContain("PayrollBean", "not-checked");
+    }
+
+    @Test
     void statusCoversTheVpnsThatTheUserMaySee() {
         admin.run("queue create stopped --vpn audit --set egressEnabled=false").ok();
         admin.run("publish -q stopped waiting --vpn audit").ok();

@@ -14,6 +14,8 @@ public final class Checklist {
 
     private final Map<String, Check> checks = new ConcurrentSkipListMap<>();
 
+    private final Map<String, Check> vpnChecks = new ConcurrentSkipListMap<>();
+
     public record Advice(AdviceCode code, String subject, String detail) {}
 
     public interface Report {
@@ -34,8 +36,23 @@ public final class Checklist {
         checks.put(area, check);
     }
 
+    /** Like {@link #register}, for a check that says nothing of the server or of other VPNs. */
+    public void registerForVpn(String area, Check check) {
+        register(area, check);
+        vpnChecks.put(area, check);
+    }
+
+    /** Returns the advice that a user with a role for only this VPN may see. */
+    public Set<Advice> runForVpn(String vpnName) {
+        return run(vpnChecks, vpnName);
+    }
+
     /** A check that fails is reported too, so that an empty result always means that all have passed. */
     public Set<Advice> run(String vpnName) {
+        return run(checks, vpnName);
+    }
+
+    private static Set<Advice> run(Map<String, Check> checks, String vpnName) {
         Set<Advice> advice = new LinkedHashSet<>();
         Report report = (code, subject, detail) -> advice.add(new Advice(code, subject, detail));
         checks.forEach((area, check) -> {

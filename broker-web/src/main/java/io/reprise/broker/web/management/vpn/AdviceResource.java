@@ -1,7 +1,6 @@
 package io.reprise.broker.web.management.vpn;
 
 import io.reprise.broker.model.spi.BrokerSpi;
-import io.reprise.broker.model.spi.management.AdviceCode;
 import io.reprise.broker.model.spi.management.Checklist;
 import io.reprise.broker.model.spi.management.Checklist.Advice;
 import io.reprise.broker.web.broker.EngineResource;
@@ -20,7 +19,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Set;
 
 /** Where this server and a VPN depart from the production checklist (docs/production.md). */
 @Path("SEMP/v2")
@@ -33,14 +31,6 @@ public final class AdviceResource extends EngineResource {
             .text("whatToDo", advice -> advice.code().whatToDo())
             .text("manualPage", advice -> "docs/" + advice.code().page());
 
-    /** The advice that says nothing of the server or of other VPNs. */
-    private static final Set<AdviceCode> OF_VPN = Set.of(
-            AdviceCode.OPEN_ACL_PROFILE,
-            AdviceCode.NO_REPLAY_LOG,
-            AdviceCode.NO_RECENT_RESTORE_POINT,
-            AdviceCode.NO_DELIVERY_LIMIT,
-            AdviceCode.NO_OUTAGE_SETTINGS);
-
     public static final Columns COLUMNS = ATTRIBUTES.columns();
 
     @GET
@@ -49,12 +39,12 @@ public final class AdviceResource extends EngineResource {
     public Response list(@BeanParam VpnCall call) {
         BrokerSpi broker = broker();
         broker.vpn(call.vpn());
+        Checklist checklist = Checklist.of(broker);
         return RowListing.respond(
                 call.semp(),
                 COLUMNS,
-                () -> Checklist.of(broker).run(call.vpn()).stream()
-                        .filter(advice -> OF_VPN.contains(advice.code()) || RequestRoles.monitorsServer())
-                        .toList(),
+                () -> List.copyOf(
+                        RequestRoles.monitorsServer() ? checklist.run(call.vpn()) : checklist.runForVpn(call.vpn())),
                 advice -> row(call, advice));
     }
 
