@@ -36,6 +36,7 @@ import io.reprise.broker.cli.replay.LogCommands;
 import io.reprise.broker.cli.replay.LogExportCommand;
 import io.reprise.broker.cli.replay.ReplayCommands;
 import io.reprise.broker.cli.server.ConfigureCommand;
+import io.reprise.broker.cli.server.DatasourceCommand;
 import io.reprise.broker.cli.server.InstallCommand;
 import io.reprise.broker.cli.server.UninstallCommand;
 import io.reprise.broker.cli.status.NodesCommand;
@@ -208,7 +209,11 @@ public final class Reprise {
                 Branch.of(new DefinitionCommands(session)),
                 Branch.of(new SupportBundleCommand(session)),
                 Branch.of(new MigrateCommands(session), new DrainCommand(session)),
-                Branch.of(new Server(), new InstallCommand(session), new UninstallCommand(session)),
+                Branch.of(
+                        new Server(),
+                        new InstallCommand(session),
+                        new DatasourceCommand(session),
+                        new UninstallCommand(session)),
                 Branch.of(new ConfigureCommand(session)));
     }
 
@@ -230,7 +235,7 @@ public final class Reprise {
         }
     }
 
-    @Command(name = "server", description = "Install Reprise on a WildFly server, or remove it.")
+    @Command(name = "server", description = "Install Reprise on a WildFly server, configure datasources, or uninstall.")
     private record Server() {}
 
     @Command(

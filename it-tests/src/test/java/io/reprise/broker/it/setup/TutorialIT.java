@@ -83,6 +83,7 @@ class TutorialIT {
                         "standalone.sh",
                         "standalone.sh -Djboss.socket.binding.port-offset=" + ShippedServer.PORT_OFFSET)
                 .replace("server install", "server install" + controller)
+                .replace("server datasource", "server datasource" + controller)
                 .replace("jboss-cli.sh", "jboss-cli.sh --timeout=60000" + controller)
                 .replace("mvn ", LocalRepository.MVN);
     }

@@ -59,7 +59,7 @@ class SharedTransactionPageIT {
             for (String grant : page.code("sql").get(0).lines().toList()) {
                 root.execute(grant.replace("'reprise'@", "'broker'@"));
             }
-            runInJBossCli(server, page.code("cli").get(0));
+            setSystemProperties(server, page.code("properties").get(0));
             await().atMost(LIMIT)
                     .untilAsserted(() -> assertThat(server.log())
                             .content()
@@ -104,7 +104,9 @@ class SharedTransactionPageIT {
         return broker;
     }
 
-    private void runInJBossCli(WildFlyServer server, String commands) throws IOException, InterruptedException {
+    /** The page's command needs WildFly's usual folders, which this server lacks. {@code DatasourceCommandIT} runs it. */
+    private void setSystemProperties(WildFlyServer server, String properties) throws IOException, InterruptedException {
+        String commands = properties.replaceAll("(.+)=(.+)", "/system-property=$1:add(value=$2)") + "reload\n";
         Files.writeString(folder.resolve("steps.cli"), commands);
         new PageShell(folder)
                 .withJBossCli()

@@ -18,7 +18,7 @@ public final class MailService implements AutoCloseable {
     private volatile boolean stalled;
     private @Nullable HttpServer server;
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + port + "/";
     }
 

@@ -3,6 +3,7 @@ package io.reprise.broker.it.shop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.manual.ManualPage;
 import io.reprise.broker.it.shop.Shop.Transactions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -80,7 +81,10 @@ class ShopSwitchoverIT {
     }
 
     private static List<String> manualSettings(Transactions transactions) {
-        String commands = ReplicatedDatabase.PAGE.code("cli", "new-connection-sql");
+        String commands = ManualPage.named("reference/datasources.md").code("cli", "new-connection-sql") + """
+                /system-property=reprise.outageExceptions:add(value=java.net.SocketException)
+                /system-property=reprise.failurePauseInterval:add(value=PT1S)
+                """;
         return List.of(transactions == Transactions.XA ? commands : commands.replace("xa-data-source", "data-source"));
     }
 

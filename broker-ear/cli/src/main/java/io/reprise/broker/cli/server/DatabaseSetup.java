@@ -7,10 +7,8 @@ import io.reprise.broker.model.store.ServerCheck;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.Driver;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -110,7 +108,8 @@ record DatabaseSetup(ServerTarget target, DatabaseUrl url, String user, String p
         credentials.setProperty("password", password);
         URL[] jar = {driverJar.toUri().toURL()};
         try (URLClassLoader classes = new URLClassLoader(jar, DatabaseSetup.class.getClassLoader());
-                Connection connection = driver(classes).connect(url.withoutDatabase(), credentials)) {
+                Connection connection =
+                        JdbcDriver.MARIADB.load(classes, driverJar).connect(url.withoutDatabase(), credentials)) {
             return work.on(connection);
         } catch (BrokerException unsafe) {
             throw ExitCode.FAILED.failure("The broker would not start on this database: " + unsafe.getMessage());
@@ -128,17 +127,5 @@ record DatabaseSetup(ServerTarget target, DatabaseUrl url, String user, String p
         }
         return (String.valueOf(failure.getSQLState()).startsWith("08") ? ExitCode.UNAVAILABLE : ExitCode.FAILED)
                 .failure("Cannot use " + url.withoutOptions() + ": " + failure.getMessage());
-    }
-
-    private Driver driver(ClassLoader classes) {
-        try {
-            return Class.forName("org.mariadb.jdbc.Driver", true, classes)
-                    .asSubclass(Driver.class)
-                    .getConstructor()
-                    .newInstance();
-        } catch (ReflectiveOperationException | LinkageError missing) {
-            throw ExitCode.USAGE.failure(driverJar
-                    + (Files.exists(driverJar) ? " is not the jar of MariaDB Connector/J." : " does not exist."));
-        }
     }
 }

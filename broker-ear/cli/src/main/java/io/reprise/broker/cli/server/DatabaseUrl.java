@@ -29,16 +29,20 @@ record DatabaseUrl(String server, String database, List<String> given) {
             List.of("useServerPrepStmts=true", "tcpKeepAlive=true", "socketTimeout=30000", "connectTimeout=10000");
 
     static DatabaseUrl parse(String text) {
-        if (text.matches("(?is)[^?]*@.*|.*[?&](user|password)=.*")) {
-            throw ExitCode.USAGE.failure("--db-url must not contain credentials. Use --db-user and "
-                    + InstallCommand.PASSWORD_VARIABLE + ".");
-        }
+        refuseCredentials(text, InstallCommand.PASSWORD_VARIABLE);
         Matcher url = URL.matcher(text.strip());
         if (!url.matches()) {
             throw ExitCode.USAGE.failure(
                     "--db-url must name a server and a database, like jdbc:mariadb://localhost:3306/reprise.");
         }
         return new DatabaseUrl("jdbc:mariadb:" + url.group(1) + "/", url.group(2), split(url.group(3)));
+    }
+
+    static void refuseCredentials(String text, String passwordVariable) {
+        if (text.matches("(?is)[^?]*@.*|.*[?&](user|password)=.*")) {
+            throw ExitCode.USAGE.failure(
+                    "--db-url must not contain credentials. Use --db-user and " + passwordVariable + ".");
+        }
     }
 
     /** Parses the URL of an existing datasource; empty if it has a form that {@code --db-url} would refuse. */
@@ -63,6 +67,11 @@ record DatabaseUrl(String server, String database, List<String> given) {
     /** Adds the recommended options that were not given. */
     private String options() {
         return String.join("&", byName(Stream.concat(RECOMMENDED.stream(), given.stream())));
+    }
+
+    /** Keeps the last value of each of a URL's options. */
+    static String withoutRepeats(String options) {
+        return String.join("&", byName(split(options).stream()));
     }
 
     /** The last value of an option counts. */

@@ -157,7 +157,8 @@ final class DatasourceOptions {
         }
     }
 
-    private static Optional<String> literal(String value) {
+    /** Returns empty for a missing value or an expression. */
+    static Optional<String> literal(String value) {
         return Optional.of(value).filter(text -> !text.isEmpty() && !text.contains("${"));
     }
 
