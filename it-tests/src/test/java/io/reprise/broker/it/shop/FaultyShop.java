@@ -156,7 +156,7 @@ final class FaultyShop implements AutoCloseable {
                         .getPath());
             case POSTGRESQL ->
                 "/subsystem=datasources/xa-data-source=Shop:remove\n"
-                        + ManualPage.named("installation.md")
+                        + ManualPage.named("reference/datasources.md")
                                 .code("cli", "PGXADataSource")
                                 .replace(
                                         "/path/to/postgresql.jar",
