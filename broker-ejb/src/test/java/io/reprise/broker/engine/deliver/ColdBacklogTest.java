@@ -3,9 +3,9 @@ package io.reprise.broker.engine.deliver;
 import static io.reprise.broker.engine.fixture.ScalingBroker.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.ChildJvm;
 import io.reprise.broker.engine.fixture.ScalingBroker;
 import io.reprise.broker.model.message.Message;
-import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.DoubleSupplier;
 import java.util.stream.DoubleStream;
@@ -25,24 +25,7 @@ final class ColdBacklogTest {
     @EnumSource
     @Timeout(900)
     void tenMillionMessagesFitASmallHeapAndDrainAsFastAsFew(ScalingBroker.Data data) throws Exception {
-        Process child = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xms256m",
-                        "-Xmx256m",
-                        "-XX:+ExitOnOutOfMemoryError",
-                        "-cp",
-                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        ColdBacklogTest.class.getName(),
-                        data.name())
-                .redirectErrorStream(true)
-                .start();
-        try {
-            child.getInputStream().transferTo(System.out);
-
-            assertThat(child.waitFor()).isZero();
-        } finally {
-            child.destroy();
-        }
+        assertThat(ChildJvm.measure(ColdBacklogTest.class, data.name())).isZero();
     }
 
     public static void main(String[] arguments) {
