@@ -102,6 +102,25 @@ class L9LogReadTest {
     }
 
     @Test
+    void aFullPageOfScatteredEntriesDoesNotScanTheLog() {
+        SERVER.execute(
+                "INSERT INTO %s.log_entry SELECT '%s', seq, 1, 0, 0, 0, 0, 0, 0, 'head', NULL FROM %1$s.seq_100_to_30000"
+                        .formatted(SCHEMA, store.vpn()));
+        String rowsRead =
+                "SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_STATUS WHERE VARIABLE_NAME = 'ROWS_READ'";
+
+        for (long distance : List.of(1L, 2L, 25L)) {
+            long before = Long.parseLong(SERVER.query(rowsRead));
+            assertReadsHeads(
+                    store,
+                    Stream.iterate(1_000L, last -> last + distance).limit(1_024).toArray(Long[]::new));
+            assertThat(Long.parseLong(SERVER.query(rowsRead)) - before)
+                    .as("%d apart", distance)
+                    .isBetween(1_024L, 4_000L);
+        }
+    }
+
+    @Test
     void aKeptConnectionReadsNothingOnceItsServerIsReadOnly() {
         for (Runnable read : everyKindOfRead()) {
             SERVER.execute("SET GLOBAL read_only = OFF");

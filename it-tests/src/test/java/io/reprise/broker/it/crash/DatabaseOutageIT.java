@@ -3,6 +3,7 @@ package io.reprise.broker.it.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.process.JavaProcess;
 import io.reprise.broker.it.server.ServerSettings;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -97,6 +99,39 @@ class DatabaseOutageIT {
         }
         client.awaitReady(CrashStack.TIMEOUT);
         linesBefore += newLines().size();
+    }
+
+    /** The datasource pings each connection that it lends. */
+    @Test
+    @Order(0)
+    void readsOfTheLogNeedNoPingAndStillFailOnAReadOnlyServer() throws SQLException {
+        RepriseClient second = client.ofVpn("second");
+        second.createReplayLog("log", Map.of("maxSpoolUsage", 10));
+        second.publish("t", "x");
+        Api api = Api.at(server.httpUri(), SuiteUsers.SUITE);
+        String logged = "SEMP/v2/monitor/msgVpns/second/replayLogs/log/msgs";
+        // Background tasks borrow connections too, so wait for a read during which none does.
+        eventually().untilAsserted(() -> {
+            api.get(logged);
+            long before = pings();
+            assertThat(api.get(logged).column("msgId")).hasSize(1);
+            assertThat(pings()).isPositive().isEqualTo(before);
+        });
+
+        execute("SET GLOBAL read_only = ON");
+        int status = api.get(logged).status();
+        execute("SET GLOBAL read_only = OFF");
+
+        assertThat(status).isEqualTo(503);
+        eventually().until(() -> api.get(logged).status() == 200);
+    }
+
+    private static long pings() throws SQLException {
+        try (Statement statement = administrator.createStatement();
+                ResultSet row = statement.executeQuery("SHOW GLOBAL STATUS LIKE 'Com_admin_commands'")) {
+            row.next();
+            return row.getLong(2);
+        }
     }
 
     @Test
