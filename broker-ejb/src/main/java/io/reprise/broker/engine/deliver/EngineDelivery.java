@@ -20,6 +20,7 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.AnnotatedDelivery;
 import io.reprise.broker.model.spi.consumer.DeliveryEnding;
+import io.reprise.broker.model.spi.consumer.EndpointDelivery;
 import io.reprise.broker.model.spi.consumer.ExplainableDelivery;
 import java.util.EnumSet;
 import java.util.Objects;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * application code, and <em>marked</em> when the log records that, so that the attempt counts after a crash. The thread
  * that wins the transition out of {@code PRESENTED} settles it. Thread-safe.
  */
-public final class EngineDelivery implements Delivery, AnnotatedDelivery, ExplainableDelivery {
+public final class EngineDelivery implements Delivery, AnnotatedDelivery, EndpointDelivery, ExplainableDelivery {
     /** The state of the settlement; see docs/reference/state-machine.md. */
     public enum Settlement {
         /** The application holds the delivery, and has not settled it. */
@@ -213,6 +214,11 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Explai
     private boolean transition(Settlement from, Settlement to) {
         assert from.next().contains(to) : from + " to " + to;
         return settlement.compareAndSet(from, to);
+    }
+
+    @Override
+    public String endpointName() {
+        return session.dispatch().config().name();
     }
 
     @Override

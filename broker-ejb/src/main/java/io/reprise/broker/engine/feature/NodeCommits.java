@@ -1,20 +1,37 @@
 package io.reprise.broker.engine.feature;
 
+import io.reprise.broker.engine.store.VpnCatalog;
+import io.reprise.broker.engine.store.XaServerTable;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.error.ErrorText;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.management.ServerCommits;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Asks the transaction managers of this node and of the cluster's other members. An embedded broker has none. Thread-safe. */
+/**
+ * Asks the transaction managers of this node and of the cluster's other members. An embedded broker has none. A server that cannot be asked
+ * counts only if it has left an {@linkplain CommitAnnouncements announcement}. Thread-safe.
+ */
 public final class NodeCommits implements ServerCommits, ServerCommits.Registry {
-    private volatile Optional<ServerCommits> local = Optional.empty();
-    private volatile Supplier<List<Member>> others = List::of;
+    private volatile Optional<Local> local = Optional.empty();
+    private volatile Optional<Supplier<List<Member>>> cluster = Optional.empty();
+    private volatile Optional<Storage> storage = Optional.empty();
+    private volatile Optional<CommitAnnouncements> announcements = Optional.empty();
+
+    private record Storage(VpnCatalog catalog, String node, InstantSource clock) {}
 
     public record Member(String node, String transactionNodeId, ServerCommits commits) {}
 
@@ -22,20 +39,107 @@ public final class NodeCommits implements ServerCommits, ServerCommits.Registry 
      * @param commits a sentence on each unfinished commit, by its id
      * @param failures a sentence on each node whose commits are unknown
      */
-    public record Answers(Map<String, String> commits, List<String> failures) {}
+    public record Answers(Map<String, String> commits, List<String> failures) {
+        private void add(Member member, Unfinished commit) {
+            commits.put(
+                    member.transactionNodeId() + " " + commit.id(),
+                    "Transaction " + commit.id() + " of node '" + member.node() + "' has yet to commit in "
+                            + commit.awaited() + ".");
+        }
+    }
 
     @Override
-    public void register(ServerCommits server) {
+    public synchronized void register(Local server) {
         local = Optional.of(server);
+        startAnnouncements();
+    }
+
+    /** May come before or after {@link #register}. */
+    public synchronized void connected(VpnCatalog catalog, String node, InstantSource clock) {
+        storage = Optional.of(new Storage(catalog, node, clock));
+        startAnnouncements();
+    }
+
+    private void startAnnouncements() {
+        announcements = local.flatMap(server ->
+                storage.map(at -> new CommitAnnouncements(server, at.catalog().xaServers(), at.node(), at.clock())));
     }
 
     public void join(Supplier<List<Member>> otherMembers) {
-        others = otherMembers;
+        cluster = Optional.of(otherMembers);
+    }
+
+    private List<Member> others() {
+        return cluster.map(Supplier::get).orElse(List.of());
+    }
+
+    private Stream<Member> members(String localNode) {
+        return Stream.concat(
+                local.map(server -> new Member(localNode, server.transactionNodeId(), server)).stream(),
+                others().stream());
+    }
+
+    private boolean hasTable() {
+        return storage.filter(at -> at.catalog().levels().level().allows(FormatLevel.FOUR))
+                .isPresent();
+    }
+
+    private List<XaServerTable.Row> announced() {
+        return hasTable() ? storage.orElseThrow().catalog().xaServers().all() : List.of();
+    }
+
+    private Optional<CommitAnnouncements> announcements() {
+        return hasTable() ? announcements : Optional.empty();
     }
 
     @Override
+    public void announce(String vpnName) {
+        announcements().ifPresent(own -> own.announce(vpnName));
+    }
+
+    /** Withdraws the announcements for the VPNs that have been idle since the last call. */
+    public void runOnce() {
+        announcements().ifPresent(CommitAnnouncements::runOnce);
+    }
+
+    /** Returns what a stopping server must run after its last transaction. */
+    public Optional<Runnable> lastTask() {
+        return announcements().map(own -> own::runLast);
+    }
+
+    @Override
+    public void forget(String node) {
+        Storage at = storage.orElseThrow(() ->
+                new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, "This node has not reached the database yet"));
+        List<String> running = members(at.node()).map(Member::transactionNodeId).toList();
+        Map<String, List<XaServerTable.Row>> absent = announced().stream()
+                .filter(row -> !running.contains(row.transactionNodeId()))
+                .collect(Collectors.groupingBy(XaServerTable.Row::node, TreeMap::new, Collectors.toList()));
+        List<XaServerTable.Row> rows = absent.get(node);
+        if (rows == null) {
+            throw new BrokerException(
+                    ErrorCode.NOT_ALLOWED,
+                    "Cannot forget node '" + ErrorText.truncate(node)
+                            + "': it is running, or nothing waits for it. Absent nodes that are awaited: "
+                            + (absent.isEmpty() ? "none" : String.join(", ", absent.keySet())));
+        }
+        rows.forEach(at.catalog().xaServers()::delete);
+    }
+
+    @Override
+    public List<String> warnings() {
+        return cluster.isEmpty() || hasTable()
+                ? List.of()
+                : List.of(
+                        "Until the upgrade is finalized, the broker cannot wait for the XA commits of a node that is down or runs the"
+                                + " previous release. Check that the application's database lists no prepared transaction.");
+    }
+
+    /** Throws {@code NOT_FOUND} without a transaction manager, as before the adapter has started. */
+    @Override
     public List<Unfinished> unfinished(String vpnName) {
-        return local.map(server -> server.unfinished(vpnName)).orElse(List.of());
+        return local.orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, "No transaction manager is known"))
+                .unfinished(vpnName);
     }
 
     @Override
@@ -44,30 +148,44 @@ public final class NodeCommits implements ServerCommits, ServerCommits.Registry 
     }
 
     /** Lists a VPN's unfinished commits on all nodes. Blocks for a few seconds on each that is silent. */
-    public Answers askAll(String localNode, String vpnName) {
+    public Answers askAll(String localNode, String vpnName, Predicate<Unfinished> wanted) {
         Answers answers = new Answers(new TreeMap<>(), new ArrayList<>());
-        ask(localNode, this, vpnName, answers);
-        others.get().forEach(member -> ask(member.node(), member.commits(), vpnName, answers));
+        Set<String> reached = new HashSet<>();
+        for (Member member : members(localNode).toList()) {
+            try {
+                member.commits().unfinished(vpnName).stream()
+                        .filter(wanted)
+                        .forEach(commit -> answers.add(member, commit));
+            } catch (BrokerException e) {
+                if (e.code() == ErrorCode.NOT_FOUND) {
+                    continue;
+                }
+                answers.failures()
+                        .add("The commits of node '" + member.node() + "' are unknown: " + e.getMessage() + ".");
+            }
+            reached.add(member.transactionNodeId());
+        }
+        answers.failures().addAll(describeAbsent(vpnName, reached));
         return answers;
     }
 
-    private static void ask(String node, ServerCommits server, String vpnName, Answers answers) {
+    private List<String> describeAbsent(String vpnName, Set<String> reached) {
         try {
-            for (Unfinished commit : server.unfinished(vpnName)) {
-                answers.commits()
-                        .put(
-                                node + " " + commit.id(),
-                                "Transaction " + commit.id() + " of node '" + node + "' has yet to commit in "
-                                        + commit.awaited() + ".");
-            }
+            return announced().stream()
+                    .filter(row -> row.vpnName().equals(vpnName) && !reached.contains(row.transactionNodeId()))
+                    .map(row -> "Node '" + row.node()
+                            + "' is absent, and may have unfinished commits. Start it, or if it is gone for good,"
+                            + " complete its prepared transactions in the application's database and run 'reprise nodes forget "
+                            + row.node() + "'.")
+                    .toList();
         } catch (BrokerException e) {
-            answers.failures().add("The commits of node '" + node + "' are unknown: " + e.getMessage() + ".");
+            return List.of("The commits of absent nodes are unknown: " + e.getMessage() + ".");
         }
     }
 
     /** Throws unless an administrator can decide a branch in this way without contradicting a transaction manager that is present. */
     public void requireDecidable(BranchId branch, boolean commit) {
-        Progress progress = others.get().stream()
+        Progress progress = others().stream()
                 .filter(member -> branch.transactionNode().equals(Optional.of(member.transactionNodeId())))
                 .map(Member::commits)
                 .findAny()

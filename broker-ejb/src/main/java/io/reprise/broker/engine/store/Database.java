@@ -218,6 +218,11 @@ public final class Database implements VpnCatalog {
     }
 
     @Override
+    public XaServerTable xaServers() {
+        return new SqlXaServerTable(dataSource);
+    }
+
+    @Override
     public String identity() {
         return sessions.call(session -> schema + "@" + Origins.mark(session));
     }

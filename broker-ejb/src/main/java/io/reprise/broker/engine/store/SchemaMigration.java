@@ -48,7 +48,8 @@ final class SchemaMigration {
 
     private static final List<String> LEVEL_THREE = List.of("V23__format_level_3.sql", "V24__recoveries.sql");
 
-    private static final List<String> LEVEL_FOUR = List.of("V25__format_level_4.sql", "V26__loaded_backups.sql");
+    private static final List<String> LEVEL_FOUR =
+            List.of("V25__format_level_4.sql", "V26__loaded_backups.sql", "V27__xa_servers.sql");
 
     private SchemaMigration() {}
 

@@ -74,6 +74,9 @@ public interface VpnCatalog extends AutoCloseable {
     /** Never blocks. */
     LevelTable levels();
 
+    /** Never blocks. */
+    XaServerTable xaServers();
+
     /** Identifies the stored data. It is the same on all members of a Galera cluster, and differs for a restored dump. May block. */
     String identity();
 

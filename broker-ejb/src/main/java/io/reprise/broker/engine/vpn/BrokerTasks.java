@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.engine.feature.NodeCommits;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.maintenance.FaultTolerantTask;
 import io.reprise.broker.engine.store.RestoreDetector;
@@ -22,8 +23,9 @@ final class BrokerTasks {
     private static final System.Logger LOG = SafeLogger.of(EngineBroker.class);
     private static final Duration HISTORY_CHECK_INTERVAL = Duration.ofSeconds(10);
     private static final Duration RESTORE_CHECK_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration ANNOUNCEMENT_PERIOD = Duration.ofSeconds(30);
     private static final Duration BACKLOG_INTERVAL = Duration.ofSeconds(5);
-    private static final Duration LAST_RESTORE_CHECK_WAIT = Duration.ofSeconds(2);
+    private static final Duration LAST_TASK_WAIT = Duration.ofSeconds(2);
 
     private final ScheduledExecutorService background;
     private final Duration defaultInterval;
@@ -61,6 +63,10 @@ final class BrokerTasks {
         poll("Restore check", detector::runOnce, RESTORE_CHECK_INTERVAL, RESTORE_CHECK_INTERVAL);
     }
 
+    void reviewAnnouncements(NodeCommits commits) {
+        poll("Review of XA commits", commits::runOnce, ANNOUNCEMENT_PERIOD, ANNOUNCEMENT_PERIOD);
+    }
+
     private void poll(String name, BackgroundTask task, Duration delay, Duration interval) {
         repeat(new FaultTolerantTask(name, task, databaseFault), delay, interval);
     }
@@ -83,12 +89,11 @@ final class BrokerTasks {
     }
 
     /** In the background, so that an outage of the database does not hold up the stop. */
-    void noteFinalPositions(RestoreDetector detector) {
+    void runAtStop(Runnable task) {
         try {
-            Uninterruptibly.awaitDone(
-                    CompletableFuture.runAsync(detector::runLast, background), LAST_RESTORE_CHECK_WAIT.toNanos());
+            Uninterruptibly.awaitDone(CompletableFuture.runAsync(task, background), LAST_TASK_WAIT.toNanos());
         } catch (RejectedExecutionException e) {
-            LOG.log(System.Logger.Level.DEBUG, "The final log positions were not noted", e);
+            LOG.log(System.Logger.Level.DEBUG, "A task was skipped at the stop", e);
         }
     }
 }

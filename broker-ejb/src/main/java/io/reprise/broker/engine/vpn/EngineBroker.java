@@ -293,6 +293,7 @@ public final class EngineBroker implements BrokerSpi {
         try {
             vpns.watchOwners();
             tasks.monitorDatabase(() -> vpns.discover(STOP_TIMEOUT), upgrade, historyMonitor);
+            tasks.reviewAnnouncements(features.commits());
             requireCatalog().restoreDetector().ifPresent(tasks::detectRestores);
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, "VPN discovery was skipped: the server is stopping", e);
@@ -322,6 +323,7 @@ public final class EngineBroker implements BrokerSpi {
             }
         }
         upgrade.connected(catalog.levels());
+        features.commits().connected(catalog, context.settings().node(), context.clock());
         database = catalog;
         databaseDetail = "connected";
         if (closed.get()) {
@@ -595,7 +597,8 @@ public final class EngineBroker implements BrokerSpi {
         shared(VpnEndListeners.class, VpnEndListeners::new).brokerStopped();
         VpnCatalog catalog = database;
         if (catalog != null) {
-            catalog.restoreDetector().ifPresent(tasks::noteFinalPositions);
+            features.commits().lastTask().ifPresent(tasks::runAtStop);
+            catalog.restoreDetector().ifPresent(detector -> tasks.runAtStop(detector::runLast));
             catalog.close();
         }
         LOG.log(System.Logger.Level.INFO, "broker closed");

@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 final class Audit implements Invariant {
     final AuditedConsumers consumers = new AuditedConsumers();
     final AuditedErasures erasures = new AuditedErasures();
+    final AuditedCommits unfinished = new AuditedCommits();
     final AuditedPauses pauses = new AuditedPauses();
     final Map<Integer, AuditedWork> branches = new TreeMap<>();
 

@@ -58,6 +58,9 @@ final class AuditedCatalog {
         for (int erasures = choices.pick(0, 1, 3); erasures > 0; erasures--) {
             steps.add(steps.size() - 1 - choices.below(STEPS), AuditedErasures.Erase.draw(choices));
         }
+        for (int count = choices.pick(0, 8, 16); count > 0; count--) {
+            steps.add(steps.size() - 1 - choices.below(STEPS), AuditedCommits.draw(choices, clustered));
+        }
         return steps;
     }
 

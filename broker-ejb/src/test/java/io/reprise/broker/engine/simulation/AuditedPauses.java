@@ -50,13 +50,10 @@ final class AuditedPauses {
         @Override
         public void apply(World world) {
             world.audit.endpointAtLevelTwo(world, name).ifPresent(endpoint -> {
-                EndpointNames names = endpoint.config.kind() == EndpointKind.QUEUE
-                        ? EndpointNames.ofQueues(name)
-                        : new EndpointNames(List.of(), List.of(name));
                 world.audit.pauses.observe(world);
                 world.audit.pauses.timed.put(
                         ConsumedSteps.points(world)
-                                .pause(names, Duration.ofSeconds(limitSeconds))
+                                .pause(namesOf(endpoint), Duration.ofSeconds(limitSeconds))
                                 .id(),
                         new Timed(endpoint, world.ledger.nowMillis() + limitSeconds * 1_000L));
             });
@@ -75,6 +72,13 @@ final class AuditedPauses {
                     .forEach(id -> ConsumedSteps.points(world).resume(id));
             world.audit.pauses.timed.clear();
         }
+    }
+
+    static EndpointNames namesOf(AuditedEndpoint endpoint) {
+        String name = endpoint.config.name();
+        return endpoint.config.kind() == EndpointKind.QUEUE
+                ? EndpointNames.ofQueues(name)
+                : new EndpointNames(List.of(), List.of(name));
     }
 
     private void toggle(World world, AuditedEndpoint endpoint) {

@@ -18,8 +18,15 @@ public final class DatabaseSwitch {
     }
 
     private <T> T guard(Class<T> type, Object target) {
-        Set<String> offline =
-                Set.of("owners", "levels", "ownerSilence", "requiresHeartbeat", "poolSize", "restoreDetector", "close");
+        Set<String> offline = Set.of(
+                "owners",
+                "levels",
+                "xaServers",
+                "ownerSilence",
+                "requiresHeartbeat",
+                "poolSize",
+                "restoreDetector",
+                "close");
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     if (cut && !offline.contains(method.getName())) {

@@ -20,6 +20,7 @@ public final class InMemoryVpnCatalog implements VpnCatalog {
     private final InstantSource clock;
     private final InMemoryOwnerTable owners = new InMemoryOwnerTable(this);
     private final InMemoryLevelTable levels = new InMemoryLevelTable();
+    private final InMemoryXaServerTable xaServers = new InMemoryXaServerTable();
     private final String identity = UUID.randomUUID().toString();
     private volatile PoolSize poolSize = new PoolSize(Integer.MAX_VALUE, false);
 
@@ -107,6 +108,11 @@ public final class InMemoryVpnCatalog implements VpnCatalog {
     @Override
     public InMemoryLevelTable levels() {
         return levels;
+    }
+
+    @Override
+    public InMemoryXaServerTable xaServers() {
+        return xaServers;
     }
 
     @Override

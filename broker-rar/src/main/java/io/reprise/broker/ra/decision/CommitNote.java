@@ -12,8 +12,10 @@ import java.util.stream.Stream;
 /**
  * What the broker must know of a transaction after a restart. WildFly logs it as the product version of a {@link DecisionKeeper}, in the
  * write that stores the decision. A broker that does not know {@link #PRODUCT} ignores it, so another format needs another name.
+ *
+ * @param endpointName from which the transaction consumed; empty for none or several
  */
-record CommitNote(String vpnName, List<ForeignBranch> branches) {
+record CommitNote(String vpnName, List<ForeignBranch> branches, String endpointName) {
     static final String PRODUCT = NamedResource.PRODUCT + " decision keeper";
 
     String encode() {
@@ -26,11 +28,12 @@ record CommitNote(String vpnName, List<ForeignBranch> branches) {
                     .append(' ')
                     .append(branch.jndiName());
         }
-        return text.toString();
+        return text.append('\n').append(endpointName).toString();
     }
 
     static CommitNote decode(String text) {
-        String[] parts = text.split("\t", -1);
+        int lineEnd = text.indexOf('\n');
+        String[] parts = text.substring(0, lineEnd).split("\t", -1);
         return new CommitNote(
                 parts[0],
                 Stream.of(parts)
@@ -38,7 +41,8 @@ record CommitNote(String vpnName, List<ForeignBranch> branches) {
                         .map(part -> part.split(" ", 3))
                         .map(fields -> new ForeignBranch(
                                 BranchId.parse(fields[0]), fields[2], Boolean.parseBoolean(fields[1])))
-                        .toList());
+                        .toList(),
+                text.substring(lineEnd + 1));
     }
 
     /** Returns the notes of a record, by the branches of their keepers. There is one for each VPN of the transaction. */

@@ -39,12 +39,13 @@ public final class DecisionWatch {
 
     /** Does nothing if another adapter of the broker came first, or the server's transaction log is of an unknown kind. */
     public static void start(BrokerSpi broker, ServerTransactions transactions, AdapterExecutor executor) {
-        KeptDecisions decisions = new KeptDecisions(transactions, NarayanaLog.OF_SERVER);
-        if (transactions.manager() != null
-                && NarayanaLog.OF_SERVER.isSupported()
-                && BranchRegistry.of(broker).setDecisionsIfAbsent(decisions)) {
-            broker.shared(ServerCommits.Registry.class, () -> withoutEngine -> {})
-                    .register(decisions);
+        if (transactions.manager() == null || !NarayanaLog.OF_SERVER.isSupported()) {
+            return;
+        }
+        ServerCommits.Registry engine = ServerCommits.Registry.of(broker);
+        KeptDecisions decisions = new KeptDecisions(transactions, NarayanaLog.OF_SERVER, engine);
+        if (BranchRegistry.of(broker).setDecisionsIfAbsent(decisions)) {
+            engine.register(decisions);
             new DecisionWatch(decisions, broker.shared(Alarms.class, Alarms::new), InstantSource.system())
                     .schedule(executor);
         }

@@ -1,6 +1,8 @@
 package io.reprise.broker.ra.decision;
 
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.spi.consumer.EndpointDelivery;
+import io.reprise.broker.model.spi.management.ServerCommits;
 import io.reprise.broker.ra.environment.ServerTransactions;
 import io.reprise.broker.ra.server.EnlistedResources;
 import io.reprise.broker.ra.server.ForeignBranch;
@@ -27,15 +29,22 @@ final class KeeperEnlistment implements Synchronization {
     private final String vpnName;
     private final ServerTransactions transactions;
     private final Set<DecisionKeeper> running;
+    private final ServerCommits.Registry engine;
     private int deferrals;
     private volatile @Nullable DecisionKeeper keeper;
 
     /** @param running holds the keeper until the transaction has ended */
-    KeeperEnlistment(Branch branch, String vpnName, ServerTransactions transactions, Set<DecisionKeeper> running) {
+    KeeperEnlistment(
+            Branch branch,
+            String vpnName,
+            ServerTransactions transactions,
+            Set<DecisionKeeper> running,
+            ServerCommits.Registry engine) {
         this.branch = branch;
         this.vpnName = vpnName;
         this.transactions = transactions;
         this.running = running;
+        this.engine = engine;
     }
 
     /** Stays behind JPA's flush and the broker's other synchronizations, so that the keeper commits last [WILDFLY.md 46, 66]. */
@@ -62,10 +71,14 @@ final class KeeperEnlistment implements Synchronization {
             return;
         }
         IntSupplier failures = EnlistedResources.failures(transaction);
-        CommitNote note = new CommitNote(vpnName, others);
+        CommitNote note = new CommitNote(
+                vpnName,
+                others,
+                EndpointDelivery.commonEndpointName(branch.unit().acknowledgements()));
         DecisionKeeper added = new DecisionKeeper(note, () -> failures.getAsInt() > ownFailures());
         keeper = added;
         running.add(added);
+        engine.announce(vpnName);
         transaction.enlistResource(
                 new NamedResource(added, ServerTransactions.RECOVERY_JNDI_NAME, CommitNote.PRODUCT, note.encode()));
     }

@@ -41,11 +41,12 @@ import javax.transaction.xa.Xid;
  *   <li>If Narayana had given such a branch up as heuristic, the broker deletes the record.
  * </ol>
  */
-public final class KeptDecisions implements DecisionHost, ServerCommits {
+public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
     private static final System.Logger LOG = SafeLogger.of(KeptDecisions.class);
 
     private final ServerTransactions transactions;
     private final NarayanaLog log;
+    private final Registry engine;
     private final LeftRecords records;
     private final Set<DecisionKeeper> running = ConcurrentHashMap.newKeySet();
 
@@ -55,15 +56,16 @@ public final class KeptDecisions implements DecisionHost, ServerCommits {
     /** What each keeper waited for at the last recovery scan, for as long as its transaction has a record. */
     private final Map<BranchId, String> lastAwaited = new ConcurrentHashMap<>();
 
-    public KeptDecisions(ServerTransactions transactions, NarayanaLog log) {
+    public KeptDecisions(ServerTransactions transactions, NarayanaLog log, Registry engine) {
         this.transactions = transactions;
         this.log = log;
+        this.engine = engine;
         this.records = new LeftRecords(log);
     }
 
     @Override
     public void branchBegan(Branch branch, String vpnName) {
-        transactions.register(new KeeperEnlistment(branch, vpnName, transactions, running));
+        transactions.register(new KeeperEnlistment(branch, vpnName, transactions, running, engine));
     }
 
     @Override
@@ -163,8 +165,22 @@ public final class KeptDecisions implements DecisionHost, ServerCommits {
         notes.forEach((keeper, note) -> commits.add(new Unfinished(
                 LoggedTransaction.idOf(keeper),
                 note.vpnName(),
-                lastAwaited.getOrDefault(keeper, note.resourceNames()))));
+                lastAwaited.getOrDefault(keeper, note.resourceNames()),
+                note.endpointName())));
         return commits;
+    }
+
+    @Override
+    public Set<String> committingVpns() {
+        Set<String> names = new HashSet<>();
+        running.forEach(keeper -> names.add(keeper.note().vpnName()));
+        unfinished().forEach(commit -> names.add(commit.vpnName()));
+        return names;
+    }
+
+    @Override
+    public String transactionNodeId() {
+        return ask(log::nodeIdentifier);
     }
 
     @Override

@@ -98,6 +98,10 @@ public record NarayanaLog(Callable<ClassLoader> narayana) {
         return load("common.Uid").type().getConstructor(String.class).newInstance(record);
     }
 
+    public String nodeIdentifier() throws Exception {
+        return load("coordinator.TxControl").call("getXANodeName").text();
+    }
+
     /** Returns the time between two recovery scans. */
     public Duration recoveryPeriod() throws Exception {
         return Duration.ofSeconds(load("common.recoveryPropertyManager")
@@ -118,6 +122,7 @@ public record NarayanaLog(Callable<ClassLoader> narayana) {
 
     private void probeClasses() throws Exception {
         isRunning(END_OF_LIST);
+        nodeIdentifier();
         uidReader().requireMethods("unpackFrom");
         load("objectstore.RecoveryStore").requireMethods("allObjUids", "read_committed", "remove_committed");
         new NarayanaRecovery(narayana).probe();

@@ -14,6 +14,7 @@ import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
+import io.reprise.broker.ra.environment.ServerTransactions;
 import io.reprise.broker.ra.fake.ManualAdapterExecutor;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedVpn;
@@ -102,6 +103,21 @@ final class SharedDataSourceTest {
         send(shared);
 
         assertThat(vpn.createQueue("q").waiting()).hasSize(1);
+    }
+
+    @Test
+    void withoutTheConnectionHookARequiredDatasourceStopsSenders() throws Exception {
+        System.setProperty(ServerTransactions.HOOK_CONNECTIONS.name(), "false");
+        try {
+            SharedDataSource shared = startSendersWithoutDefaultVpn(true);
+
+            assertThatThrownBy(() -> send(shared))
+                    .isInstanceOf(RollbackException.class)
+                    .hasStackTraceContaining("reprise.hookConnections is false");
+            assertThat(vpn.createQueue("q").waiting()).isEmpty();
+        } finally {
+            System.clearProperty(ServerTransactions.HOOK_CONNECTIONS.name());
+        }
     }
 
     @Test

@@ -34,6 +34,7 @@ class AccessTableTest {
     private static final Set<String> SERVER_WIDE = Set.of(
             "doDrainArtemis",
             "doFinalizeUpgrade",
+            "doForgetNode",
             "doRebalance",
             "createMsgVpn",
             "deleteMsgVpn",

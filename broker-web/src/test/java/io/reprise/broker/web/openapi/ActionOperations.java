@@ -136,6 +136,11 @@ final class ActionOperations {
                         .returns("VpnMoves")
                         .failsWith(ErrorCode.NOT_ALLOWED),
                 Description.of(
+                                "HandoverResource.forgetNode",
+                                "Lets pauses and recoveries stop waiting for the unfinished commits of a node that is gone for good.")
+                        .accepts("ForgetNode", "{'nodeName':'node2'}")
+                        .failsWith(ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED),
+                Description.of(
                                 "UpgradeResource.finalizeUpgrade",
                                 "Raises the database's format level to that of this release. Older nodes cannot run afterwards.")
                         .accepts("Nothing", EMPTY)
@@ -397,6 +402,11 @@ final class ActionOperations {
                 "HandOver",
                 Fields.of("Where the VPN goes.")
                         .text("nodeName", "The next owner. Required.")
+                        .schema());
+        schemas.put(
+                "ForgetNode",
+                Fields.of("The node that is gone.")
+                        .text("nodeName", "Its name, as a pause or a recovery gives it. Required.")
                         .schema());
         schemas.put(
                 "VpnMove",

@@ -202,6 +202,14 @@ final class FaultyShop implements AutoCloseable {
         return shop.command().run("status").ok();
     }
 
+    /** Fails if the backup waits for one of the shop's commits. */
+    void backUpAnotherApplication() {
+        shop.broker().createQueue("another", Map.of());
+        shop.command()
+                .run("restore-point create another --queue another --exec true")
+                .ok();
+    }
+
     void awaitAlarm(String name, String... detail) {
         await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))

@@ -45,8 +45,8 @@ final class Pause implements AutoCloseable {
         this.endNanos = System.nanoTime() + limit.toNanos();
         Map<String, Object> request = Endpoint.request(endpoints);
         request.put("timeout", limit.plusMillis(999).toSeconds());
-        this.started =
-                Fields.child(session.http().send("POST", session.semp().path("action", PAUSES), request), "data");
+        this.started = Fields.child(
+                session.warn(session.http().send("POST", session.semp().path("action", PAUSES), request)), "data");
         Runtime.getRuntime().addShutdownHook(onExit);
     }
 

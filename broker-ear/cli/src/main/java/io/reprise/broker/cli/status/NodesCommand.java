@@ -47,6 +47,16 @@ public record NodesCommand(Session session) implements Runnable {
         });
     }
 
+    @Command(name = "forget", description = "Let backups and recoveries stop waiting for a node that is gone for good.")
+    void forget(
+            @Parameters(paramLabel = "NODE", description = "The node that a backup or recovery names.") String node) {
+        session.confirm("Backups will lack the rows of any transaction that node '" + node
+                + "' has left prepared in an application's database.");
+        Map<String, String> request = Map.of("nodeName", node);
+        session.http().send("PUT", "/SEMP/v2/action/forgetNode", request);
+        session.print(Fields.object(request), "Forgot node '" + node + "'.");
+    }
+
     private void describe(JsonObject move) {
         session.terminal()
                 .line("Node '" + Fields.text(move, "ownerNode") + "' owns VPN '" + Fields.text(move, "msgVpnName")

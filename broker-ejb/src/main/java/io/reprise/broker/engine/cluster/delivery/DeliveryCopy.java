@@ -13,10 +13,12 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.AnnotatedDelivery;
 import io.reprise.broker.model.spi.consumer.DeliveryEnding;
+import io.reprise.broker.model.spi.consumer.EndpointDelivery;
 import io.reprise.broker.model.spi.consumer.ExplainableDelivery;
 
 /** A delivery at the consumer's node. The VPN's owner identifies it by its handle, and this JVM by its token. Immutable. */
-final class DeliveryCopy extends MessageCopy implements LinkedDelivery, AnnotatedDelivery, ExplainableDelivery {
+final class DeliveryCopy extends MessageCopy
+        implements LinkedDelivery, AnnotatedDelivery, EndpointDelivery, ExplainableDelivery {
     private static final long CLOCK_GRACE_MILLIS = 100;
 
     private final LinkedSession session;
@@ -84,6 +86,11 @@ final class DeliveryCopy extends MessageCopy implements LinkedDelivery, Annotate
     @Override
     public DeliveryCopy withoutContent() {
         return new DeliveryCopy(this);
+    }
+
+    @Override
+    public String endpointName() {
+        return session.flow.endpointName;
     }
 
     @Override

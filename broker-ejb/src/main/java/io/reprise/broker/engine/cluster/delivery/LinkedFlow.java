@@ -26,20 +26,22 @@ final class LinkedFlow implements ConsumerFlow, ProbingFlow, LinkedOwner.Target 
     final LinkedOwner owner;
     final long id;
     final boolean selective;
+    final String endpointName;
     private final Set<LinkedSession> sessions = ConcurrentHashMap.newKeySet();
     private volatile Optional<FlowEnd> end = Optional.empty();
     private volatile boolean closed;
     private volatile Optional<ConsumerPause> pause = Optional.empty();
     private volatile @Nullable Runnable onPauseChange;
 
-    private LinkedFlow(LinkedOwner owner, boolean selective) {
-        this.selective = selective;
+    private LinkedFlow(LinkedOwner owner, BindRequest request) {
+        this.selective = !request.selector().isBlank();
+        this.endpointName = request.endpointName();
         this.owner = owner;
         id = owner.nextId();
     }
 
     static ConsumerFlow bind(LinkedOwner owner, Caller caller, BindRequest request) {
-        LinkedFlow flow = new LinkedFlow(owner, !request.selector().isBlank());
+        LinkedFlow flow = new LinkedFlow(owner, request);
         owner.open(Codecs.BIND.write(CallerCodec.write(Command.BIND.to(flow.id), caller, owner.link()), request));
         owner.register(flow.id, flow);
         return flow;

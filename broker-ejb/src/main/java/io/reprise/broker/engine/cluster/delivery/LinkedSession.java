@@ -31,7 +31,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
 
     final LinkedOwner owner;
     final long id;
-    private final LinkedFlow flow;
+    final LinkedFlow flow;
     private final boolean remote;
     private final @Nullable MemoryAccount memory;
     private final SessionInbox inbox;

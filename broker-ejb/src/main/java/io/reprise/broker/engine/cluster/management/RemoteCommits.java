@@ -17,7 +17,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** The transaction manager of another node. One that has left, or whose release lacks these requests, knows no transaction. */
+/** The transaction manager of another node. */
 @SinceLevel(4)
 public record RemoteCommits(Peers peers, String node) implements ServerCommits {
     private static final String UNFINISHED_TOPIC = "unfinished-commits";
@@ -44,9 +44,12 @@ public record RemoteCommits(Peers peers, String node) implements ServerCommits {
                 .toList());
     }
 
+    /** Throws {@code NOT_FOUND} if the node has left, has no transaction manager, or runs a release without this request. */
     @Override
     public List<Unfinished> unfinished(String vpnName) {
-        return ask(UNFINISHED_TOPIC, vpnName).map(UNFINISHED::decode).orElse(List.of());
+        return ask(UNFINISHED_TOPIC, vpnName)
+                .map(UNFINISHED::decode)
+                .orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, "Node '" + node + "' lists no commits"));
     }
 
     @Override

@@ -68,7 +68,7 @@ public final class DeliveryPauses {
                 .map(endpoint -> core.dispatchOf(endpoint).pauseGate())
                 .toList();
         String id = UUID.randomUUID().toString();
-        AwaitedCommits awaited = new AwaitedCommits(core, commits);
+        AwaitedCommits awaited = new AwaitedCommits(core, commits, endpointIds(gates));
         Pause pause = new Pause(id, names, gates, core.clock().instant().plus(limit), awaited, new AtomicReference<>());
         add(pause);
         try {
@@ -134,13 +134,17 @@ public final class DeliveryPauses {
         if (position == null) {
             throw notExact(id, "it has not been reported as paused yet");
         }
-        Set<Long> paused = pause.gates().stream().map(PauseGate::endpointId).collect(Collectors.toSet());
+        Set<Long> paused = endpointIds(pause.gates());
         new AckReader(core).visit(new CommitRange(position.commitNo() + 1, Long.MAX_VALUE), (group, msgId) -> {
             if (paused.contains(group.endpointId())) {
                 throw notExact(id, core.dispatch().label(group.endpointId()) + " has acknowledged a message during it");
             }
         });
         return position;
+    }
+
+    private static Set<Long> endpointIds(List<PauseGate> gates) {
+        return gates.stream().map(PauseGate::endpointId).collect(Collectors.toSet());
     }
 
     private static BrokerException notExact(String id, String cause) {

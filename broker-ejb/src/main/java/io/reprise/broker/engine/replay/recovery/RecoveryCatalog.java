@@ -265,7 +265,10 @@ public final class RecoveryCatalog implements RecoveryHistory {
         awaitedById.keySet().retainAll(all().stream().map(StoredRecovery::id).toList());
         return new RecoveryCheck(core, recovery)
                 .status(
-                        awaitedById.computeIfAbsent(recovery.id(), id -> new AwaitedCommits(core, commits)),
+                        awaitedById.computeIfAbsent(
+                                recovery.id(),
+                                id -> new AwaitedCommits(
+                                        core, commits, recovery.generations().keySet())),
                         measurePace(recovery));
     }
 

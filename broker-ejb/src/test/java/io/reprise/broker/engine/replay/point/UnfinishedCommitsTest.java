@@ -3,15 +3,14 @@ package io.reprise.broker.engine.replay.point;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.engine.feature.NodeCommits;
+import io.reprise.broker.engine.fixture.FakeTransactionLog;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.TransactionState;
 import io.reprise.broker.model.management.Transactions;
+import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -28,6 +27,7 @@ import io.reprise.broker.model.spi.management.ServerCommits.Progress;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.VpnName;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -41,28 +41,6 @@ class UnfinishedCommitsTest {
     private static final String VPN = Broker.DEFAULT_VPN;
 
     private final InMemoryCluster cluster = InMemoryCluster.start(2);
-    private final Server server = new Server();
-
-    private static final class Server implements ServerCommits {
-        volatile List<String> ids = List.of();
-        volatile Progress progress = Progress.RUNNING;
-        volatile boolean unreadable;
-
-        @Override
-        public List<Unfinished> unfinished(String vpnName) {
-            if (unreadable) {
-                throw new BrokerException(ErrorCode.NOT_ALLOWED, "No log");
-            }
-            return ids.stream()
-                    .map(id -> new Unfinished(id, vpnName, "java:/Shop"))
-                    .toList();
-        }
-
-        @Override
-        public Progress progressOf(BranchId branch) {
-            return progress;
-        }
-    }
 
     @AfterEach
     void stop() {
@@ -72,28 +50,29 @@ class UnfinishedCommitsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aPauseWaitsForEarlierCommitsButNotForLaterOnes(boolean onOwner) {
-        String node = runServer(onOwner);
-        server.ids = List.of("first");
+        FakeTransactionLog server = runServer(onOwner);
+        server.leaveUnfinished("first", "");
 
         DeliveryPause pause = points().pause(EndpointNames.ALL, Duration.ofMinutes(1));
 
         assertThat(pause.drained()).isFalse();
-        assertThat(pause.waitingFor()).contains("first", node, "java:/Shop");
-        server.ids = List.of("later");
+        assertThat(pause.waitingFor()).contains("first", server.transactionNodeId(), "java:/Shop");
+        server.commits.clear();
+        server.leaveUnfinished("later", "");
         assertThat(points().pauseStatus(pause.id()).drained()).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aPauseWaitsForANodeThatCannotTell(boolean onOwner) {
-        String node = runServer(onOwner);
+        FakeTransactionLog server = runServer(onOwner);
         server.unreadable = true;
-        server.ids = List.of("first");
+        server.leaveUnfinished("first", "");
 
         DeliveryPause pause = points().pause(EndpointNames.ALL, Duration.ofMinutes(1));
 
         assertThat(pause.drained()).isFalse();
-        assertThat(pause.waitingFor()).contains(node, "unknown");
+        assertThat(pause.waitingFor()).contains(server.transactionNodeId(), "unknown");
         server.unreadable = false;
         assertThat(points().pauseStatus(pause.id()).waitingFor()).contains("first");
     }
@@ -101,7 +80,8 @@ class UnfinishedCommitsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anAdministratorCannotContradictTheTransactionManager(boolean onOwner) {
-        byte[] globalId = ("u".repeat(28) + runServer(onOwner)).getBytes(StandardCharsets.UTF_8);
+        FakeTransactionLog server = runServer(onOwner);
+        byte[] globalId = ("u".repeat(28) + server.transactionNodeId()).getBytes(StandardCharsets.UTF_8);
         BranchId xid = new BranchId(131077, globalId, new byte[] {1});
         WorkUnit work = new WorkUnit();
         work.publish(Message.to(TopicName.of("t")).text("m").build());
@@ -119,27 +99,111 @@ class UnfinishedCommitsTest {
 
     @Test
     void aRecoveryIsNotStoppedBeforeEarlierCommitsHaveFinished() {
-        runServer(false);
+        FakeTransactionLog server = runServer(false);
         ReplayLogs.enable(other().administration());
-        other().administration().createEndpoint(EndpointKind.QUEUE, "q", TestVpn.queue(), TestVpn.filters("q"));
+        createQueue("q");
         points().create(RestorePointRequest.named("p"));
         Recoveries recoveries = other().broker().replay().recoveries(Caller.management(VPN));
-        server.ids = List.of("first");
+        server.leaveUnfinished("first", "q");
+        createQueue("theirs");
+        server.leaveUnfinished("unrelated", "theirs");
 
         long id = recoveries
                 .begin(new RecoveryRequest("p", EndpointNames.ofQueues("q"), RecoveryOptions.DEFAULT))
                 .id();
 
-        assertThat(recoveries.get(id).reason()).contains("first", "java:/Shop");
+        assertThat(recoveries.get(id).reason()).contains("first", "java:/Shop").doesNotContain("unrelated");
         assertThatThrownBy(() -> recoveries.redo(id, RecoveryOptions.DEFAULT)).hasMessageContaining("stopping");
-        server.ids = List.of("later");
+        server.commits.clear();
+        server.leaveUnfinished("later", "");
         assertThat(recoveries.get(id).state()).isEqualTo(RecoveryState.STOPPED);
     }
 
-    private String runServer(boolean onOwner) {
+    @Test
+    void aPauseIgnoresOnlyTheCommitsOfOtherEndpoints() {
+        List.of("ours", "theirs").forEach(this::createQueue);
+        FakeTransactionLog server = runServer(false);
+        List.of("ours", "theirs", "deleted", "").forEach(source -> server.leaveUnfinished("<" + source + ">", source));
+
+        DeliveryPause pause = points().pause(EndpointNames.ofQueues("ours"), Duration.ofMinutes(1));
+
+        assertThat(pause.waitingFor()).contains("<ours>", "<deleted>", "<>").doesNotContain("theirs");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPauseWaitsForACrashedNodeUntilItHasFinished(boolean onOwner) {
         InMemoryCluster.Node node = onOwner ? cluster.owner(VPN) : other();
-        node.broker().shared(ServerCommits.Registry.class, NodeCommits::new).register(server);
-        return node.name();
+        FakeTransactionLog server = runServer(onOwner);
+        server.leaveUnfinished("first", "");
+        node.kill();
+
+        assertThat(pauseAtOwner(VPN).drained()).isFalse();
+        node.restart();
+        assertThat(pauseAtOwner(VPN).waitingFor())
+                .as("before its adapter has started")
+                .contains(node.name(), "absent");
+        server.attachTo(node.broker());
+        assertThat(pauseAtOwner(VPN).waitingFor()).contains("first");
+        server.commits.clear();
+        assertThat(pauseAtOwner(VPN).drained()).isTrue();
+    }
+
+    @Test
+    void aRemovedNodeHoldsUpOnlyItsVpnAndOnlyUntilItIsForgotten() {
+        String name = other().name();
+        ServerCommits.Registry owner =
+                ServerCommits.Registry.of(cluster.owner(VPN).broker());
+        runServer(false).leaveUnfinished("first", "");
+        assertThatThrownBy(() -> owner.forget(name)).hasMessageContaining("it is running");
+        stopOther();
+        cluster.owner(VPN).broker().createVpn(VpnName.of("second"), VpnSettings.DEFAULTS);
+
+        assertThat(pauseAtOwner("second").drained()).isTrue();
+        assertThat(pauseAtOwner(VPN).waitingFor()).contains("reprise nodes forget " + name);
+        assertThatThrownBy(() -> owner.forget("typo")).hasMessageContaining("awaited: " + name);
+        owner.forget(name);
+        assertThat(pauseAtOwner(VPN).drained()).isTrue();
+    }
+
+    @Test
+    void aNodeThatStoppedAfterItsLastCommitIsNotAwaited() {
+        FakeTransactionLog server = runServer(false);
+        server.leaveUnfinished("first", "");
+        server.commits.clear();
+
+        stopOther();
+
+        assertThat(pauseAtOwner(VPN).drained()).isTrue();
+    }
+
+    @Test
+    void aPauseWaitsWhileAbsentNodesCannotBeListed() {
+        cluster.catalog().xaServers().unavailable = true;
+
+        assertThat(pauseAtOwner(VPN).waitingFor()).contains("absent nodes are unknown");
+    }
+
+    private void stopOther() {
+        other().stop();
+        InMemoryCluster.soon().until(() -> cluster.owner(VPN).peers().members().size() == 1);
+    }
+
+    private DeliveryPause pauseAtOwner(String vpn) {
+        return cluster.owner(vpn)
+                .broker()
+                .replay()
+                .restorePoints(Caller.management(vpn))
+                .pause(EndpointNames.ALL, Duration.ofMinutes(1));
+    }
+
+    private void createQueue(String name) {
+        other().administration().createEndpoint(EndpointKind.QUEUE, name, TestVpn.queue(), TestVpn.filters(name));
+    }
+
+    private FakeTransactionLog runServer(boolean onOwner) {
+        InMemoryCluster.Node node = onOwner ? cluster.owner(VPN) : other();
+        return new FakeTransactionLog(node.name()).attachTo(node.broker());
     }
 
     private InMemoryCluster.Node other() {

@@ -3,6 +3,7 @@ package io.reprise.broker.web.management.vpn;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.ClusterSpi;
+import io.reprise.broker.model.spi.management.ServerCommits;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.request.JsonFields;
@@ -27,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Moves VPNs between the nodes of a cluster. Each action returns when the new owners serve their VPNs. */
+/** Moves VPNs between the nodes of a cluster, and forgets nodes that are gone. A move returns when the new owners serve their VPNs. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
@@ -39,11 +40,7 @@ public final class HandoverResource extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     @ServerWide
     public Response handOver(@BeanParam VpnCall call, InputStream json) {
-        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(NODE_NAME));
-        String allowed = "the name of a member of the cluster";
-        fields.require(NODE_NAME, allowed);
-        String node = fields.text(NODE_NAME, allowed).orElse("");
-        fields.problems().throwIfAny();
+        String node = readNode(call.semp(), json, "the name of a member of the cluster");
         ClusterSpi.Handovers handovers = broker().cluster()
                 .handovers()
                 .orElseThrow(() -> new BrokerException(
@@ -65,6 +62,23 @@ public final class HandoverResource extends EngineResource {
         return SempResponses.done(
                 call,
                 Map.of("moves", moves.stream().map(HandoverResource::attributes).toList()));
+    }
+
+    @PUT
+    @Path("action/forgetNode")
+    @RolesAllowed(Roles.ADMIN)
+    public Response forgetNode(@Context UriInfo uri, @Context Request request, InputStream json) {
+        SempCall call = new SempCall(request.getMethod(), uri);
+        ServerCommits.Registry.of(broker()).forget(readNode(call, json, "the name of a node that is gone"));
+        return SempResponses.done(call);
+    }
+
+    private static String readNode(SempCall call, InputStream json, String allowed) {
+        JsonFields fields = JsonFields.ofBody(call.uri(), json, Set.of(NODE_NAME));
+        fields.require(NODE_NAME, allowed);
+        String node = fields.text(NODE_NAME, allowed).orElse("");
+        fields.problems().throwIfAny();
+        return node;
     }
 
     private static Map<String, Object> attributes(ClusterSpi.Move move) {
