@@ -59,7 +59,7 @@ final class AuditedCatalog {
             steps.add(steps.size() - 1 - choices.below(STEPS), AuditedErasures.Erase.draw(choices));
         }
         for (int count = choices.pick(0, 8, 16); count > 0; count--) {
-            steps.add(steps.size() - 1 - choices.below(STEPS), AuditedCommits.draw(choices, clustered));
+            steps.addAll(steps.size() - 1 - choices.below(STEPS), AuditedCommits.draw(choices, clustered));
         }
         return steps;
     }

@@ -17,13 +17,14 @@ import java.util.TreeMap;
 final class AuditedCommits {
     private final Map<Integer, FakeTransactionLog> logs = new TreeMap<>();
 
-    static Step draw(RandomChoices choices, boolean clustered) {
+    static List<Step> draw(RandomChoices choices, boolean clustered) {
         int node = clustered ? choices.node() : 0;
-        return choices.<Step>pick(
-                new LeaveUnfinished(node, "<" + choices.nextNumber() + ">", choices.pick("", "a", choices.endpoint())),
-                new FinishAll(node),
-                new TryBackup("a"),
-                new TryBackup(choices.endpoint()));
+        Step leave =
+                new LeaveUnfinished(node, "<" + choices.nextNumber() + ">", choices.pick("", "a", choices.endpoint()));
+        if (choices.percent(5)) {
+            return List.of(leave, new AuditedClientSteps.Fault(Deployment.Fault.CRASH, node), new TryBackup("a"));
+        }
+        return List.of(choices.pick(leave, new FinishAll(node), new TryBackup("a"), new TryBackup(choices.endpoint())));
     }
 
     /** @param source empty for a transaction that only sent */
