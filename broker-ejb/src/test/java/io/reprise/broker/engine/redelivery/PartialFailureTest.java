@@ -10,6 +10,7 @@ import io.reprise.broker.model.testing.Samples;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -68,5 +69,17 @@ class PartialFailureTest {
         System.out.println(interval + " " + workload + ": " + totals + ", control " + control);
         assertThat(totals.deadLettered()).isZero();
         assertThat(totals.done()).isPositive().isGreaterThanOrEqualTo(control.done());
+    }
+
+    /** Idle sessions steal from each other's prefetch here, and the result of a call depends on its time. */
+    @Test
+    void aWorkloadHasTheSameTotalsInEveryRun() {
+        FailingWorkload workload =
+                new FailingWorkload(1, new Fault(Kind.PERIODS, 80, 1, true, 50), new Load(300, 0, 500), 15, 0, 5);
+
+        assertThat(Stream.generate(() -> WorkloadRun.withBackoffOnly(workload, RUN))
+                        .limit(6)
+                        .distinct())
+                .hasSize(1);
     }
 }

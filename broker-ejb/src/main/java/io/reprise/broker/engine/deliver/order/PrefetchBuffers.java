@@ -3,8 +3,8 @@ package io.reprise.broker.engine.deliver.order;
 import io.reprise.broker.engine.deliver.order.Claimant.Flow;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  */
 public final class PrefetchBuffers {
     private final FreeMessages free;
-    /** Each buffer is in delivery order. Sessions with an empty buffer have no entry. */
-    private final Map<Claimant, LinkedHashSet<Long>> buffers = new HashMap<>();
+    /** Each buffer is in delivery order. Sessions with an empty buffer have no entry. Of equally full ones, the oldest is stolen from. */
+    private final Map<Claimant, LinkedHashSet<Long>> buffers = new LinkedHashMap<>();
 
     private int size;
 
