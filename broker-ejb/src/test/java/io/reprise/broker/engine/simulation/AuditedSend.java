@@ -120,9 +120,9 @@ final class AuditedSend {
                 arrived);
     }
 
-    /** A hold puts its messages behind the imported ones, which have higher ids. */
+    /** A hold puts its messages behind the imported and corrected ones, which have higher ids. */
     boolean wasHeldBehind(AuditedSend other, EndpointConfig endpoint) {
-        return holds.containsKey(endpoint.id()) && other.imported;
+        return holds.containsKey(endpoint.id()) && (other.imported || other.correction != null);
     }
 
     private boolean isAllowed(EndpointSettings settings) {
