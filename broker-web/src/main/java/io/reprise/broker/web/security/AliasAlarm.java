@@ -5,6 +5,7 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.ClientUsernameAttributes;
 import io.reprise.broker.model.access.DefaultAction;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.object.ObjectKind;
@@ -15,19 +16,30 @@ import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.web.broker.ObjectPages;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.wildfly.security.auth.server.RealmUnavailableException;
 
 /** Names the open VPNs in which a user could get around a client username's rules by logging in under another name. */
-record AliasAlarm(BrokerSpi broker, RealmUsers users, InstantSource clock) {
+record AliasAlarm(BrokerSpi broker, RealmUsers users, InstantSource clock, Set<String> examinedVpns) {
+    private static final System.Logger LOG = SafeLogger.of(AliasAlarm.class);
+    private static final int EXAMINED_USERS = 10;
     private static final AlarmCode CODE = AlarmCode.ALIASES_UNRESTRICTED;
     private static final String DEFAULT = ClientIdentity.DEFAULT_USERNAME;
 
+    AliasAlarm(BrokerSpi broker, RealmUsers users, InstantSource clock) {
+        this(broker, users, clock, new HashSet<>());
+    }
+
     void runOnce() {
+        List<String> vpns = broker.vpnNames();
+        examinedVpns.retainAll(vpns);
+        vpns.stream().filter(vpn -> !examinedVpns.contains(vpn)).forEach(this::examineUsers);
         users.userWithHiddenAliases().ifPresent(user -> {
             Alarms alarms = broker.shared(Alarms.class, Alarms::new);
-            List<String> vpns = broker.vpnNames();
             vpns.forEach(vpn -> check(vpn, user, alarms));
             alarms.list().stream()
                     .map(AlarmView::vpnName)
@@ -36,10 +48,28 @@ record AliasAlarm(BrokerSpi broker, RealmUsers users, InstantSource clock) {
         });
     }
 
+    /** Looks up a VPN's first restricted users once, so that the alarm is back after a restart before anybody logs in. */
+    private void examineUsers(String vpn) {
+        try {
+            broker.requireStarted(vpn);
+            List<String> names = restrictedUsernames(broker.administration(vpn))
+                    .limit(EXAMINED_USERS)
+                    .toList();
+            // A realm that hangs is not asked again. Its users' logins raise the alarm too.
+            examinedVpns.add(vpn);
+            for (String name : names) {
+                users.examine(name);
+            }
+        } catch (RealmUnavailableException | RuntimeException unavailable) {
+            LOG.log(System.Logger.Level.DEBUG, "Cannot look up the users of VPN '" + vpn + "'", unavailable);
+        }
+    }
+
     private void check(String vpn, String user, Alarms alarms) {
         try {
             broker.requireStarted(vpn);
-            Map<String, String> details = restrictedUsername(broker.administration(vpn))
+            Map<String, String> details = restrictedUsernames(broker.administration(vpn))
+                    .findFirst()
                     .map(name -> Map.of(
                             "",
                             "The VPN is open and restricts the client username '" + name + "', but the realm of user '"
@@ -51,9 +81,9 @@ record AliasAlarm(BrokerSpi broker, RealmUsers users, InstantSource clock) {
         }
     }
 
-    private static Optional<String> restrictedUsername(AdministrationSpi vpn) {
+    private static Stream<String> restrictedUsernames(AdministrationSpi vpn) {
         if (vpn.vpn().settings().closed() || refusesStrangers(vpn.objects())) {
-            return Optional.empty();
+            return Stream.empty();
         }
         return ObjectPages.stream(vpn.objects(), ObjectKind.CLIENT_USERNAME, "")
                 .filter(user -> !user.values().get(ClientUsernameAttributes.ENABLED)
@@ -61,8 +91,7 @@ record AliasAlarm(BrokerSpi broker, RealmUsers users, InstantSource clock) {
                                 .get(ClientUsernameAttributes.ACL_PROFILE)
                                 .equals(DEFAULT))
                 .map(user -> user.name().name())
-                .filter(name -> !name.equals(DEFAULT))
-                .findFirst();
+                .filter(name -> !name.equals(DEFAULT));
     }
 
     private static boolean refusesStrangers(VpnObjects objects) {

@@ -109,7 +109,25 @@ final class RealmUsers {
                 && !identity.getAttributes().containsKey(NAME_ATTRIBUTE);
     }
 
-    /** Returns a user who has logged in on this server, and may have names that the broker cannot learn. */
+    /** Looks a user up before any login, for {@link #userWithHiddenAliases}. Waits for the realm. */
+    void examine(String name) throws RealmUnavailableException {
+        RealmEntry entry = readEntry(name);
+        if (entry.external() && entry.names().isEmpty() && !suppliesName(name)) {
+            userWithHiddenAliases = name;
+        }
+    }
+
+    private boolean suppliesName(String name) throws RealmUnavailableException {
+        RealmIdentity identity = find(name);
+        try {
+            return identity.exists()
+                    && identity.getAuthorizationIdentity().getAttributes().containsKey(NAME_ATTRIBUTE);
+        } finally {
+            identity.dispose();
+        }
+    }
+
+    /** Returns a user who was examined or has logged in on this server, and may have names that the broker cannot learn. */
     Optional<String> userWithHiddenAliases() {
         return Optional.ofNullable(userWithHiddenAliases);
     }

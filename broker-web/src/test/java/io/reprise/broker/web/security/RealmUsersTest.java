@@ -70,11 +70,28 @@ class RealmUsersTest {
     }
 
     @Test
+    void alarmNeedsNoLoginForUsersThatWereRestrictedBeforeTheStart() {
+        try (InMemoryBroker engine = InMemoryBroker.start()) {
+            for (String name : List.of("gone", "till")) {
+                engine.administration()
+                        .objects()
+                        .create(
+                                ObjectName.of(ObjectKind.CLIENT_USERNAME, name),
+                                ObjectKind.CLIENT_USERNAME.attributes().defaults());
+
+                assertThat(alarmedVpns(new AliasAlarm(engine.broker(), users, () -> now)))
+                        .hasSize(name.equals("till") ? 1 : 0);
+            }
+        }
+    }
+
+    @Test
     void alarmNamesOnlyOpenVpnsThatRestrictAUser() throws Exception {
         try (InMemoryBroker engine = InMemoryBroker.start()) {
             BrokerSpi broker = engine.broker();
             AliasAlarm alarm = new AliasAlarm(broker, users, () -> now);
             broker.createVpn(VpnName.of("hr"), VpnSettings.DEFAULTS);
+            alarm.runOnce();
             ObjectName till = ObjectName.of(ObjectKind.CLIENT_USERNAME, "till");
             broker.administration("default").objects().create(till, Acl.withProfile("default"));
             broker.administration("hr")

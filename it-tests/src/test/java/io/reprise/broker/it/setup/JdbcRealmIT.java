@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -87,9 +88,10 @@ class JdbcRealmIT {
     }
 
     @Test
-    void unknownAliasRaisesAnAlarmUntilTheVpnIsClosed() throws JMSException {
+    void unknownAliasRaisesAnAlarmUntilTheVpnIsClosed() throws JMSException, IOException {
+        broker.reload(Installation.USER); // No user of the realm has logged in since.
+        await().atMost(Duration.ofMinutes(1)).until(() -> alarms().contains("aliases-unrestricted"));
         assertThat(publish("front@example.com", "closed")).isEqualTo(200);
-        await().until(() -> alarms().contains("aliases-unrestricted"));
 
         Installation.client().changeVpn(Map.of("closed", true));
         try {
