@@ -2,20 +2,21 @@ package io.reprise.broker.model.spi.management;
 
 import java.util.Locale;
 
-/** The items of docs/production.md that the broker can check. Unlike an alarm, advice may describe a deliberate choice. */
+/** What the broker checks for production, as listed in docs/reference/advice.md. Unlike an alarm, advice may describe a deliberate choice. */
 public enum AdviceCode {
     DATABASE_SETTING("Use the recommended settings of MariaDB and its driver.", "operations.md#mariadb-settings"),
-    NO_REPLICA(
-            "Run a semi-synchronous replica with a long time-out, or Galera.",
-            "backup.md#survive-the-loss-of-the-primary"),
+    NO_REPLICA("Run a semi-synchronous replica with a long time-out, or Galera.", "production.md#4-build-a-replica"),
     READ_ONLY_ADMIN("Revoke READ_ONLY ADMIN from the broker's database user.", "backup.md#switch-over-to-a-replica"),
     TOO_FEW_CONNECTIONS("Set max_connections above all servers' pools together.", "operations.md#mariadb-settings"),
-    DEFAULT_NODE_IDENTIFIER("Give each server its own jboss.tx.node.id.", "installation.md#configure-wildfly"),
-    SMALL_HEAP("Start with a heap of 1 GB.", "memory.md"),
+    DEFAULT_NODE_IDENTIFIER(
+            "Run 'reprise server install --production', or give each server its own jboss.tx.node.id.",
+            "installation.md#configure-wildfly"),
+    SMALL_HEAP("Run 'reprise server install --production', or start with a heap of 1 GB.", "memory.md"),
     DATASOURCE_UNVALIDATED(
-            "Let the datasource validate its connections.", "shared-transactions.md#when-the-database-restarts"),
+            "Let the datasource validate its connections, with 'reprise server datasource NAME'.",
+            "reference/datasources.md"),
     SLOW_XA_RECOVERY(
-            "Set RecoveryEnvironmentBean.periodicRecoveryPeriod to 10.",
+            "Run 'reprise server install --production', or set RecoveryEnvironmentBean.periodicRecoveryPeriod to 10.",
             "redelivery.md#a-restart-of-the-applications-database"),
     ASYNC_PREPARE(
             "Leave CoordinatorEnvironmentBean.asyncPrepare off.", "jakarta-messaging.md#a-beans-two-phase-commit"),
@@ -26,13 +27,17 @@ public enum AdviceCode {
             "Stop the application for a switchover, or use MariaDB Connector/J in the datasources subsystem.",
             "backup.md#xa-transactions-in-a-switchover"),
     SHARED_DATASOURCE_OPTIONAL(
-            "Set sharedDataSourceRequired to true.", "shared-transactions.md#if-the-datasource-is-unusable"),
+            "Run 'reprise server install --production', or set sharedDataSourceRequired to true.",
+            "shared-transactions.md#if-the-datasource-is-unusable"),
     DATASOURCE_TOO_SMALL(
-            "Size the datasource for the sum of its beans' maxSession.", "jakarta-messaging.md#slow-beans"),
+            "Size the datasource for the sum of its beans' maxSession, with 'reprise server datasource NAME --pool-size COUNT'.",
+            "jakarta-messaging.md#slow-beans"),
     BEAN_POOL_TOO_SMALL("Enlarge the bean's pool, or lower its maxSession.", "operations.md#sizing"),
-    NO_DELIVERY_LIMIT("Set maxRedelivery on the bean or its endpoint.", "redelivery.md#limits-and-delays"),
+    NO_DELIVERY_LIMIT(
+            "Set maxRedelivery on the bean or its endpoint, as with 'reprise queue update NAME --set maxRedelivery=40'.",
+            "redelivery.md#limits-and-delays"),
     NO_OUTAGE_SETTINGS(
-            "Set outageExceptions, maxSequentialDeliveryFailures and failurePauseInterval.",
+            "Run 'reprise server install --production', or set outageExceptions, maxSequentialDeliveryFailures and failurePauseInterval.",
             "redelivery.md#the-same-settings-for-all-beans"),
     BEAN_SENDS_TO_DEFAULT_VPN(
             "Send through the connection factory of the bean's VPN.", "security.md#a-vpn-for-each-team"),
@@ -40,10 +45,14 @@ public enum AdviceCode {
     WEAK_TOKENS(
             "Use tokens that expire, keys of 2,048 bits or more, and HTTPS to the provider.",
             "logins.md#openid-connect"),
-    OPEN_ACL_PROFILE("Give each client a client username, and close the VPN.", "security.md#closed-vpns"),
+    OPEN_ACL_PROFILE(
+            "Admit each client with 'reprise vpn admit', and close the VPN, as 'reprise server install --production' does. Do not restrict the profile default, which beans use too.",
+            "security.md#closed-vpns"),
     LISTENER_WITHOUT_TLS("Use TLS on each listener that other hosts reach.", "listeners.md#tls-and-other-hosts"),
-    NO_REPLAY_LOG("Create a replay log, and keep it enabled.", "replay.md#create-a-replay-log"),
-    NO_RECENT_RESTORE_POINT("Take each backup of an application with a restore point.", "recovery.md#back-up"),
+    NO_REPLAY_LOG(
+            "Create a replay log with 'reprise log create', and keep it enabled.", "replay.md#create-a-replay-log"),
+    NO_RECENT_RESTORE_POINT(
+            "Take each backup of an application through 'reprise restore-point create'.", "recovery.md#back-up"),
     UNKNOWN_PROPERTY("Correct or remove the system property.", "reference/system-properties.md"),
     UNKNOWN_OUTAGE_EXCEPTION(
             "Correct the name in outageExceptions, or name a superclass that the bean can load.",
