@@ -27,9 +27,11 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,12 +75,16 @@ record RecoverAll(long seed) implements Step {
         long id = recoveries.begin(request).id();
         recoveries.redo(id, options);
         List<Work> expected = expected(world, pointTick);
-        long differingMsgId = addAnOutputSometimes(expected);
-        redo(world, expected);
+        int differing = addAnOutputSometimes(expected);
+        NavigableSet<Integer> batchStarts = redo(world, expected);
         world.awaitEngine();
         RecoveryStatus status = recoveries.get(id);
         Violation.check(status.state().hasEnded() && status.skippedMsgs() == 0, "recovery not ended", "%s", status);
-        checkComparison(status, differingMsgId);
+        checkComparison(
+                status,
+                differing < 0
+                        ? List.of()
+                        : expected.subList(batchStarts.headSet(differing, true).last(), differing + 1));
         Violation.check(
                 !ConsumedSteps.points(world).get(LACKING).covered(),
                 "restore point",
@@ -117,17 +123,23 @@ record RecoverAll(long seed) implements Step {
         ConsumedSteps.points(world).delete(APPLICATION);
     }
 
-    /** A difference in a batch of an incomplete recovery may come from its missing messages, and is then reported as a risk. */
-    private static void checkComparison(RecoveryStatus status, long differingMsgId) {
+    /**
+     * A difference in a batch of an incomplete recovery may come from its missing messages, and is then reported as a risk.
+     *
+     * @param suspects the work that differs, after what precedes it in its batch and so may begin its original transaction
+     */
+    private static void checkComparison(RecoveryStatus status, List<Work> suspects) {
+        List<Long> msgIds = suspects.isEmpty()
+                ? List.of(0L)
+                : suspects.stream().map(work -> work.sent().msgId()).toList();
         boolean unchecked = status.risks().stream().anyMatch(risk -> risk.kind() == RecoveryRisk.Kind.UNCHECKED_WORK);
         boolean asExpected = unchecked
-                ? differingMsgId != 0
+                ? !suspects.isEmpty()
                         && status.state() == RecoveryState.INCOMPLETE
                         && status.differingTransactions() == 0
-                : status.firstDifferingMsgId() == differingMsgId
-                        && status.differingTransactions() == Long.signum(differingMsgId);
-        Violation.check(
-                asExpected, "dropped sends", "expected a difference at message %d, but got %s", differingMsgId, status);
+                : msgIds.contains(status.firstDifferingMsgId())
+                        && status.differingTransactions() == Integer.signum(suspects.size());
+        Violation.check(asExpected, "dropped sends", "expected a difference at one of %s, but got %s", msgIds, status);
     }
 
     private static List<String> names(World world, EndpointKind kind) {
@@ -151,21 +163,23 @@ record RecoverAll(long seed) implements Step {
         return List.copyOf(firstOfEach.values());
     }
 
-    /** Returns the id of the message whose work now differs, or 0. */
-    private long addAnOutputSometimes(List<Work> expected) {
+    /** Returns the index of the work that now differs, or -1. */
+    private int addAnOutputSometimes(List<Work> expected) {
         int index = new Random(seed).nextInt(2 * expected.size() + 1);
         if (index >= expected.size()) {
-            return 0;
+            return -1;
         }
         expected.get(index).outputs().add(Send.plain(0).build(0));
-        return expected.get(index).sent().msgId();
+        return index;
     }
 
     private int batchSize() {
-        return List.of(1, 1, 2, 5).get(Math.floorMod(seed, 4));
+        return List.of(1, 2, 1, 5, 20).get(Math.floorMod(seed, 5));
     }
 
-    private void redo(World world, List<Work> expected) {
+    /** Returns the index at which each committed transaction began. */
+    private NavigableSet<Integer> redo(World world, List<Work> expected) {
+        NavigableSet<Integer> batchStarts = new TreeSet<>();
         BrokerSpi owner = world.deployment.spi(world.deployment.ownerNode());
         VpnSpi vpn = owner.vpn(Broker.DEFAULT_VPN);
         Map<EndpointLedger, ConsumerFlow> flows = new LinkedHashMap<>();
@@ -201,9 +215,11 @@ record RecoverAll(long seed) implements Step {
                         .add(new ConsumedSelection.Ack(
                                 work.sent(), world.ledger.nowMillis(), beganTick, tick, tick, List.of()));
             }
+            batchStarts.add(done);
             done += size;
         }
         flows.values().forEach(ConsumerFlow::close);
+        return batchStarts;
     }
 
     /** All sessions ask, and only one may get a message. */

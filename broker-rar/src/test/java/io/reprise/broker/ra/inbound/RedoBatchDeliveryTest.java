@@ -22,22 +22,28 @@ import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
-import jakarta.jms.JMSException;
+import io.reprise.broker.ra.jms.ConnectionSettings;
+import io.reprise.broker.ra.jms.RepriseConnectionFactory;
+import jakarta.jms.InvalidDestinationRuntimeException;
+import jakarta.jms.JMSContext;
 import jakarta.jms.Message;
-import jakarta.transaction.SystemException;
+import jakarta.jms.XAJMSContext;
 import jakarta.transaction.TransactionManager;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.BooleanSupplier;
 import javax.naming.NameNotFoundException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.function.Executable;
 
 /** Each expected string is one transaction. A message's text begins with its queue, and a redelivery ends with a {@code !}. */
 class RedoBatchDeliveryTest {
@@ -60,6 +66,7 @@ class RedoBatchDeliveryTest {
     private final TestContainer orders = new TestContainer(manager, message -> onMessage("q", message));
     private final TestContainer payments = new TestContainer(manager, message -> onMessage("r", message));
     private String failing = "";
+    private Executable work = () -> {};
 
     @Test
     void oneTransactionCallsBothBeansInTheOriginalOrder() throws Exception {
@@ -82,6 +89,35 @@ class RedoBatchDeliveryTest {
         assertThat(recover("")).containsExactly("q1", "r2", "q3 q4", "r5", "q6");
     }
 
+    @Test
+    void onlyARedoneTransactionMaySendToAMissingQueue() throws Exception {
+        List<Boolean> refused = new ArrayList<>();
+        var factory = new RepriseConnectionFactory(
+                memory::broker, Broker.DEFAULT_VPN, ConnectionSettings.DEFAULTS, ForkJoinPool.commonPool());
+        try (XAJMSContext joined = factory.createXAContext();
+                JMSContext other = factory.createContext(JMSContext.SESSION_TRANSACTED)) {
+            work = () -> {
+                manager.getTransaction().enlistResource(joined.getXAResource());
+                refused.add(isRefused(joined));
+                assertThat(isRefused(other)).isTrue();
+            };
+
+            recover("");
+        }
+
+        assertThat(refused.subList(0, 6)).containsOnly(true);
+        assertThat(refused.subList(6, 12)).containsOnly(false);
+    }
+
+    private static boolean isRefused(JMSContext sender) {
+        try {
+            sender.createProducer().send(sender.createQueue("missing"), "text");
+            return false;
+        } catch (InvalidDestinationRuntimeException e) {
+            return true;
+        }
+    }
+
     private List<String> recover(String failsInRedo) throws Exception {
         Caller caller = Caller.management(Broker.DEFAULT_VPN);
         vpn.createReplayLog();
@@ -96,14 +132,14 @@ class RedoBatchDeliveryTest {
         transactions.clear();
         failing = failsInRedo;
         Recoveries recoveries = broker.spi().replay().recoveries(caller);
-        RecoveryOptions options = RecoveryOptions.DEFAULT.inBatchesOf(4);
+        RecoveryOptions options = RecoveryOptions.DROP_SENDS.inBatchesOf(4);
         long id = recoveries
                 .begin(new RecoveryRequest("p", EndpointNames.ofQueues("q", "r"), options))
                 .id();
         runUntil(() -> recoveries.get(id).state() == RecoveryState.STOPPED);
         recoveries.redo(id, options);
         Awaitility.await().until(() -> hasAllCopies("q") && hasAllCopies("r"));
-        runUntil(() -> recoveries.get(id).state() == RecoveryState.COMPLETE);
+        runUntil(() -> recoveries.get(id).state().hasEnded());
         return List.copyOf(transactions.values());
     }
 
@@ -136,7 +172,8 @@ class RedoBatchDeliveryTest {
                     text,
                     (earlier, next) -> earlier + " " + next);
             assertThat(text).startsWith(queue).isNotEqualTo(failing);
-        } catch (JMSException | SystemException e) {
+            work.execute();
+        } catch (Throwable e) {
             throw new IllegalStateException(e);
         }
     }
