@@ -85,3 +85,9 @@ export const bar = (role, label, fraction) => {
     h("div", { style: { width: `${percent}%` } }),
   );
 };
+
+/**
+ * Shows the parts between backticks as code.
+ * @param {string} text
+ */
+export const withCode = (text) => text.split("`").map((part, index) => (index % 2 ? code(part) : part));

@@ -3,7 +3,7 @@ import { list } from "../api/semp.js";
 import { usePolling } from "../state/polling.js";
 import { link, route } from "../state/route.js";
 import { age, plural, words } from "../ui/format.js";
-import { code, notice } from "../ui/layout.js";
+import { notice, withCode } from "../ui/layout.js";
 import { SEVERITY_TONES } from "./endpoints/status.js";
 
 const ALWAYS_SHOWN = 3;
@@ -70,15 +70,12 @@ function alarm({
     subjectType === "msgVpn" && !subject
       ? [`VPN ${msgVpnName}`]
       : [subjectName || subject, (!subject || msgVpnName !== route.value.vpn) && `VPN ${msgVpnName}`];
-  const remedy = String(whatToDo)
-    .split("`")
-    .map((part, index) => (index % 2 ? code(part) : part));
   const text = h(
     "details",
     null,
     h("summary", null, h("strong", null, `${words(severity)}: `), words(alarmName)),
     h("p", null, `${detail} (for ${age(since)} on ${nodeName})`),
-    h("p", null, "What to do: ", remedy),
+    h("p", null, "What to do: ", withCode(whatToDo)),
   );
   const href = link(VIEWS[subjectType]?.(subjectName) ?? ["overview"], {}, msgVpnName);
   return h(

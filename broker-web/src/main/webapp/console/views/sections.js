@@ -1,6 +1,7 @@
 import { h } from "preact";
 import { QUEUES, TOPIC_ENDPOINTS } from "../api/kinds.js";
 import { AccessRules } from "./admin/access.js";
+import { Advice } from "./admin/advice.js";
 import { Cluster } from "./admin/cluster.js";
 import { Definitions } from "./admin/definitions.js";
 import { Retention } from "./admin/retention.js";
@@ -52,6 +53,7 @@ export const SECTIONS = {
     { id: "try", title: "Try it", icon: "send", view: TryIt, needs: "message" },
   ],
   Administration: [
+    { id: "advice", title: "Advice", icon: "check", view: Advice },
     { id: "definitions", title: "Definitions", icon: "file", view: Definitions },
     { id: "access", title: "Access rules", icon: "lock", view: AccessRules },
     { id: "webhooks", title: "Webhooks", icon: "outbound", view: Webhooks },

@@ -59,7 +59,7 @@ public final class Shop implements AutoCloseable {
                 reservations INT, timeouts INT, mails INT)""";
 
     private static final String DATASOURCE = "java:jboss/datasources/Shop";
-    private static final ApplicationUser OWNER =
+    static final ApplicationUser OWNER =
             ApplicationUser.withGeneratedPassword("owner", "reprise-admin", "reprise-client");
 
     /** How the beans commit their rows with their messages. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.cli.Cli;
+import io.reprise.broker.it.console.Playwright;
 import io.reprise.broker.it.process.FaultyProxy.Fault;
 import io.reprise.broker.it.shop.FaultyShop.Driver;
 import io.reprise.broker.it.shop.FaultyShop.Step;
@@ -68,6 +69,15 @@ class UnfinishedCommitIT {
         assertThat(command.run(BACKUP).failed(1)).contains("has yet to commit in " + FaultyShop.DATASOURCE);
         shop.awaitAlarm(ALARM, FaultyShop.DATASOURCE, "end that session");
         assertThat(shop.status()).contains(ALARM, FaultyShop.DATASOURCE, "reachable and writable");
+        Playwright.test(
+                "src/test/browser/unfinished-commit.config.js",
+                Map.of(
+                        "REPRISE_URL",
+                        shop.shop.server().httpUri() + "/reprise",
+                        "REPRISE_PASSWORD_owner",
+                        Shop.OWNER.password(),
+                        "DATASOURCE",
+                        FaultyShop.DATASOURCE));
 
         shop.at(Step.COMMIT).dropDelayed();
         shop.awaitExactTables();
