@@ -62,6 +62,18 @@ class SecondInstallIT {
     }
 
     @Test
+    void stoppedClusterNodeKeepsItsIdentifierAndLeavesTheVpnsPending() throws IOException {
+        edit("</system-properties>", """
+                <property name="com.arjuna.ats.arjuna.recovery.periodicRecoveryPeriod" value="20"/>
+                <property name="reprise.wire.anonymousUsername" value="sensors"/>
+                </system-properties>""");
+
+        assertThat(install("", "--production", "--dry-run").ok())
+                .contains("keeps the transaction node identifier", "periodicRecoveryPeriod=20", "on one running node")
+                .containsPattern("shuts out .*sensors");
+    }
+
+    @Test
     void optionThatWouldNotBeAppliedIsRefused() throws IOException {
         Path driver = Files.createFile(wildFly.resolve("other.jar"));
 
@@ -119,6 +131,8 @@ class SecondInstallIT {
         edit("reprise.cluster.channelFactory", "reprise.provisioned");
 
         assertThat(cli().run("server uninstall").failed(1)).contains("provision it again");
+        assertThat(cli().run("server install --production").failed(4)).contains("Start this provisioned server");
+        assertThat(install("", "--production").failed(2)).contains("does not apply");
     }
 
     @Test
