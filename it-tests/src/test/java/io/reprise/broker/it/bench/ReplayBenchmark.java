@@ -31,7 +31,8 @@ final class ReplayBenchmark {
             new Row("replay-first", ReplayBenchmark::replayFirst),
             new Row("replay-cold", ReplayBenchmark::replayCold),
             new Row("replay-sender-alone", ReplayBenchmark::sendAlone),
-            new Row("replay-sender-beside", ReplayBenchmark::sendBesideReplay));
+            new Row("replay-sender-beside", run -> run.sendBesideReplay(Map.of())),
+            new Row("replay-sender-limited", run -> run.sendBesideReplay(Map.of("ratePerSecond", 2_000))));
 
     private final BenchLog log;
     private final BenchServer server;
@@ -171,10 +172,10 @@ final class ReplayBenchmark {
         report.addLatency(row, "One sender", true, timing.run(this::send));
     }
 
-    private void sendBesideReplay() throws Exception {
+    private void sendBesideReplay(Map<String, Object> request) throws Exception {
         subscribe(ALL_TOPICS);
         Sample sample = timing.run(() -> {
-            client.startReplay(QUEUE, Map.of());
+            client.startReplay(QUEUE, request);
             return send();
         });
         log.awaitReceived(1);
