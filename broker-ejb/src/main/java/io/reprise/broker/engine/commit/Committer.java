@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.commit;
 
-import io.reprise.broker.engine.deliver.RemoteWakeUps;
 import io.reprise.broker.engine.deliver.VpnDispatch;
 import io.reprise.broker.engine.deliver.read.LoadedEntry;
 import io.reprise.broker.engine.deliver.read.MessageReader;
@@ -51,8 +50,6 @@ final class Committer implements Runnable {
     private final VpnState state;
     private final EndpointDirectory directory;
     private final VpnDispatch dispatch;
-    private final RemoteWakeUps wakeUps;
-    private final WakeUpPolicy wakeUpPolicy = new WakeUpPolicy();
     private final MessageReader reader;
     private final Intake intake;
     private final DeliveryMarkQueue marks;
@@ -82,7 +79,6 @@ final class Committer implements Runnable {
         this.state = dependencies.state();
         this.directory = dependencies.directory();
         this.dispatch = dependencies.dispatch();
-        this.wakeUps = dispatch.remoteWakeUps();
         this.reader = dependencies.reader();
         this.clock = dependencies.clock();
         this.counters = dependencies.counters();
@@ -113,30 +109,13 @@ final class Committer implements Runnable {
         try {
             boolean keepRunning = true;
             while (keepRunning) {
-                awaitCallers();
-                if (wakeUps.holdsAny() && !intake.hasDueOperation()) {
-                    wakeUps.release();
-                }
+                intake.awaitCallers();
                 intake.awaitWork(parked.nanosUntilDue(System.nanoTime()));
                 keepRunning = !intake.isDrained() && runTimedCycle();
             }
-            wakeUps.release();
         } finally {
             rejectWaiting();
         }
-    }
-
-    private void awaitCallers() {
-        if (!intake.groupCommit().expectsCallers()) {
-            intake.groupCommit().waitSkipped();
-            wakeUpPolicy.waitSkipped();
-            return;
-        }
-        if (!wakeUpPolicy.holdsDuringWait()) {
-            wakeUps.release();
-        }
-        boolean returned = intake.awaitCallers();
-        wakeUpPolicy.waitEnded(wakeUps.holdsAny(), returned);
     }
 
     private void rejectWaiting() {
@@ -207,9 +186,6 @@ final class Committer implements Runnable {
                     ErrorCode.VPN_DOWN, "VPN '" + store.vpn() + "' stepped down before the operation ran"));
         }
         parked.reportRejections();
-        if (!tasks.isEmpty()) {
-            wakeUps.release();
-        }
         tasks.forEach(this::runTask);
         tasks.clear();
         return keepRunning;
@@ -319,7 +295,6 @@ final class Committer implements Runnable {
 
     private boolean commit(Draft draft) {
         if (draft.isFailed() || draft.isEmpty()) {
-            wakeUps.release();
             if (!draft.isFailed()) {
                 counters.duplicates.add(draft.duplicates().size());
                 forwardDuplicates(draft);
@@ -333,7 +308,6 @@ final class Committer implements Runnable {
             return true;
         }
         LogEntry entry = entry(head, draft.body());
-        wakeUps.release(); // The consumers of the previous entry work during this write.
         long startNanos = System.nanoTime();
         ConfigurationPlan plan = draft.configuration();
         AppendResult result = plan == null ? store.append(entry) : store.appendWithConfiguration(entry, plan.write());
@@ -412,7 +386,7 @@ final class Committer implements Runnable {
             if (body != null && !head.messages().isEmpty()) {
                 reader.committed(entry.commitNo(), new LoadedEntry(head.messages(), body));
             }
-            wakeUps.holdDuring(() -> dispatch.committed(head, state));
+            dispatch.committed(head, state);
             live.committed(head, body == null ? NO_BODY : body);
             forwardDuplicates(draft);
             draft.overflowing().forEach(dispatch::overflowed);
@@ -439,7 +413,6 @@ final class Committer implements Runnable {
     }
 
     private boolean configure(ConfigurationOperation operation) {
-        wakeUps.release();
         ConfigurationPlan plan;
         try {
             plan = operation.plan(state);

@@ -64,10 +64,10 @@ final class GroupCommit {
                 : Math.min(PAUSE_NANOS, averageWriteNanos - waitedNanos);
     }
 
-    /** Ends a wait, and returns whether most callers came back. After a wait that did not pay, the following entries do not wait. */
-    boolean waitEnded(long waitedNanos) {
+    /** Ends a wait. After one that did not pay, the following entries do not wait. */
+    void waitEnded(long waitedNanos) {
         if (awaitedArrivals == 0) {
-            return false;
+            return;
         }
         boolean returned = mostHaveReturned() && arrivedInABurst(waitedNanos);
         boolean timedOut = seenArrivals < awaitedArrivals && waitedNanos >= averageWriteNanos;
@@ -78,16 +78,6 @@ final class GroupCommit {
             backoffEntries = Math.min(MAX_BACKOFF_ENTRIES, 2 * backoffEntries + 1);
         }
         awaitedArrivals = 0;
-        return returned;
-    }
-
-    /** Takes the place of a wait when no callers are expected. */
-    void waitSkipped() {
-        seenArrivals = arrivals.get();
-    }
-
-    boolean expectsCallers() {
-        return awaitedArrivals != 0;
     }
 
     private long arrivalsDuringWait() {

@@ -100,9 +100,9 @@ public final class Intake {
     }
 
     /**
-     * Waits briefly for the callers of the last entry, and returns whether they came back. Called only by the committer.
+     * Waits briefly for the callers of the last entry, if they are expected to return. Called only by the committer.
      */
-    boolean awaitCallers() {
+    void awaitCallers() {
         long startNanos = System.nanoTime();
         long waitedNanos = 0;
         for (long nanos = groupCommit.nanosToPark(0);
@@ -111,12 +111,7 @@ public final class Intake {
             LockSupport.parkNanos(this, nanos);
             waitedNanos = System.nanoTime() - startNanos;
         }
-        return groupCommit.waitEnded(waitedNanos);
-    }
-
-    /** Returns whether an operation is due, so that {@link #awaitWork} will not park. Called only by the committer. */
-    boolean hasDueOperation() {
-        return !putBack.isEmpty() || !publishes.isEmpty() || settlements.nanosUntilDue(System.nanoTime()) <= 0;
+        groupCommit.waitEnded(waitedNanos);
     }
 
     /** Queues a direct message to be stored. It is rejected if there is no capacity within {@code waitMillis}. */

@@ -5,7 +5,6 @@ import io.reprise.broker.engine.deliver.DeliveryTokens;
 import io.reprise.broker.engine.deliver.DispatchContext;
 import io.reprise.broker.engine.deliver.DispatchTimer;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
-import io.reprise.broker.engine.deliver.RemoteWakeUps;
 import io.reprise.broker.engine.deliver.ReplayWakeup;
 import io.reprise.broker.engine.deliver.SettlementSink;
 import io.reprise.broker.engine.deliver.VpnDispatch;
@@ -106,7 +105,6 @@ public final class VpnCore {
                 reader,
                 settlements.apply(this),
                 wakeUps,
-                new RemoteWakeUps(),
                 timer,
                 replays,
                 clock,

@@ -15,7 +15,6 @@ import java.util.function.Predicate;
  * @param reader reads messages from the log
  * @param sink submits the changes that must be stored
  * @param wakeUps runs the sessions' wake-up callbacks, which must not run on the VPN's commit thread [LOG.md L5]
- * @param remoteWakeUps runs the callbacks that only pass work to another thread
  * @param timer offers delayed messages when they are due
  * @param replays wakes the tasks that add replayed messages
  * @param clock the time source for expiry and delays
@@ -30,7 +29,6 @@ public record DispatchContext(
         MessageReader reader,
         SettlementSink sink,
         Executor wakeUps,
-        RemoteWakeUps remoteWakeUps,
         DispatchTimer timer,
         ReplayWakeup replays,
         InstantSource clock,

@@ -481,7 +481,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
             return;
         }
         if (runnable instanceof HandOff) {
-            dispatch.context().remoteWakeUps().run(runnable);
+            runnable.run();
             return;
         }
         try {

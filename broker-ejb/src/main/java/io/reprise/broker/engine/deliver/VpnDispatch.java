@@ -251,10 +251,6 @@ public final class VpnDispatch {
         endpoints.values().forEach(dispatch -> dispatch.end(ErrorCode.VPN_DOWN, reason));
     }
 
-    public RemoteWakeUps remoteWakeUps() {
-        return context.remoteWakeUps();
-    }
-
     public DeliveryTokens tokens() {
         return context.tokens();
     }

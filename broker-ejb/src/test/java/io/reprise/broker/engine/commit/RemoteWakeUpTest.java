@@ -5,16 +5,12 @@ import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.engine.fixture.Latches;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.work.HandOff;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +19,6 @@ import org.junit.jupiter.api.Test;
 class RemoteWakeUpTest {
     private final TestVpn broker = TestVpn.start();
     private final List<String> events = new CopyOnWriteArrayList<>();
-    private final CountDownLatch resume = new CountDownLatch(1);
 
     @BeforeEach
     void waitForAMessage() {
@@ -33,15 +28,7 @@ class RemoteWakeUpTest {
 
     @AfterEach
     void close() {
-        resume.countDown();
         broker.close();
-    }
-
-    @Test
-    void anIdleCommitterAnswersTheSenderAndThenWakesTheConsumer() {
-        send("q", () -> {});
-
-        awaitEvents("answered", "woken");
     }
 
     @Test
@@ -54,7 +41,7 @@ class RemoteWakeUpTest {
             broker.vpn.submit(WorkUnit.publishing(message("q", "next")));
         });
 
-        awaitEvents("answered", "woken", "writing");
+        awaitEvents("woken", "answered", "writing");
     }
 
     @Test
@@ -65,22 +52,6 @@ class RemoteWakeUpTest {
         gate.open();
 
         awaitEvents("woken", "task");
-    }
-
-    @Test
-    void aConfirmedMessageCanBeCountedAndReceivedBeforeTheWakeUp() {
-        broker.createQueue("other", "other");
-        DeliverySession session = broker.consume("other");
-        broker.acknowledge(broker.publishAndReceive(session, "other", "first"));
-        session.whenAvailable((Runnable & HandOff) () -> events.add("woken"));
-
-        send("other", () -> Latches.await(resume));
-
-        awaitEvents("answered");
-        VpnCore core = broker.core();
-        assertThat(core.holdings(core.endpoint(EndpointKind.QUEUE, "other")).total())
-                .isOne();
-        assertThat(session.receive(TestVpn.NOW)).isNotNull();
     }
 
     @Test
