@@ -81,6 +81,10 @@ class InterruptedXaCommitIT {
             assertThat(shop.status()).contains("switchover-unprotected");
 
             halfCloseCommit(shop);
+            shop.shop.broker().changeQueue(OrderBean.QUEUE, Map.of("maxRedelivery", 0));
+            shop.orderWith(Step.PREPARE, Fault.CUT_AFTER);
+            shop.orderWith(Step.COMMIT, Fault.CUT_AFTER);
+            shop.awaitExactTables();
         }
     }
 
@@ -91,7 +95,7 @@ class InterruptedXaCommitIT {
         shop.awaitExactTables();
     }
 
-    /** A rollback is recovery's. If its broken connection also met a commit that then arrived late, a heuristic record would stay. */
+    /** A rollback is recovery's. {@link UnfinishedCommitIT} combines a fault of recovery's connection with a late commit. */
     private static void interruptEachStep(FaultyShop shop) throws Exception {
         // A retry that waits for the lock of its own first attempt fails again.
         shop.shop.broker().changeQueue(OrderBean.QUEUE, Map.of("maxRedelivery", 0));

@@ -67,6 +67,7 @@ class UnfinishedCommitIT {
         shop.orderWith(Step.COMMIT, Fault.CUT_DELIVER_LATE);
 
         assertThat(command.run(BACKUP).failed(1)).contains("has yet to commit in " + FaultyShop.DATASOURCE);
+        shop.backUpAnotherApplication();
         shop.awaitAlarm(ALARM, FaultyShop.DATASOURCE, "end that session");
         assertThat(shop.status()).contains(ALARM, FaultyShop.DATASOURCE, "reachable and writable");
         Playwright.test(

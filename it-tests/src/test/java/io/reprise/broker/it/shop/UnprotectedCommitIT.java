@@ -99,6 +99,16 @@ class UnprotectedCommitIT {
     }
 
     @Test
+    void withoutTheHookASharedDataSourceIsUsedUnsharedAndReported() throws Exception {
+        assertStatus(
+                Transactions.SHARED,
+                Map.of("reprise.hookConnections", "false", "reprise.sharedDataSourceRequired", "false"),
+                List.of(),
+                "shared-datasource-unusable",
+                "reprise.hookConnections is false");
+    }
+
+    @Test
     void jtsRaisesAnAlarm() throws Exception {
         assertStatus(
                 Transactions.XA,
