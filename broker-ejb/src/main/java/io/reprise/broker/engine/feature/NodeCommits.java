@@ -173,14 +173,18 @@ public final class NodeCommits implements ServerCommits, ServerCommits.Registry 
         try {
             return announced().stream()
                     .filter(row -> row.vpnName().equals(vpnName) && !reached.contains(row.transactionNodeId()))
-                    .map(row -> "Node '" + row.node()
-                            + "' is absent, and may have unfinished commits. Start it, or if it is gone for good,"
-                            + " complete its prepared transactions in the application's database and run 'reprise nodes forget "
-                            + row.node() + "'.")
+                    .map(NodeCommits::describeAbsent)
                     .toList();
         } catch (BrokerException e) {
             return List.of("The commits of absent nodes are unknown: " + e.getMessage() + ".");
         }
+    }
+
+    private static String describeAbsent(XaServerTable.Row row) {
+        return "Node '" + row.node() + "' with the transaction node identifier '" + row.transactionNodeId()
+                + "' is absent or a standby, and may have unfinished commits. Start it; if it is a standby and this lasts over a minute, stop the active server."
+                + " Only if its transaction log is gone for good, complete its prepared transactions in the application's database and run"
+                + " 'reprise nodes forget " + row.node() + "'.";
     }
 
     /** Throws unless an administrator can decide a branch in this way without contradicting a transaction manager that is present. */

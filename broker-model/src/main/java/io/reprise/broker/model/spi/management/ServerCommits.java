@@ -55,7 +55,7 @@ public interface ServerCommits {
          */
         void announce(String vpnName);
 
-        /** Ends the wait for a server that will not return. Throws {@code NOT_ALLOWED} if it is running, or if nothing waits for it. */
+        /** Ends the wait for a server that will not return. Throws {@code NOT_ALLOWED} if it is this server or a member of its cluster, or if nothing waits for it. */
         void forget(String node);
 
         /** Returns a sentence on the commits for which a pause or a recovery cannot wait, if there may be any. */

@@ -29,7 +29,7 @@ class UnknownCommitsTest {
     void anyNodeCanForgetAnAbsentOne() {
         cluster.finalizeUpgrade();
         cluster.catalog().xaServers().put(new XaServerTable.Row("7", "default", "gone"));
-        assertThat(pause()).contains("\"draining\"");
+        assertThat(pause()).contains("\"draining\"", "identifier '7'");
 
         assertThat(forget("{}")).contains("nodeName is missing");
         assertThat(forget("{\"nodeName\":\"gone\"}")).doesNotContain("error");
