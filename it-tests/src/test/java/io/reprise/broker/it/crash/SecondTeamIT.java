@@ -60,16 +60,15 @@ class SecondTeamIT {
         assertThat(admin.run("vpn create hr").ok()).contains("java:/jms/RepriseVpn/hr");
         admin.run("vpn create audit --quota 2GB").ok();
         admin.run("queue create in --vpn hr").ok();
-        server.management()
-                .deploy(ShrinkWrap.create(WebArchive.class, "payroll.war")
-                        .addClasses(
-                                PayrollBean.class,
-                                CrashPoint.class,
-                                CrashPointRecovery.class,
-                                LoadFolder.class,
-                                PreparedFile.class)
-                        .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml")
-                        .setManifest(new StringAsset("Dependencies: org.jboss.jts\n")));
+        server.management().deploy(application());
+    }
+
+    static WebArchive application() {
+        return ShrinkWrap.create(WebArchive.class, "payroll.war")
+                .addClasses(PayrollBean.class, CrashPoint.class, CrashPointRecovery.class)
+                .addClasses(LoadFolder.class, PreparedFile.class)
+                .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml")
+                .setManifest(new StringAsset("Dependencies: org.jboss.jts\n"));
     }
 
     @AfterAll
