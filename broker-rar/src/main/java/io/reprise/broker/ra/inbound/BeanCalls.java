@@ -11,6 +11,8 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,7 @@ final class BeanCalls {
     private static final System.Logger LOG = SafeLogger.of(BeanCalls.class);
 
     private final Map<Thread, Running> running = new ConcurrentHashMap<>();
+    private final Set<CompletableFuture<Void>> foreignBatches = ConcurrentHashMap.newKeySet();
     private final UsedResources resources = new UsedResources();
     private final FailureLog failures;
     private final InstantSource clock;
@@ -43,6 +46,17 @@ final class BeanCalls {
     void end() {
         resources.leave();
         running.remove(Thread.currentThread());
+    }
+
+    /** Records that another bean's {@link DeliveryBatch} may call this bean until it has ended. */
+    void expectFrom(CompletableFuture<Void> batchEnd) {
+        foreignBatches.add(batchEnd);
+        batchEnd.thenRun(() -> foreignBatches.remove(batchEnd));
+    }
+
+    /** Completes when the batches that are open now have ended. */
+    CompletableFuture<Void> endOfForeignBatches() {
+        return CompletableFuture.allOf(foreignBatches.toArray(CompletableFuture<?>[]::new));
     }
 
     /** @param failure null if only its acknowledgement failed */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ final class DeliveryBatch implements BeanEndpoint.Messages, AutoCloseable {
     private final List<BoundBean> partners;
     private final List<Member> members = new ArrayList<>();
     private final Map<BoundBean, MessageEndpoint> guests = new IdentityHashMap<>(0);
+    private final CompletableFuture<Void> end = new CompletableFuture<>();
     private final long startMillis;
     private long bodyBytes;
 
@@ -45,6 +47,11 @@ final class DeliveryBatch implements BeanEndpoint.Messages, AutoCloseable {
         this.startMillis = session.limit().clock().millis();
         members.add(new Member(session.bean(), first));
         session.bean().calls().begin(first);
+        for (BoundBean partner : partners) {
+            if (!partner.equals(session.bean())) {
+                partner.calls().expectFrom(end);
+            }
+        }
     }
 
     List<Delivery> deliveries() {
@@ -155,5 +162,6 @@ final class DeliveryBatch implements BeanEndpoint.Messages, AutoCloseable {
     public void close() {
         last().bean().calls().end();
         guests.values().forEach(BeanEndpoint::release);
+        end.complete(null);
     }
 }

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.engine.store.InMemoryVpnStore.Call;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
@@ -130,6 +131,9 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         if (stopping != null) {
             stop(stopping);
         }
+        if (!awaitForeignBatches(settings.delivery().stopTimeout())) {
+            LOG.log(Level.WARNING, name + " may still run in a recovery's batch after its stopTimeout");
+        }
         ContainerLogFilter.SERVER.remove(calls);
         presenters.sharedDataSource().ifPresent(SharedDataSource::stop);
         endpoint.release();
@@ -160,6 +164,11 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                         .orElse(""),
                 calls.usedResources(),
                 presenters.unknownToBean(settings.pause().outageExceptions()));
+    }
+
+    /** Another bean's session can call this one in a recovery. Returns false if such a batch outlasts the timeout. */
+    boolean awaitForeignBatches(Duration timeout) {
+        return Uninterruptibly.awaitDone(calls.endOfForeignBatches(), timeout.toNanos());
     }
 
     private void stop(FlowDelivery stopping) {

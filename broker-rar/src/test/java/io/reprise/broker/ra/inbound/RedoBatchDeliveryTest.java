@@ -90,6 +90,25 @@ class RedoBatchDeliveryTest {
     }
 
     @Test
+    void aBeanStopsOnlyAfterAnotherBeansBatchThatCallsIt() throws Exception {
+        List<Boolean> stoppedEarly = new ArrayList<>();
+        work = () -> {
+            if (transactions.containsValue("q1 r2")) {
+                stoppedEarly.add(paymentBean().awaitForeignBatches(Duration.ZERO));
+            }
+        };
+
+        recover("");
+
+        assertThat(stoppedEarly).containsExactly(false);
+        assertThat(paymentBean().awaitForeignBatches(Duration.ZERO)).isTrue();
+    }
+
+    private EndpointActivation paymentBean() {
+        return (EndpointActivation) List.copyOf(inbound.activations()).get(1);
+    }
+
+    @Test
     void onlyARedoneTransactionMaySendToAMissingQueue() throws Exception {
         List<Boolean> refused = new ArrayList<>();
         var factory = new RepriseConnectionFactory(

@@ -256,10 +256,10 @@ final class RecoveryPlanner {
         }
         warnings.addAll(applicationRisks().announcements());
         if (request.options().batchSize() > 0) {
-            warnings.add(
-                    "Beans with container-managed transactions on the VPN's owner redo up to "
-                            + request.options().batchSize()
-                            + " messages in one transaction. A shared persistence context, REQUIRES_NEW and after-commit observers can change their results.");
+            warnings.add("Beans with container-managed transactions on the VPN's owner redo up to "
+                    + request.options().batchSize()
+                    + " messages in one transaction. A shared persistence context, REQUIRES_NEW and after-commit observers can change their results."
+                    + " A batch that fails repeats what all its messages did outside the transaction.");
         }
         if (request.options().parallel()) {
             warnings.add(
