@@ -9,6 +9,8 @@
   </props>
   <dependencies>
     <layer name="reprise"/>
+    <!-- Repeated for Glow, which otherwise asks for a messaging add-on -->
+    <layer name="embedded-activemq"/>
   </dependencies>
 
   <!-- Elytron also opens the stores during the build, which has no keys. So they are optional here, and reprise-prepare.sh requires them -->

@@ -9,6 +9,8 @@
   </props>
   <dependencies>
     <layer name="reprise"/>
+    <!-- Repeated for Glow, which otherwise asks for a messaging add-on -->
+    <layer name="embedded-activemq"/>
   </dependencies>
 
   <!-- All servers of one build would share a generated identifier, so reprise-prepare.sh requires one -->
