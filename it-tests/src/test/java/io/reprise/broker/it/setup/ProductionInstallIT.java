@@ -94,6 +94,24 @@ class ProductionInstallIT {
         assertOnlyTheOwnerReadsThePassword();
     }
 
+    @Test
+    void honoursTheVpnOptionAndThePropertiesThatTheBrokerSees() {
+        broker.createVpn("hr");
+        addProperty("reprise.outageExceptions", "java.sql.SQLException, java.net.SocketException");
+        assertThat(install("--dry-run", "--vpn=hr"))
+                .contains("would give 'hr'", "add java.net.SocketTimeoutException,")
+                .doesNotContain("'default'");
+
+        addProperty("reprise.engine.definitionsConflict", "${unset:replace}");
+        assertThat(install("--dry-run")).contains("into the definitions file").doesNotContain("would give '");
+    }
+
+    private static void addProperty(String name, String value) {
+        ModelNode add = Operations.createAddOperation(Operations.createAddress("system-property", name));
+        add.get("value").set(value);
+        SetupScriptIT.manage(management -> management.call(add));
+    }
+
     private void assertDryRunChangesNothing() throws Exception {
         List<String> configuration = server.configuration();
         String definitions = cli.run("definitions export").ok();

@@ -84,6 +84,11 @@ public final class Session implements AutoCloseable {
         return namedVpn().orElse("default");
     }
 
+    /** Returns the VPN that the command line itself names. */
+    public Optional<String> vpnOption() {
+        return Optional.ofNullable(vpn);
+    }
+
     /** Returns the VPN for a command that works on a local server, to which a saved context does not apply. */
     public String vpnWithoutContext() {
         return setting(vpn, "REPRISE_VPN").orElse("default");

@@ -45,7 +45,8 @@ public final class InstallCommand implements Runnable {
 
     @Option(
             names = "--production",
-            description = "Also add the missing production settings to WildFly and all VPNs, and close the VPNs.")
+            description =
+                    "Also add the missing production settings to WildFly and the VPNs (all, or --vpn), and close these.")
     private boolean production;
 
     @Option(

@@ -7,12 +7,14 @@ record ProductionProperty(String name, String value) {
     static final ProductionProperty RECOVERY_PERIOD =
             new ProductionProperty("RecoveryEnvironmentBean.periodicRecoveryPeriod", "10");
 
+    static final ProductionProperty OUTAGE_EXCEPTIONS = new ProductionProperty(
+            "reprise.outageExceptions",
+            "java.net.SocketException,java.net.SocketTimeoutException,java.net.http.HttpTimeoutException");
+
     static final List<ProductionProperty> OF_BROKER = List.of(
             new ProductionProperty("reprise.maxSequentialDeliveryFailures", "5"),
             new ProductionProperty("reprise.failurePauseInterval", "PT1S"),
-            new ProductionProperty(
-                    "reprise.outageExceptions",
-                    "java.net.SocketException,java.net.SocketTimeoutException,java.net.http.HttpTimeoutException"),
+            OUTAGE_EXCEPTIONS,
             new ProductionProperty("reprise.sharedDataSourceRequired", "true"));
 
     /** A plain value in the configuration would override the operator's {@code -D}, which the installer cannot see. */

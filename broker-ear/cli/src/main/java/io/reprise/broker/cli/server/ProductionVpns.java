@@ -36,11 +36,13 @@ record ProductionVpns(Session session, ServerTarget target, ServerState state, K
      */
     void plan(Administrator administrator, boolean deployed) throws InterruptedException {
         target.begin(
-                "Production", "give each VPN the retry defaults, quota and replay log that it lacks, and close it");
+                "Production",
+                "give " + session.vpnOption().map(name -> "VPN '" + name + "'").orElse("each VPN")
+                        + " the retry defaults, quota and replay log that it lacks, and close it");
         if (target.runningAt().isPresent() && state.hasBroker() && state.hasHttpListener()) {
             try (BrokerHttp http = administrator.connectTo(target.runningAt().get())) {
                 if (!deployed) {
-                    open(all(http)).forEach(this::nameClients);
+                    open(selected(http)).forEach(this::nameClients);
                 } else if (target.isDryRun()) {
                     apply(http);
                 }
@@ -54,7 +56,7 @@ record ProductionVpns(Session session, ServerTarget target, ServerState state, K
     }
 
     private void nameConfiguredClients() {
-        Set<String> users = clients.withoutRoleFor(Broker.DEFAULT_VPN);
+        Set<String> users = clients.withoutRoleFor(session.vpnOption().orElse(Broker.DEFAULT_VPN));
         if (!users.isEmpty()) {
             target.report(
                     "Warning",
@@ -64,12 +66,17 @@ record ProductionVpns(Session session, ServerTarget target, ServerState state, K
     }
 
     void apply(BrokerHttp http) throws InterruptedException {
-        if (state.property("reprise.engine.definitionsConflict").orElse("").matches("(?i)replace|fail")) {
+        JsonObject properties =
+                Fields.child(Fields.child(http.get("/SEMP/v2/monitor/diagnostics"), "data"), "systemProperties");
+        nameMissingExceptions(Fields.text(properties, ProductionProperty.OUTAGE_EXCEPTIONS.name()));
+        if (Fields.text(properties, "reprise.engine.definitionsConflict")
+                .strip()
+                .matches("(?i)replace|fail")) {
             target.leave(
                     "put the VPNs' production settings into the definitions file, whose conflict policy allows no others; see docs/installation.md");
             return;
         }
-        List<Semp> vpns = all(http);
+        List<Semp> vpns = selected(http);
         for (Semp vpn : vpns) {
             new RoundTrip(http, vpn.vpn()).awaitReady();
             setQuota(vpn);
@@ -82,6 +89,22 @@ record ProductionVpns(Session session, ServerTarget target, ServerState state, K
             target.leave(
                     "retry defaults and closed VPNs need 'reprise upgrade finalize'. Run this command again after it");
         }
+    }
+
+    /** The operator's list stays, but may have been written for the database alone. */
+    private void nameMissingExceptions(String own) {
+        List<String> missing = Stream.of(
+                        ProductionProperty.OUTAGE_EXCEPTIONS.value().split(","))
+                .filter(name -> !own.contains(name))
+                .toList();
+        if (!missing.isEmpty() && !own.strip().matches("(?i)|none")) {
+            target.leave("add " + String.join(",", missing) + " to your " + ProductionProperty.OUTAGE_EXCEPTIONS.name()
+                    + ", unless it names a superclass");
+        }
+    }
+
+    private List<Semp> selected(BrokerHttp http) {
+        return session.vpnOption().map(name -> List.of(new Semp(http, name))).orElseGet(() -> all(http));
     }
 
     private static List<Semp> all(BrokerHttp http) {
