@@ -187,6 +187,10 @@ class ProductionPageIT {
                 .withDatabase(replica)
                 .run(PAGE.commands("START SLAVE")
                         .replace("'db1'", "'127.0.0.1', MASTER_SSL = 0, MASTER_PORT = " + primary.port()));
+        TestSchema copy = new TestSchema(replica.jdbcUrl(), primary.user(), primary.password());
+        send(BATCH);
+        awaitRows(copy);
+
         primary.stop();
         primary.start();
         // This MariaDB creates its user at each start, and would wait for the replica before it accepts connections.
@@ -194,7 +198,7 @@ class ProductionPageIT {
         eventually().untilAsserted(() -> assertThat(advice()).containsOnly("no-recent-restore-point"));
 
         send(BATCH);
-        awaitRows(new TestSchema(replica.jdbcUrl(), primary.user(), primary.password()));
+        awaitRows(copy);
         follow("restore-point");
         assertThat(advice()).isEmpty();
     }
