@@ -48,6 +48,14 @@ class DatasourcePlanIT {
                     <recovery no-recovery="true"/>
                   </xa-datasource>
                   <datasource pool-name="ExampleDS"><connection-url>jdbc:h2:mem:test</connection-url></datasource>
+                  <datasource pool-name="HiddenUser">
+                    <connection-url>%1$s</connection-url>
+                    <security user-name="${env.USER}" password="earlier"/>
+                  </datasource>
+                  <datasource pool-name="HiddenPassword">
+                    <connection-url>%1$s</connection-url>
+                    <security user-name="earlier" password="${env.PASSWORD}"/>
+                  </datasource>
                   <datasource pool-name="Off" enabled="false"/>
                   <datasource pool-name="Local" jta="false"/>
                   <datasource name="Agroal" jndi-name="java:/Agroal"/>
@@ -120,6 +128,9 @@ class DatasourcePlanIT {
             Own --jndi-name java:/Other                            | 1 | has the JNDI name java:/Own
             Own --db-url jdbc:postgresql://localhost/shop          | 1 | uses MariaDB Connector/J
             Hidden                                                 | 2 | Give --db-url for the check
+            HiddenUser --db-user planner                           | 1 | Cannot change the password
+            HiddenPassword --db-user planner                       | 1 | Cannot change the user
+            HiddenUser --db-user planner --db-url URL?a=b          | 1 | Cannot change the URL
             ExampleDS                                              | 1 | by hand
             Agroal                                                 | 1 | background-validation
             Off                                                    | 1 | is disabled

@@ -70,10 +70,22 @@ final class DatasourcePlan {
                     "Datasource",
                     "keeps its " + setting + ", which only the server can resolve. The given one served the check");
         } else if (!stored.get().equals(wanted)) {
+            requireKnownConnection(setting);
             target.begin("Datasource", "change the " + setting);
             return true;
         }
         return false;
+    }
+
+    /** The check has proved the URL, user and password only together. One of them may not fit the server's value of another. */
+    private void requireKnownConnection(String changed) {
+        if (datasource.url().isEmpty()
+                || datasource.credential("user-name").isEmpty()
+                || datasource.credential("password").isEmpty()) {
+            throw ExitCode.FAILED.failure("Cannot change the " + changed + " of " + datasource.name()
+                    + ", because only the server can resolve another part of its URL or login. Give the present "
+                    + changed + ", or change it by hand.");
+        }
     }
 
     private void setUrl(ApplicationUrl url) {
