@@ -91,6 +91,8 @@ class SecondTeamIT {
     void mistakesAreRefused() {
         assertThat(admin.run("vpn create hr").failed(1)).contains("exists");
         assertThat(admin.run("vpn create h/r").failed(1)).contains("VPN name");
+        assertThat(admin.run("vpn create HR").failed(1)).contains("'hr' already exists");
+        assertThat(as(HANNA).run("queue list").failed(3)).contains("add --vpn");
         as(HANNA).run("vpn create mine").failed(3);
         admin.run("vpn admit missing client").failed(5);
         admin.run("vpn revoke missing client --yes").failed(5);

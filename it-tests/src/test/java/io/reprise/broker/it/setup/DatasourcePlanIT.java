@@ -114,7 +114,7 @@ class DatasourcePlanIT {
     @CsvSource(delimiter = '|', textBlock = """
             java:/Own                                              | 2 | not the JNDI name
             RepriseDS                                              | 2 | own datasource
-            own                                                    | 2 | has no datasource own
+            own                                                    | 2 | has no datasource own, only
             New --db-url URL                                       | 2 | --db-user
             New --db-url URL?password=planned                      | 2 | must not contain credentials
             New --db-url jdbc:mariadb://localhost                  | 2 | name a server and a database

@@ -36,7 +36,8 @@ public record Response(String baseUrl, int status, String etag, String body) {
                     ("The request may have taken effect (HTTP " + status + "). " + detail).strip());
         }
         if (status == 403) {
-            return ExitCode.DENIED.failure(("Access denied. " + detail).strip());
+            String hint = detail.contains("/msgVpns/default/") ? ". If your role is for another VPN, add --vpn." : "";
+            return ExitCode.DENIED.failure(("Access denied. " + detail).strip() + hint);
         }
         if (detail.isEmpty()) {
             return ExitCode.UNAVAILABLE.failure("Unexpected response (HTTP " + status + ") from " + baseUrl

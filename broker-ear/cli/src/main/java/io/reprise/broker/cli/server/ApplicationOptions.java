@@ -91,6 +91,8 @@ final class ApplicationOptions {
                 datasource.exists()
                         ? "Give " + option + " for the check, because only the server can resolve that value of "
                                 + datasource.name() + "."
-                        : "The server has no datasource " + datasource.name() + ". To add it, give " + option + ".");
+                        : "The server has no datasource " + datasource.name() + ", only "
+                                + String.join(", ", datasource.state().datasourceNames()) + ". To add it, give "
+                                + option + ".");
     }
 }

@@ -90,6 +90,12 @@ record ServerState(WildFly wildFly, Document file, List<String> scannedDeploymen
         return has(path) ? Optional.of(text(path + "/@value")) : Optional.empty();
     }
 
+    List<String> datasourceNames() {
+        return each("(//datasource | //xa-datasource)/@pool-name")
+                .map(this::text)
+                .toList();
+    }
+
     /** Returns the roles that Artemis's security settings name. */
     List<String> artemisRoles() {
         return each("//security-setting/role/@name").map(this::text).toList();

@@ -32,6 +32,7 @@ public record VpnCommands(Session session) {
                             defaultValue = ProductionVpn.SPOOL_QUOTA_MEGABYTES + "MB",
                             description = "The quota of all its endpoints together. Default: ${DEFAULT-VALUE}.")
                     int quotaMegabytes) {
+        refuseOtherSpelling(name);
         Map<String, Object> attributes = ProductionVpn.vpnAttributes();
         attributes.putAll(Map.of("msgVpnName", name, "enabled", true, "maxMsgSpoolUsage", quotaMegabytes));
         JsonObject created = session.warn(session.http().send("POST", "/SEMP/v2/config/msgVpns", attributes));
@@ -49,6 +50,17 @@ public record VpnCommands(Session session) {
                                 "Applications send to it through " + VpnFactoryNames.of(name) + ".",
                                 "Give its users roles such as reprise-admin@" + name + ", or use 'reprise vpn admit'.")
                         .forEach(session.terminal()::line));
+    }
+
+    /** The broker tells HR from hr, but the second is most likely a mistake. */
+    private void refuseOtherSpelling(String name) {
+        for (JsonObject vpn : session.semp().listGlobal("/msgVpns")) {
+            String existing = Fields.text(vpn, "msgVpnName");
+            if (existing.equalsIgnoreCase(name) && !existing.equals(name)) {
+                throw ExitCode.FAILED.failure(
+                        "VPN '" + existing + "' already exists, and differs only in letter case.");
+            }
+        }
     }
 
     @Command(description = "List the VPNs that you may monitor.")
@@ -86,6 +98,7 @@ public record VpnCommands(Session session) {
         for (String user : users) {
             session.print(setEnabled(vpn, user, true), "VPN '" + name + "' admits '" + user + "'.");
         }
+        session.terminal().note("To consume, a user must own the queue, or the queue must have permission=consume.");
     }
 
     /** Deleting the client username would not stop a user with a role for the VPN, or in an open VPN, and would lift its ACL profile. */

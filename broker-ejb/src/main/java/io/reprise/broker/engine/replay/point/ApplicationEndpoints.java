@@ -36,7 +36,8 @@ final class ApplicationEndpoints {
             throw new BrokerException(
                     ErrorCode.NOT_ALLOWED,
                     "No bean of " + String.join(" or ", names) + " is active on a durable endpoint of VPN '"
-                            + core.store().vpn() + "'. Name the endpoints of its consumers too");
+                            + core.store().vpn()
+                            + "'. Choose its beans' VPN, or name the endpoints of its other consumers");
         }
         return new RestorePointPreview(
                 names,
