@@ -9,7 +9,6 @@ import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.BrokerSource;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
-import java.util.Set;
 
 /** Maps an HTTP request to its identity under a VPN's access rules, from which administrators are exempt. */
 public final class Callers {
@@ -24,7 +23,7 @@ public final class Callers {
     public static ClientIdentity of(HttpServletRequest request, String vpnName) {
         User user = request.getUserPrincipal() instanceof User known
                 ? known
-                : new User(request.getRemoteUser(), Set.copyOf(RequestRoles.all()), false, List.of());
+                : new User(request.getRemoteUser(), RequestRoles.ofClient(), false, List.of());
         if (!isClient(vpnName)) {
             throw user.notAClient(vpnName);
         }

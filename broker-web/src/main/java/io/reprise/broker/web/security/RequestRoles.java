@@ -3,6 +3,7 @@ package io.reprise.broker.web.security;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.undertow.security.idm.Account;
 import io.undertow.servlet.handlers.ServletRequestContext;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -12,12 +13,17 @@ public final class RequestRoles {
     private RequestRoles() {}
 
     public static boolean onServer(String... roles) {
-        return Stream.of(roles).anyMatch(ServletRequestContext.requireCurrent().getOriginalRequest()::isUserInRole);
+        for (String role : roles) {
+            if (ServletRequestContext.requireCurrent().getOriginalRequest().isUserInRole(role)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A role for the server holds in every VPN. */
     public static boolean inVpn(String vpn, String... roles) {
-        return Stream.of(roles).anyMatch(role -> onServer(role) || granted().contains(Roles.inVpn(role, vpn)));
+        return onServer(roles) || Stream.of(roles).anyMatch(role -> granted().contains(Roles.inVpn(role, vpn)));
     }
 
     public static boolean inAnyVpn(String... roles) {
@@ -44,6 +50,15 @@ public final class RequestRoles {
                         granted().stream().filter(Roles::isKnown).sorted())
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the roles that decide a client's identity. Every send asks, and {@link #all} would query the server for each role. */
+    static Set<String> ofClient() {
+        Set<String> roles = new HashSet<>(granted());
+        if (onServer(Roles.ADMIN)) {
+            roles.add(Roles.ADMIN);
+        }
+        return roles;
     }
 
     private static Set<String> granted() {
