@@ -14,14 +14,17 @@ import io.reprise.broker.it.fixture.OpenApiExampleFixture;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -46,11 +49,24 @@ class MutatedRequestsIT extends ManagementSuite {
             "\\b\\w++(?:(?<=\\wException)(?<!TopicException|[cC]lientConnectException)|(?<=\\wError):)|at [\\w.$]+\\("
                     + "|\\b(?:org|io|com|java|jakarta)\\.[a-z]+\\.[\\w.]+[A-Z]|UT\\d{6}|RESTEASY\\d{6}|WFLY\\w+");
 
+    private static final Pattern DETAIL = Pattern.compile("\"detail\":\"(?:[^\"\\\\]++|\\\\.)*+\"");
+
+    private final Set<String> earlierAlarms = new HashSet<>();
     private final TreeMap<Integer, Integer> statusCounts = new TreeMap<>();
     private final List<String> faults = new ArrayList<>();
     private final RawHttp http = new RawHttp(Api.root().getHost(), Api.root().getPort());
     private int requests;
     private int compared;
+
+    /** The shared server remembers the alarms of earlier suites, which rightly name what their beans threw. */
+    @BeforeEach
+    void noteEarlierAlarms() {
+        for (boolean active : List.of(true, false)) {
+            var alarms = as("monitor").get("SEMP/v2/monitor/alarms?count=100&where=active==" + active);
+            assertThat(alarms.status()).isEqualTo(OK);
+            DETAIL.matcher(alarms.text()).results().map(MatchResult::group).forEach(earlierAlarms::add);
+        }
+    }
 
     @AfterEach
     void clear() throws IOException {
@@ -144,10 +160,10 @@ class MutatedRequestsIT extends ManagementSuite {
     }
 
     /** Ignores matches that an error merely quotes from the request, such as {@code publishTopXcException}. */
-    private static boolean exposesInternals(Reply reply, MutatedRequest request) {
+    private boolean exposesInternals(Reply reply, MutatedRequest request) {
         String requestText = new String(request.bytes(), StandardCharsets.UTF_8);
         return INTERNALS
-                .matcher(withoutActivations(withoutThreadDump(reply)))
+                .matcher(withoutActivations(withoutEarlierAlarms(withoutThreadDump(reply))))
                 .results()
                 .map(MatchResult::group)
                 .anyMatch(found -> !requestText.contains(found));
@@ -158,6 +174,10 @@ class MutatedRequestsIT extends ManagementSuite {
         return reply.status() == 200 && reply.body().startsWith("{\"data\":{\"processorCount\":")
                 ? reply.body().replaceFirst("\"threads\":\"(?:[^\"\\\\]++|\\\\.)*+\"", "")
                 : reply.body();
+    }
+
+    private String withoutEarlierAlarms(String text) {
+        return DETAIL.matcher(text).replaceAll(detail -> earlierAlarms.contains(detail.group()) ? "" : "$0");
     }
 
     /** Removes the class names of test beans, also of earlier suites, which are the names of activations and clients. */
