@@ -92,10 +92,12 @@ final class SessionScenarios extends Scenarios {
         return describe(second.get(WAIT_MILLIS, TimeUnit.MILLISECONDS));
     }
 
+    /** Receives both messages first. Artemis may count an attempt for one that was only prefetched, depending on timing. */
     private Object recover() throws JMSException {
         context.createProducer().send(work, "a").send(work, "b");
         try (JMSContext manual = factory.createContext(JMSContext.CLIENT_ACKNOWLEDGE)) {
             JMSConsumer consumer = manual.createConsumer(work);
+            consumer.receive(WAIT_MILLIS);
             consumer.receive(WAIT_MILLIS);
             manual.recover();
             return List.of(describe(consumer.receive(WAIT_MILLIS)), describe(consumer.receive(WAIT_MILLIS)));
