@@ -132,7 +132,7 @@ public final class BrokerHttp implements AutoCloseable {
             request.setConfig(PATIENT);
         }
         try {
-            return client.execute(request, this::read);
+            return client.execute(request, response -> read(request, response));
         } catch (IOException failure) {
             throw connectionFailure(failure, !method.equals("GET"));
         }
@@ -148,7 +148,7 @@ public final class BrokerHttp implements AutoCloseable {
         request.setConfig(
                 RequestConfig.copy(PATIENT).setExpectContinueEnabled(true).build());
         try {
-            return client.execute(request, this::read).json();
+            return client.execute(request, response -> read(request, response)).json();
         } catch (IOException failure) {
             throw connectionFailure(failure, true);
         }
@@ -176,7 +176,7 @@ public final class BrokerHttp implements AutoCloseable {
         try {
             ClassicHttpResponse response = client.executeOpen(null, request, null);
             if (response.getCode() != 200) {
-                throw read(response).failure();
+                throw read(request, response).failure();
             }
             var lines = new BufferedReader(
                     new InputStreamReader(response.getEntity().getContent(), UTF_8));
@@ -203,11 +203,11 @@ public final class BrokerHttp implements AutoCloseable {
         return request;
     }
 
-    private Response read(ClassicHttpResponse response) throws IOException {
+    private Response read(HttpUriRequestBase request, ClassicHttpResponse response) throws IOException {
         var tag = response.getFirstHeader("ETag");
         String body =
                 response.getEntity() == null ? "" : new String(EntityUtils.toByteArray(response.getEntity()), UTF_8);
-        return new Response(baseUrl, response.getCode(), tag == null ? "" : tag.getValue(), body);
+        return new Response(baseUrl, request.getPath(), response.getCode(), tag == null ? "" : tag.getValue(), body);
     }
 
     private CommandFailure connectionFailure(IOException failure, boolean changesState) {

@@ -6,8 +6,8 @@ import io.reprise.broker.cli.terminal.Fields;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 
-/** An HTTP response. {@code etag} is empty if there is none. */
-public record Response(String baseUrl, int status, String etag, String body) {
+/** The HTTP response to a request for {@code path}. {@code etag} is empty if there is none. */
+public record Response(String baseUrl, String path, int status, String etag, String body) {
 
     /** Returns the body of a successful response, and throws for any other. */
     public JsonObject json() {
@@ -36,7 +36,7 @@ public record Response(String baseUrl, int status, String etag, String body) {
                     ("The request may have taken effect (HTTP " + status + "). " + detail).strip());
         }
         if (status == 403) {
-            String hint = detail.contains("/msgVpns/default/") ? ". If your role is for another VPN, add --vpn." : "";
+            String hint = path.contains("/msgVpns/default/") ? ". If your role is for another VPN, add --vpn." : "";
             return ExitCode.DENIED.failure(("Access denied. " + detail).strip() + hint);
         }
         if (detail.isEmpty()) {

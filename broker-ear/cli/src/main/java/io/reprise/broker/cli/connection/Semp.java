@@ -76,6 +76,11 @@ public record Semp(BrokerHttp http, String vpn) {
         return readPages("/SEMP/v2/monitor" + collection, where, Long.MAX_VALUE);
     }
 
+    /** Asks which features the broker has. It may be of an earlier release, or its upgrade may not be finalized. */
+    public boolean hasFormatLevel(int level) {
+        return listGlobal("/nodes").stream().anyMatch(node -> Fields.number(node, "formatLevel") >= level);
+    }
+
     private List<JsonObject> readPages(String path, @Nullable String where, long limit) {
         List<JsonObject> rows = new ArrayList<>();
         visitPages(path, where, limit, rows::addAll);

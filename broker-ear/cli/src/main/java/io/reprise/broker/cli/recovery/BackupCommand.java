@@ -98,7 +98,7 @@ public final class BackupCommand implements Callable<Integer> {
 
     private Map<String, Object> requestFor(BackupMark mark) {
         Map<String, Object> request = Endpoint.request(point.endpoints());
-        if (FormatLevels.isReached(session, NewRestorePoint.FORMAT_LEVEL)) {
+        if (session.semp().hasFormatLevel(NewRestorePoint.FORMAT_LEVEL)) {
             request.put("backupId", mark.id());
             request.put("schemaNames", applicationSchemas);
         }

@@ -48,7 +48,7 @@ final class BrokerRecovery implements Recovery {
     }
 
     static boolean isSupported(Session session) {
-        return FormatLevels.isReached(session, FORMAT_LEVEL);
+        return session.semp().hasFormatLevel(FORMAT_LEVEL);
     }
 
     @Override

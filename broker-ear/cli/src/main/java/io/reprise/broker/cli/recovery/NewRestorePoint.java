@@ -105,7 +105,7 @@ final class NewRestorePoint {
     }
 
     private List<Endpoint> findEndpoints(Session session) {
-        if (!FormatLevels.isReached(session, FORMAT_LEVEL)) {
+        if (!session.semp().hasFormatLevel(FORMAT_LEVEL)) {
             throw ExitCode.FAILED.failure("--application needs release 1.2. Upgrade all nodes, then run "
                     + session.mention("upgrade finalize") + ".");
         }
@@ -119,7 +119,7 @@ final class NewRestorePoint {
     }
 
     private void protectPreviousPoint(Session session, List<JsonObject> points) {
-        if (replace && FormatLevels.isReached(session, FORMAT_LEVEL)) {
+        if (replace && session.semp().hasFormatLevel(FORMAT_LEVEL)) {
             points.stream().filter(point -> hasName(point, name)).forEach(replaced -> {
                 keepReplacedAs = name + PREVIOUS + Fields.number(replaced, "commitNo");
                 requireValid(keepReplacedAs);

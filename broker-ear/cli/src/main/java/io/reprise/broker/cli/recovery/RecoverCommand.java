@@ -131,7 +131,7 @@ public final class RecoverCommand implements Callable<Integer> {
     private Recovery recoveryOf(List<Endpoint> endpoints) {
         UnorderedRecovery replays = new UnorderedRecovery(
                 session, endpoints, Map.of("restorePoint", point, "acceptGap", acceptGap, "ratePerSecond", rate));
-        if (batchSize > 0 && !FormatLevels.isReached(session, BATCH_FORMAT_LEVEL)) {
+        if (batchSize > 0 && !session.semp().hasFormatLevel(BATCH_FORMAT_LEVEL)) {
             throw needsRelease("--batch", "1.2");
         }
         if (BrokerRecovery.isSupported(session)) {

@@ -82,7 +82,7 @@ record ProductionVpns(Session session, ServerTarget target, ServerState state, K
             setQuota(vpn);
             createReplayLog(vpn);
         }
-        if (isFinalized(http)) {
+        if (new Semp(http, Broker.DEFAULT_VPN).hasFormatLevel(FormatLevel.FOUR.number())) {
             vpns.forEach(this::setRetryDefaults);
             close(open(vpns));
         } else {
@@ -118,12 +118,6 @@ record ProductionVpns(Session session, ServerTarget target, ServerState state, K
         return vpns.stream()
                 .filter(vpn -> !vpn.config("").getBoolean(CLOSED, false))
                 .toList();
-    }
-
-    private static boolean isFinalized(BrokerHttp http) {
-        return new Semp(http, Broker.DEFAULT_VPN)
-                .listGlobal("/nodes").stream()
-                        .anyMatch(node -> Fields.number(node, "formatLevel") >= FormatLevel.FOUR.number());
     }
 
     /** The quota must neither refuse messages at once, nor undercut one that the operator gave an endpoint. */
