@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsumedWork {
 
+    private record Transaction(WorkUnit unit, List<EngineDelivery> recorded) {}
+
     private final VpnCore core;
     private final WorkOrder orders = new WorkOrder();
 
@@ -56,9 +58,10 @@ final class ConsumedWork {
                 || !core.formatLevel().allows(FormatLevel.THREE)) {
             return List.of();
         }
-        List<WorkUnit> transactions = transactionsOf(unit);
+        List<Transaction> transactions = new ArrayList<>();
+        transactionsOf(unit).forEach(each -> transactions.add(new Transaction(each, recordedDeliveries(each))));
         List<Optional<Sends>> sends = new ArrayList<>(transactions.size());
-        transactions.forEach(each -> sends.add(sends(each)));
+        transactions.forEach(each -> sends.add(sends(each.unit(), each.recorded())));
         DroppedSends.allowForLateSends(sends);
         List<Consumption> consumed = new ArrayList<>(unit.acknowledgements().size());
         for (int n = 0; n < transactions.size(); n++) {
@@ -100,12 +103,13 @@ final class ConsumedWork {
         return transactions;
     }
 
-    private List<Consumption> number(WorkUnit unit, boolean coordinated, @Nullable Sends sends) {
-        List<EngineDelivery> deliveries = recordedDeliveries(unit);
+    private List<Consumption> number(Transaction transaction, boolean coordinated, @Nullable Sends sends) {
+        List<EngineDelivery> deliveries = transaction.recorded();
         List<Consumption> consumed = new ArrayList<>(deliveries.size());
         boolean recordsDetails = core.formatLevel().allows(FormatLevel.FOUR);
         long order = orders.reserve(
-                core.summary().lastCommitNo(), unit.acknowledgements().size());
+                core.summary().lastCommitNo(),
+                transaction.unit().acknowledgements().size());
         if (!deliveries.isEmpty()) {
             deliveries.get(0).submitted(deliveries.size());
         }
@@ -138,8 +142,7 @@ final class ConsumedWork {
     }
 
     /** Returns nothing if the sends cannot be compared. */
-    private Optional<Sends> sends(WorkUnit unit) {
-        List<EngineDelivery> deliveries = recordedDeliveries(unit);
+    private Optional<Sends> sends(WorkUnit unit, List<EngineDelivery> deliveries) {
         if (deliveries.isEmpty() || !core.formatLevel().allows(FormatLevel.FOUR)) {
             return Optional.empty();
         }

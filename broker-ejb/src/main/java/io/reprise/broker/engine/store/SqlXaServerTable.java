@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
 
@@ -16,11 +15,8 @@ record SqlXaServerTable(DataSource dataSource) implements XaServerTable {
                 PreparedStatement query =
                         connection.prepareStatement("SELECT transaction_node_id, vpn, node FROM xa_server");
                 ResultSet result = query.executeQuery()) {
-            List<Row> rows = new ArrayList<>();
-            while (result.next()) {
-                rows.add(new Row(result.getString(1), result.getString(2), result.getString(3)));
-            }
-            return rows;
+            RowReader<Row> reader = row -> new Row(row.getString(1), row.getString(2), row.getString(3));
+            return reader.readAll(result);
         } catch (SQLException failure) {
             throw DatabaseFailures.toBrokerException(failure);
         }
