@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,6 +113,22 @@ class RedoBatchTest extends RecoveryFixture {
         commit("r4");
 
         assertThat(await(id, RecoveryState.COMPLETE).request().options()).isEqualTo(BATCHES);
+    }
+
+    @Test
+    void theNextOwnerRedoesSinglyOnlyWhatWasAlreadyOnTheQueue() {
+        int firstCopies = 1_000;
+        original(
+                IntStream.rangeClosed(1, firstCopies + 3).mapToObj(n -> "q" + n).toArray(String[]::new));
+        long id = recoverInBatches();
+        commit("q1 q2 q3");
+
+        broker.reopen(VPN);
+        bindBeans();
+
+        IntStream.rangeClosed(4, firstCopies).forEach(n -> commit("q" + n));
+        commit("q1001 q1002 q1003");
+        await(id, RecoveryState.COMPLETE);
     }
 
     /** Each digit is a message that the first, second or third transaction sends. */
