@@ -61,7 +61,8 @@ class DatasourceCommandIT {
             // Before its correction, the datasource accepts the old primary.
             connect(PLAIN, "Old");
             root.execute("SET GLOBAL read_only = OFF");
-            changeRunningServer(postgreSql);
+            changeRunningServer();
+            addPostgreSql(postgreSql);
 
             Map<String, String> onMariaDb = Map.of("Old", PLAIN, "Shop", XA, "Mysql", XA);
             onMariaDb.forEach((name, kind) -> connect(kind, name));
@@ -120,7 +121,7 @@ class DatasourceCommandIT {
         assertThat(succeed(PASSWORD, mysql)).contains("needs no change");
     }
 
-    private void changeRunningServer(PostgreSql postgreSql) throws IOException {
+    private void changeRunningServer() throws IOException {
         List<String> before = server.configuration();
         assertThat(run("", "Old").output()).contains("will reload", "--yes");
         assertThat(server.configuration()).isEqualTo(before);
@@ -133,10 +134,20 @@ class DatasourceCommandIT {
                         "<max-pool-size>7</max-pool-size>",
                         "<property name=\"reprise.sharedDataSourceRequired\" value=\"true\"/>",
                         "<property name=\"reprise.sharedDataSource\" value=\"java:/Old\"/>");
+    }
 
-        assertThat(succeed(
-                        PASSWORD,
-                        "Hr --db-user shop --db-url " + postgreSql.jdbcUrl() + " --driver " + PostgreSql.driverJar()))
+    private void addPostgreSql(PostgreSql postgreSql) throws IOException {
+        String add = "Hr --db-user shop --db-url " + postgreSql.jdbcUrl() + " --driver " + PostgreSql.driverJar();
+        List<String> before = server.configuration();
+        postgreSql.stop();
+        postgreSql.start(0);
+        ProgramResult refused = run(PASSWORD, add);
+        assertThat(refused.output()).contains("Set max_prepared_transactions = 100");
+        assertThat(refused.status()).isOne();
+        assertThat(server.configuration()).isEqualTo(before);
+
+        postgreSql.restart();
+        assertThat(succeed(PASSWORD, add))
                 .contains("has connected through java:jboss/datasources/Hr", "sharedDataSource=none")
                 .doesNotContain("reload");
     }
