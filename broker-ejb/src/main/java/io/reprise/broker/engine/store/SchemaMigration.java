@@ -51,6 +51,8 @@ final class SchemaMigration {
     private static final List<String> LEVEL_FOUR =
             List.of("V25__format_level_4.sql", "V26__loaded_backups.sql", "V27__xa_servers.sql");
 
+    private static final List<String> LEVEL_FIVE = List.of("V28__format_level_5.sql");
+
     private SchemaMigration() {}
 
     static List<String> migrations(FormatLevel level) {
@@ -59,6 +61,7 @@ final class SchemaMigration {
             case TWO -> LEVEL_TWO;
             case THREE -> LEVEL_THREE;
             case FOUR -> LEVEL_FOUR;
+            case FIVE -> LEVEL_FIVE;
         };
     }
 

@@ -15,11 +15,13 @@ public enum FormatLevel {
     TWO,
     /** Release 1.1: schemas V23 and V24. */
     THREE,
-    /** Release 1.2: schema V25 and later. */
-    FOUR;
+    /** Release 1.2: schemas V25 to V27. */
+    FOUR,
+    /** Release 1.3: schema V28 and later. */
+    FIVE;
 
     public static final FormatLevel OLDEST = ONE;
-    public static final FormatLevel LATEST = FOUR;
+    public static final FormatLevel LATEST = FIVE;
 
     private static final ClassValue<List<FormatLevel>> OF_CONSTANTS = new ClassValue<>() {
         @Override
