@@ -29,17 +29,26 @@ public record Reclaimer(VpnCore core, AtomicLong durableTailFrom) implements Bac
             List<Long> unreferenced = core.callOnCommitter(state -> state.entries()
                     .unreferenced(
                             Math.min(core.firstRetainedCommitNo(durableTailFrom.get()), state.lastCommitNo()), BATCH));
-            if (unreferenced.isEmpty()) {
+            if (!unreferenced.isEmpty()) {
+                delete(unreferenced);
+            }
+            // A large trim is released no faster than its entries are deleted.
+            boolean hasMore = unreferenced.size() == BATCH
+                    || core.callOnCommitter(state -> state.entries().releaseTrimmed());
+            if (!hasMore && unreferenced.isEmpty()) {
                 return;
             }
-            core.reader().forget(unreferenced);
-            deleteUploads(unreferenced);
-            core.store().deleteEntries(unreferenced);
-            core.callOnCommitter(state -> {
-                new CheckpointCopier(core.store().vpn(), state).entriesDeleted(unreferenced);
-                return true;
-            });
         }
+    }
+
+    private void delete(List<Long> unreferenced) {
+        core.reader().forget(unreferenced);
+        deleteUploads(unreferenced);
+        core.store().deleteEntries(unreferenced);
+        core.callOnCommitter(state -> {
+            new CheckpointCopier(core.store().vpn(), state).entriesDeleted(unreferenced);
+            return true;
+        });
     }
 
     /** Deletes uploads before their entries, so that after a crash in between they are found again. */

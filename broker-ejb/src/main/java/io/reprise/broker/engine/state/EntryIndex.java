@@ -20,6 +20,8 @@ public final class EntryIndex {
     /** The unfinished block is checkpointed once its unsaved entries reach this size, so that they can be deleted. */
     private static final int MAX_UNSAVED_BYTES = 256 << 10;
 
+    private static final int RELEASES_PER_STEP = 2_048;
+
     private final IndexBlocks blocks = new IndexBlocks(this::onMerged);
     private final CandidateBlocks reclaimable = new CandidateBlocks();
     private final UsageIndex usage;
@@ -125,7 +127,8 @@ public final class EntryIndex {
     public synchronized OptionalLong firstReferenced(long from) {
         for (IndexBlock block : blocks.from(from)) {
             for (int slot = block.slot(from); slot < block.filled; slot++) {
-                if (block.references.get(slot) > 0 && block.messages.get(slot) > 0) {
+                if (block.references.get(slot) > logged.references(block, slot) - logged.loggedMessages(block, slot)
+                        && block.messages.get(slot) > 0) {
                     return OptionalLong.of(block.commitNo(slot));
                 }
             }
@@ -269,16 +272,16 @@ public final class EntryIndex {
         adjustReferences(commitNo, -1);
     }
 
-    /** Trims the replay log up to an id, and releases one reference per trimmed message. */
+    /** Trims the replay log up to an id. A large trim leaves most of its references to {@link #releaseTrimmed}. */
     synchronized void trim(long throughMsgId, long messages, long sizeBytes) {
-        // Classifying an entry consults the replay log's index, so it must wait until the trim is complete.
-        List<Runnable> releases = new ArrayList<>();
-        logged.trim(
-                throughMsgId,
-                messages,
-                sizeBytes,
-                (block, slot, released) -> releases.add(() -> adjustReferences(block, slot, (int) -released)));
-        releases.forEach(Runnable::run);
+        logged.trim(throughMsgId, messages, sizeBytes);
+        releaseTrimmed();
+    }
+
+    /** Releases the references of some trimmed messages, and returns whether there were any [LOG.md L53]. Commit thread only. */
+    public synchronized boolean releaseTrimmed() {
+        return logged.releaseTrimmed(
+                RELEASES_PER_STEP, (block, slot, released) -> adjustReferences(block, slot, (int) -released));
     }
 
     /** Points {@link #foundBlock} and {@link #foundSlot} at a message's entry. Lookups come in runs, so the last result is tried first. */

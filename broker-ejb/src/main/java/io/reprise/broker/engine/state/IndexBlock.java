@@ -122,6 +122,9 @@ final class IndexBlock {
     IndexBlock mergeWith(IndexBlock next) {
         IndexBlock merged = isMerged() && filled + next.existing <= ENTRIES ? this : copy(firstCommitNo, endCommitNo());
         merged.appendExisting(next, next.firstCommitNo, next.endCommitNo());
+        if (merged.logged != null) {
+            merged.logged.endAt((next.logged == null ? this : next).logEnd());
+        }
         return merged;
     }
 
@@ -213,9 +216,26 @@ final class IndexBlock {
         }
     }
 
+    /** Returns the block's replay log data, which must exist. */
+    LoggedColumns columns() {
+        return Objects.requireNonNull(logged);
+    }
+
+    long lastLoggedMsgId() {
+        return lastMsgId(columns().last());
+    }
+
+    long lastLoggedMillis() {
+        return columns().timeMillis(columns().last());
+    }
+
+    LogPosition logEnd() {
+        return columns().end();
+    }
+
     /** Forgets the first logged entry, whose messages have all been trimmed. The columns are released with the last. */
     void dropFirstLogged() {
-        LoggedColumns columns = Objects.requireNonNull(logged);
+        LoggedColumns columns = columns();
         set(columns.first(), LOGGED, false);
         columns.dropFirst();
         if (columns.first() > columns.last()) {

@@ -1,11 +1,10 @@
 package io.reprise.broker.engine.state;
 
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link IndexBlock}s that have messages in the replay log, in commit order. Guarded by {@link EntryIndex}. */
@@ -48,56 +47,41 @@ final class LoggedBlocks {
         return blocks.lastEntry().getValue();
     }
 
-    Collection<IndexBlock> all() {
-        return blocks.values();
+    /** Counts the running totals from 0, and returns the last. */
+    LogPosition assignPositions() {
+        LogPosition end = LogPosition.ZERO;
+        for (IndexBlock block : blocks.values()) {
+            end = end.plus(block.columns().total());
+            block.columns().endAt(end);
+        }
+        return end;
     }
 
-    /** Returns this block and all later ones. */
-    Collection<IndexBlock> from(IndexBlock first) {
-        return blocks.tailMap(first.firstCommitNo, true).values();
+    /** Returns the last id of the logged entries before a block, or 0. */
+    long lastMsgIdBefore(IndexBlock block) {
+        Map.Entry<Long, IndexBlock> earlier = blocks.lowerEntry(block.firstCommitNo);
+        return earlier == null ? 0 : earlier.getValue().lastLoggedMsgId();
     }
 
-    /** Returns this block and all earlier ones in descending order, or all blocks if {@code last} is null. */
-    Collection<IndexBlock> descendingFrom(@Nullable IndexBlock last) {
-        NavigableMap<Long, IndexBlock> before = last == null ? blocks : blocks.headMap(last.firstCommitNo, true);
-        return before.descendingMap().values();
-    }
-
-    /** Finds the first block whose key is at least {@code target}, or null. Keys must increase by block. */
+    /** Finds the first that meets a condition, which all later ones must meet too. */
     @Nullable
-    IndexBlock firstAtLeast(long target, ToLongFunction<IndexBlock> key) {
-        if (blocks.isEmpty() || key.applyAsLong(newest()) < target) {
+    IndexBlock first(Predicate<IndexBlock> condition) {
+        if (blocks.isEmpty() || !condition.test(newest())) {
             return null;
+        }
+        if (condition.test(oldest())) {
+            return oldest();
         }
         long low = blocks.firstKey();
         long high = blocks.lastKey();
         while (low < high) {
             Map.Entry<Long, IndexBlock> middle = blocks.floorEntry(low + (high - low) / 2);
-            if (key.applyAsLong(middle.getValue()) >= target) {
+            if (condition.test(middle.getValue())) {
                 high = middle.getKey();
             } else {
                 low = blocks.higherKey(middle.getKey());
             }
         }
         return blocks.get(low);
-    }
-
-    /** Returns the last message id of the block's last commit that added messages to the replay log. */
-    static long lastMsgId(IndexBlock block) {
-        return block.lastMsgId(columns(block).last());
-    }
-
-    /** Returns when the block's newest messages in the replay log were stored. */
-    static long lastTimeMillis(IndexBlock block) {
-        return columns(block).timeMillis(columns(block).last());
-    }
-
-    /** Returns the block's replay log data, which must exist. */
-    static LoggedColumns columns(IndexBlock block) {
-        LoggedColumns columns = block.logged;
-        if (columns == null) {
-            throw new IllegalStateException("block " + block.firstCommitNo + " has nothing logged");
-        }
-        return columns;
     }
 }

@@ -3,27 +3,31 @@ package io.reprise.broker.engine.state;
 import io.reprise.broker.engine.collection.PackedColumn;
 
 /**
- * The replay log data of an {@link IndexBlock}'s log entries (one row per commit), at about 16 bytes per entry. It exists only
+ * The replay log data of an {@link IndexBlock}'s log entries (one row per commit). It exists only
  * for blocks with messages in the replay log. A <em>slot</em> is an entry's position in the block. Guarded by {@link EntryIndex}.
  */
 final class LoggedColumns {
-    private final int[] messages = new int[IndexBlock.ENTRIES];
-    private final int[] firstOffset = new int[IndexBlock.ENTRIES];
+    private final PackedColumn messages = PackedColumn.zeros(IndexBlock.ENTRIES);
+    private final PackedColumn firstOffset = PackedColumn.zeros(IndexBlock.ENTRIES);
     private final PackedColumn sizeBytes = PackedColumn.zeros(IndexBlock.ENTRIES);
     private final PackedColumn timeMillis = PackedColumn.zeros(IndexBlock.ENTRIES);
-    /** The first slot that still has messages in the replay log. */
+    /** The first slot on which the replay log still has references. */
     private int first = IndexBlock.ENTRIES;
 
     private int last = -1;
-    private long allMessages;
+
+    /** The sum of the slots from {@link #first} on. */
+    private LogPosition total = LogPosition.ZERO;
+
+    private LogPosition end = LogPosition.ZERO;
 
     /** Slots must be set in order. {@code entryFirstMsgId} need not belong to a logged message. */
     void set(int slot, long entryFirstMsgId, LoggedPart part) {
-        messages[slot] = part.messages();
-        firstOffset[slot] = (int) (part.firstMsgId() - entryFirstMsgId);
+        messages.set(slot, part.messages());
+        firstOffset.set(slot, part.firstMsgId() - entryFirstMsgId);
         sizeBytes.set(slot, part.sizeBytes());
         timeMillis.set(slot, part.timeMillis());
-        allMessages += part.messages();
+        total = total.plus(part.messages(), part.sizeBytes());
         first = first > last ? slot : first;
         last = slot;
     }
@@ -33,11 +37,11 @@ final class LoggedColumns {
     }
 
     int messages(int slot) {
-        return messages[slot];
+        return messages.getInt(slot);
     }
 
     int firstOffset(int slot) {
-        return firstOffset[slot];
+        return firstOffset.getInt(slot);
     }
 
     long sizeBytes(int slot) {
@@ -48,12 +52,31 @@ final class LoggedColumns {
         return timeMillis.get(slot);
     }
 
-    /** Returns the number of logged messages in the block, including trimmed ones. */
-    long allMessages() {
-        return allMessages;
+    LogPosition total() {
+        return total;
     }
 
-    /** Returns the first slot with messages still in the replay log; above {@link #last()} if none has. */
+    /** Returns the position after the last slot. */
+    LogPosition end() {
+        return end;
+    }
+
+    void endAt(LogPosition position) {
+        end = position;
+    }
+
+    /** Returns the position before a slot, from {@link #first()} to one after {@link #last()}. */
+    LogPosition before(int slot) {
+        long earlierMessages = 0;
+        long earlierBytes = 0;
+        for (int earlier = first; earlier < slot; earlier++) {
+            earlierMessages += messages(earlier);
+            earlierBytes += sizeBytes(earlier);
+        }
+        return end.minus(total).plus(earlierMessages, earlierBytes);
+    }
+
+    /** Returns the first slot on which the replay log still has references; above {@link #last()} if there is none. */
     int first() {
         return first;
     }
@@ -65,8 +88,9 @@ final class LoggedColumns {
 
     /** Advances past the first slot, whose messages have all been trimmed. */
     void dropFirst() {
+        total = total.plus(-messages(first), -sizeBytes(first));
         do {
             first++;
-        } while (first <= last && messages[first] == 0);
+        } while (first <= last && messages(first) == 0);
     }
 }

@@ -1,10 +1,12 @@
 package io.reprise.broker.engine.state;
 
-import static io.reprise.broker.engine.state.LoggedBlocks.columns;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Finds the log entries (one row per commit) that hold the replay log's messages, by id or time, without the database [LOG.md L17]. Entries
@@ -13,18 +15,17 @@ import java.util.List;
  */
 public final class LoggedIndex {
     private final Object monitor;
-    /** The blocks that have messages in the replay log. */
+    /** The oldest may be trimmed already, and wait for {@link #releaseTrimmed}. */
     private final LoggedBlocks blocks;
 
     private long trimmedThroughMsgId;
-    /** The totals of the entries that have not been trimmed at all. */
-    private long wholeMessages;
+    private LogPosition start = LogPosition.ZERO;
+    private LogPosition end = LogPosition.ZERO;
 
-    private long wholeBytes;
-    /** The remainder of the one entry that has been partly trimmed. */
-    private long partialMessages;
+    /** The one entry that has released only some of the replay log's references, and how many. */
+    private long partialCommitNo = -1;
 
-    private long partialBytes;
+    private long partialReleases;
 
     /**
      * An entry with messages in the replay log.
@@ -58,8 +59,8 @@ public final class LoggedIndex {
     void appended(IndexBlock block, LoggedPart part) {
         if (part.messages() > 0) {
             blocks.add(block);
-            wholeMessages += part.messages();
-            wholeBytes += part.sizeBytes();
+            end = end.plus(part.messages(), part.sizeBytes());
+            block.columns().endAt(end);
         }
     }
 
@@ -67,100 +68,79 @@ public final class LoggedIndex {
         blocks.replace(old, merged);
     }
 
-    /** Trims up to an id. {@code messages} includes those of a partly trimmed last entry. */
-    void trim(long throughMsgId, long messages, long sizeBytes, Release release) {
-        long remainingMessages = wholeMessages + partialMessages - messages;
-        long remainingBytes = wholeBytes + partialBytes - sizeBytes;
-        long toRelease = messages;
-        while (!blocks.isEmpty()) {
-            IndexBlock block = blocks.oldest();
-            LoggedColumns columns = columns(block);
-            int slot = columns.first();
-            if (block.firstMsgId(slot) > throughMsgId) {
-                break;
-            }
-            boolean fullyTrimmed = block.lastMsgId(slot) <= throughMsgId;
-            long trimmedMessages = fullyTrimmed ? loggedMessages(block, slot) : toRelease;
-            subtract(block, slot);
-            release.release(block, slot, trimmedMessages);
-            toRelease -= trimmedMessages;
-            if (!fullyTrimmed) {
-                break;
-            }
-            drop(block);
-        }
+    /** Trims up to an id, in constant time. {@code messages} includes those of a partly trimmed last entry. */
+    void trim(long throughMsgId, long messages, long sizeBytes) {
         trimmedThroughMsgId = throughMsgId;
-        partialMessages = remainingMessages - wholeMessages;
-        partialBytes = remainingBytes - wholeBytes;
-        dropEmptyPartial();
+        start = start.plus(messages, sizeBytes);
     }
 
-    /** Drops a partly trimmed entry if none of its remaining messages is logged. */
-    private void dropEmptyPartial() {
-        if (partialMessages == 0
-                && !blocks.isEmpty()
-                && !isWhole(blocks.oldest(), columns(blocks.oldest()).first())) {
-            drop(blocks.oldest());
+    /** Releases the references of trimmed messages, oldest first, and returns whether there were any [LOG.md L53]. */
+    boolean releaseTrimmed(int maxEntries, Release release) {
+        int released = 0;
+        while (released < maxEntries && !blocks.isEmpty() && releaseFirst(blocks.oldest(), release)) {
+            released++;
         }
+        return released > 0;
     }
 
-    private void subtract(IndexBlock block, int slot) {
-        if (isWhole(block, slot)) {
-            wholeMessages -= columns(block).messages(slot);
-            wholeBytes -= columns(block).sizeBytes(slot);
+    private boolean releaseFirst(IndexBlock block, Release release) {
+        int slot = block.columns().first();
+        long remaining = loggedMessages(block, slot);
+        long trimmed = references(block, slot) - remaining;
+        if (trimmed == 0) {
+            return false;
+        }
+        if (remaining > 0) {
+            partialCommitNo = block.commitNo(slot);
+            partialReleases = block.columns().messages(slot) - remaining;
         } else {
-            partialMessages = 0;
-            partialBytes = 0;
+            block.dropFirstLogged();
+            if (block.logged == null) {
+                blocks.remove(block);
+            }
         }
-    }
-
-    private void drop(IndexBlock block) {
-        block.dropFirstLogged();
-        if (block.logged == null) {
-            blocks.remove(block);
-        }
+        release.release(block, slot, trimmed);
+        return true;
     }
 
     /** Rebuilds the index after a recovery, given the totals of the replay log. */
     void recount(Iterable<IndexBlock> all, long throughMsgId, long messages, long sizeBytes) {
         blocks.clear();
         trimmedThroughMsgId = throughMsgId;
-        wholeMessages = 0;
-        wholeBytes = 0;
-        partialMessages = 0;
-        boolean hasPartial = false;
+        partialCommitNo = -1;
         for (IndexBlock block : all) {
             while (block.logged != null && block.lastMsgId(block.logged.first()) <= throughMsgId) {
                 block.dropFirstLogged();
             }
-            LoggedColumns columns = block.logged;
-            if (columns == null) {
-                continue;
-            }
-            blocks.add(block);
-            for (int slot = columns.first(); slot <= columns.last(); slot++) {
-                boolean whole = isWhole(block, slot);
-                hasPartial |= !whole && columns.messages(slot) > 0;
-                wholeMessages += whole ? columns.messages(slot) : 0;
-                wholeBytes += whole ? columns.sizeBytes(slot) : 0;
+            if (block.logged != null) {
+                blocks.add(block);
             }
         }
-        partialMessages = hasPartial ? messages - wholeMessages : 0;
-        partialBytes = hasPartial ? sizeBytes - wholeBytes : 0;
-        dropEmptyPartial();
+        start = LogPosition.ZERO;
+        end = blocks.assignPositions();
+        IndexBlock oldest = blocks.first(block -> true);
+        if (oldest != null && !isWhole(oldest, oldest.columns().first())) {
+            start = end.plus(-messages, -sizeBytes);
+            releaseFirst(oldest, (block, slot, references) -> {});
+        }
     }
 
     /** Returns how many of an entry's messages are in the replay log. */
     long loggedMessages(IndexBlock block, int slot) {
-        LoggedColumns columns = block.logged;
-        if (columns == null || columns.messages(slot) == 0 || block.lastMsgId(slot) <= trimmedThroughMsgId) {
+        if (references(block, slot) == 0 || block.lastMsgId(slot) <= trimmedThroughMsgId) {
             return 0;
         }
-        return isWhole(block, slot) ? columns.messages(slot) : partialMessages;
+        return isWhole(block, slot)
+                ? block.columns().messages(slot)
+                : block.columns().before(slot + 1).messages() - start.messages();
     }
 
-    private long loggedBytes(IndexBlock block, int slot) {
-        return isWhole(block, slot) ? columns(block).sizeBytes(slot) : partialBytes;
+    /** Returns the replay log's references to an entry, including those of trimmed messages that are not released yet. */
+    long references(IndexBlock block, int slot) {
+        LoggedColumns columns = block.logged;
+        return columns == null || slot < columns.first()
+                ? 0
+                : columns.messages(slot) - (block.commitNo(slot) == partialCommitNo ? partialReleases : 0);
     }
 
     private boolean isWhole(IndexBlock block, int slot) {
@@ -176,13 +156,13 @@ public final class LoggedIndex {
 
     public long messages() {
         synchronized (monitor) {
-            return wholeMessages + partialMessages;
+            return end.messages() - start.messages();
         }
     }
 
     public long sizeBytes() {
         synchronized (monitor) {
-            return wholeBytes + partialBytes;
+            return end.sizeBytes() - start.sizeBytes();
         }
     }
 
@@ -191,159 +171,189 @@ public final class LoggedIndex {
      * just before a logged message.
      */
     public long oldestMsgId() {
-        synchronized (monitor) {
-            return blocks.isEmpty()
-                    ? 0
-                    : firstLoggedMsgId(blocks.oldest(), columns(blocks.oldest()).first());
-        }
+        return search(span -> true, block -> firstLoggedMsgId(block, firstSlot(block, slot -> true)), () -> 0L);
     }
 
     /** Returns the oldest message's spooled time, in epoch milliseconds, or 0 if the log is empty. */
     public long oldestTimeMillis() {
-        synchronized (monitor) {
-            return blocks.isEmpty()
-                    ? 0
-                    : columns(blocks.oldest())
-                            .timeMillis(columns(blocks.oldest()).first());
-        }
+        return search(span -> true, block -> block.columns().timeMillis(firstSlot(block, slot -> true)), () -> 0L);
     }
 
     /** Returns the newest message's spooled time, in epoch milliseconds, or 0 if the log is empty. */
     public long newestTimeMillis() {
         synchronized (monitor) {
-            return blocks.isEmpty() ? 0 : LoggedBlocks.lastTimeMillis(blocks.newest());
+            return newestMsgId() == 0 ? 0 : blocks.newest().lastLoggedMillis();
+        }
+    }
+
+    /** Returns the last id of the newest entry, or 0 if the log is empty. */
+    private long newestMsgId() {
+        synchronized (monitor) {
+            return !blocks.isEmpty() && hasMessages(blocks.newest())
+                    ? blocks.newest().lastLoggedMsgId()
+                    : 0;
         }
     }
 
     /** Returns the id from which logged messages were spooled at or after this time, or 0 if there is none. */
     public long firstMsgIdAtOrAfter(long timeMillis) {
-        synchronized (monitor) {
-            IndexBlock block = blocks.firstAtLeast(timeMillis, LoggedBlocks::lastTimeMillis);
-            if (block == null) {
-                return 0;
-            }
-            LoggedColumns columns = columns(block);
-            int slot = columns.first();
-            while (columns.messages(slot) == 0 || columns.timeMillis(slot) < timeMillis) {
-                slot++;
-            }
-            return firstLoggedMsgId(block, slot);
-        }
+        return search(
+                span -> span.lastLoggedMillis() >= timeMillis,
+                block -> firstLoggedMsgId(
+                        block, firstSlot(block, slot -> block.columns().timeMillis(slot) >= timeMillis)),
+                () -> 0L);
     }
 
-    /**
-     * Counts the logged messages in an id range. An entry that is partly in the range counts in full. The time taken is
-     * linear in the number of blocks.
-     */
+    /** Counts the logged messages in an id range. An entry that is partly in the range counts in full. */
     public long count(long fromMsgIdExclusive, long throughMsgId) {
-        synchronized (monitor) {
-            IndexBlock first = blocks.firstAtLeast(fromMsgIdExclusive + 1, LoggedBlocks::lastMsgId);
-            if (first == null) {
-                return 0;
-            }
-            long messages = 0;
-            for (IndexBlock block : blocks.from(first)) {
-                if (block.firstMsgId(columns(block).first()) > throughMsgId) {
-                    break;
-                }
-                boolean inside =
-                        block != first && block != blocks.oldest() && LoggedBlocks.lastMsgId(block) <= throughMsgId;
-                messages +=
-                        inside ? columns(block).allMessages() : countInBlock(block, fromMsgIdExclusive, throughMsgId);
-            }
-            return messages;
-        }
+        long through = search(
+                span -> span.lastLoggedMsgId() > throughMsgId,
+                block -> messagesBefore(block, slot -> block.firstMsgId(slot) > throughMsgId),
+                () -> end.messages());
+        long from = search(
+                span -> span.lastLoggedMsgId() > fromMsgIdExclusive,
+                block -> messagesBefore(block, slot -> block.lastMsgId(slot) > fromMsgIdExclusive),
+                () -> end.messages());
+        return Math.max(0, through - from);
     }
 
-    private long countInBlock(IndexBlock block, long fromMsgIdExclusive, long throughMsgId) {
-        long messages = 0;
-        for (int slot = columns(block).first(); slot <= columns(block).last(); slot++) {
-            if (block.lastMsgId(slot) > fromMsgIdExclusive && block.firstMsgId(slot) <= throughMsgId) {
-                messages += loggedMessages(block, slot);
-            }
-        }
-        return messages;
+    private long messagesBefore(IndexBlock block, IntPredicate condition) {
+        return Math.max(
+                start.messages(),
+                block.columns().before(firstSlot(block, condition)).messages());
     }
 
     /** Returns up to {@code max} entries with messages in an id range, in ascending order. */
     public List<LoggedEntry> entries(long fromMsgIdExclusive, long throughMsgId, int max) {
-        synchronized (monitor) {
-            List<LoggedEntry> result = new ArrayList<>();
-            IndexBlock first = blocks.firstAtLeast(fromMsgIdExclusive + 1, LoggedBlocks::lastMsgId);
-            if (first == null) {
-                return result;
+        List<LoggedEntry> result = new ArrayList<>();
+        long next = fromMsgIdExclusive;
+        do {
+            long after = next;
+            next = search(
+                    span -> span.lastLoggedMsgId() > after,
+                    block -> collect(block, after, throughMsgId, max, result),
+                    () -> Long.MAX_VALUE);
+        } while (next < throughMsgId && result.size() < max);
+        return result;
+    }
+
+    /** Returns the id after which the search continues. */
+    private long collect(IndexBlock block, long afterMsgId, long throughMsgId, int max, List<LoggedEntry> result) {
+        for (int slot = Math.max(block.columns().first(), block.slotOf(afterMsgId));
+                slot <= block.columns().last() && result.size() < max && block.firstMsgId(slot) <= throughMsgId;
+                slot++) {
+            if (block.lastMsgId(slot) > afterMsgId && loggedMessages(block, slot) > 0) {
+                result.add(entry(block, slot));
             }
-            for (IndexBlock block : blocks.from(first)) {
-                for (int slot = columns(block).first(); slot <= columns(block).last(); slot++) {
-                    if (result.size() == max || block.firstMsgId(slot) > throughMsgId) {
-                        return result;
-                    }
-                    if (block.lastMsgId(slot) > fromMsgIdExclusive && loggedMessages(block, slot) > 0) {
-                        result.add(entry(block, slot));
-                    }
-                }
-            }
-            return result;
         }
+        return block.lastLoggedMsgId();
     }
 
     /** Returns up to {@code max} entries with messages below an id, in descending order. */
     public List<LoggedEntry> entriesBelow(long msgId, int max) {
-        synchronized (monitor) {
-            List<LoggedEntry> result = new ArrayList<>();
-            IndexBlock last = blocks.firstAtLeast(msgId, LoggedBlocks::lastMsgId);
-            for (IndexBlock block : blocks.descendingFrom(last)) {
-                for (int slot = columns(block).last(); slot >= columns(block).first(); slot--) {
-                    if (result.size() == max) {
-                        return result;
-                    }
-                    if (block.firstMsgId(slot) < msgId && loggedMessages(block, slot) > 0) {
-                        result.add(entry(block, slot));
-                    }
-                }
-            }
-            return result;
+        List<LoggedEntry> result = new ArrayList<>();
+        for (long next = Math.min(msgId - 1, newestMsgId()); next > 0 && result.size() < max; ) {
+            long through = next;
+            next = search(
+                    span -> span.lastLoggedMsgId() >= through,
+                    block -> collectDescending(block, through, max, result),
+                    () -> 0L);
         }
+        return result;
+    }
+
+    /** Returns the id with which the search continues, or 0. */
+    private long collectDescending(IndexBlock block, long throughMsgId, int max, List<LoggedEntry> result) {
+        for (int slot = block.columns().last(); slot >= block.columns().first() && result.size() < max; slot--) {
+            if (block.firstMsgId(slot) <= throughMsgId && loggedMessages(block, slot) > 0) {
+                result.add(entry(block, slot));
+            }
+        }
+        return cutBefore(block).throughMsgId();
     }
 
     /** Returns the prefix of the oldest entries that total at least {@code sizeBytes}, or all entries. */
     public Cut oldest(long sizeBytes) {
-        return cut((block, slot, before) -> before.sizeBytes() < sizeBytes);
+        return oldest(sizeBytes, Long.MAX_VALUE);
+    }
+
+    /** Like {@link #oldest(long)}, but ends before the first entry that has an id above {@code throughMsgId}. */
+    public Cut oldest(long sizeBytes, long throughMsgId) {
+        return cut(
+                span -> span.logEnd().sizeBytes() - start.sizeBytes() >= sizeBytes
+                        || span.lastLoggedMsgId() > throughMsgId,
+                (block, slot, before) -> before.sizeBytes() < sizeBytes && block.lastMsgId(slot) <= throughMsgId);
     }
 
     /** Returns the prefix of the entries that were stored before a time. */
     public Cut olderThan(long timeMillis) {
-        return cut((block, slot, before) -> columns(block).timeMillis(slot) < timeMillis);
+        return cut(
+                span -> span.lastLoggedMillis() >= timeMillis,
+                (block, slot, before) -> block.columns().timeMillis(slot) < timeMillis);
     }
 
     /** Returns the prefix of the entries whose ids are all below this one. */
     public Cut entirelyBelow(long msgId) {
-        return cut((block, slot, before) -> block.lastMsgId(slot) < msgId);
+        return cut(span -> span.lastLoggedMsgId() >= msgId, (block, slot, before) -> block.lastMsgId(slot) < msgId);
     }
 
     private interface CutCondition {
         boolean test(IndexBlock block, int slot, Cut before);
     }
 
-    private Cut cut(CutCondition condition) {
-        synchronized (monitor) {
-            Cut cut = Cut.NOTHING;
-            for (IndexBlock block : blocks.all()) {
-                for (int slot = columns(block).first(); slot <= columns(block).last(); slot++) {
-                    if (columns(block).messages(slot) == 0) {
-                        continue;
-                    }
-                    if (!condition.test(block, slot, cut)) {
-                        return cut;
-                    }
-                    cut = new Cut(
-                            block.lastMsgId(slot),
-                            cut.messages() + loggedMessages(block, slot),
-                            cut.sizeBytes() + loggedBytes(block, slot));
+    private Cut cut(Predicate<IndexBlock> reachesEnd, CutCondition includes) {
+        return search(reachesEnd, block -> cutIn(block, includes), () -> cutAt(newestMsgId(), end));
+    }
+
+    private Cut cutIn(IndexBlock block, CutCondition includes) {
+        LoggedColumns columns = block.columns();
+        Cut cut = cutBefore(block);
+        int first = firstSlot(block, slot -> true);
+        LogPosition position = columns.before(first);
+        for (int slot = first; slot <= columns.last(); slot++) {
+            if (columns.messages(slot) > 0) {
+                if (!includes.test(block, slot, cut)) {
+                    break;
                 }
+                position = position.plus(columns.messages(slot), columns.sizeBytes(slot));
+                cut = cutAt(block.lastMsgId(slot), position);
             }
-            return cut;
         }
+        return cut;
+    }
+
+    private Cut cutBefore(IndexBlock block) {
+        return cutAt(
+                blocks.lastMsgIdBefore(block),
+                block.columns().before(block.columns().first()));
+    }
+
+    private Cut cutAt(long throughMsgId, LogPosition position) {
+        LogPosition size = position.minus(start);
+        return size.messages() > 0 && throughMsgId > trimmedThroughMsgId
+                ? new Cut(throughMsgId, size.messages(), size.sizeBytes())
+                : Cut.NOTHING;
+    }
+
+    /** Examines the first block that still has messages and meets a condition, which all later ones must meet too. */
+    private <T> T search(Predicate<IndexBlock> condition, Function<IndexBlock, T> examine, Supplier<T> ifNone) {
+        synchronized (monitor) {
+            IndexBlock block = blocks.first(span -> hasMessages(span) && condition.test(span));
+            return block == null ? ifNone.get() : examine.apply(block);
+        }
+    }
+
+    private boolean hasMessages(IndexBlock span) {
+        return span.lastLoggedMsgId() > trimmedThroughMsgId && span.logEnd().messages() > start.messages();
+    }
+
+    /** Returns the first slot that still has messages and meets a condition, or the one after the last. */
+    private int firstSlot(IndexBlock block, IntPredicate condition) {
+        int slot = block.columns().first();
+        while (slot <= block.columns().last() && !(loggedMessages(block, slot) > 0 && condition.test(slot))) {
+            slot++;
+        }
+        return slot;
     }
 
     private LoggedEntry entry(IndexBlock block, int slot) {
@@ -352,6 +362,6 @@ public final class LoggedIndex {
     }
 
     private long firstLoggedMsgId(IndexBlock block, int slot) {
-        return Math.max(block.firstMsgId(slot) + columns(block).firstOffset(slot), trimmedThroughMsgId + 1);
+        return Math.max(block.firstMsgId(slot) + block.columns().firstOffset(slot), trimmedThroughMsgId + 1);
     }
 }

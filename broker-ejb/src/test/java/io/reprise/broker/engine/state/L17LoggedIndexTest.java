@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that queries on the replay log are answered from memory, in few steps regardless of its size [LOG.md L17]. An entry is
@@ -87,9 +89,36 @@ class L17LoggedIndexTest {
         assertThat(cut).isEqualTo(new Cut(firstIdOf(1_234_567) - 1, 1_234_567L * 5, 1_234_567L * 500));
         assertThat(log.oldestMsgId()).isEqualTo(firstIdOf(1_234_567));
         assertThat(inFewSteps(() -> log.firstMsgIdAtOrAfter(0))).isEqualTo(firstIdOf(1_234_567));
+        releaseAll();
         assertThat(index.references(3L * 1_234_566 + 2)).isZero();
         assertThat(index.references(3L * 1_234_567 + 2)).isEqualTo(5);
         assertThat(log.count(0, Long.MAX_VALUE)).isEqualTo(10_000_000L - 5 * 1_234_567);
+    }
+
+    private void releaseAll() {
+        while (index.releaseTrimmed()) {
+            // Each call is one of the reclaimer's steps.
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5_000, 50_000})
+    void largeTrimTakesEffectAtOnceAndReleasesItsEntriesInSteps(int entries) {
+        for (int i = 0; i < entries; i++) {
+            index.append(i + 1, firstIdOf(i), MESSAGES_PER_ENTRY, 500, 5, IndexBlock.LOGGED, part(i));
+        }
+
+        Cut cut = log.oldest(500L * (entries - 10));
+        index.trim(cut.throughMsgId(), cut.messages(), cut.sizeBytes());
+
+        assertThat(index.unreferenced(Long.MAX_VALUE, entries)).hasSize(2_048);
+        assertThat(log.oldestMsgId()).isEqualTo(firstIdOf(entries - 10));
+        assertThat(log.count(0, Long.MAX_VALUE)).isEqualTo(50);
+        assertThat(log.entriesBelow(Long.MAX_VALUE, 100)).hasSize(10);
+        assertThat(log.oldest(1)).isEqualTo(new Cut(firstIdOf(entries - 9) - 1, 5, 500));
+        assertThat(index.firstReferenced(0)).hasValue(entries - 9);
+        releaseAll();
+        assertThat(index.unreferenced(Long.MAX_VALUE, entries)).hasSize(entries - 10);
     }
 
     /** Covers a broker that is idle for months, and a clock that stands still. */

@@ -117,6 +117,7 @@ class SparseIndexTest {
                 !batch.isEmpty();
                 batch = index.unreferenced(lastCommitNo, 300)) {
             index.removeEntries(batch).forEach(this::save);
+            index.releaseTrimmed();
         }
         model.values().removeIf(commit -> !waiting.contains(commit.number) && !isLogged(commit));
     }
