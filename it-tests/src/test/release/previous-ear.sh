@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Prints the path of the previous release's EAR. The first call builds it from the repository's history, and keeps it in ~/.cache/reprise.
 set -euo pipefail
-commit=4dcf27c82454af36ca86e978a8e747d84bbdd438
+commit=07e407ae0e5f1b9f71c19ea27d5cff7bebe58829
 ear=~/.cache/reprise/$commit/broker-ear.ear
 
 build() {

@@ -8,13 +8,12 @@ import { plural } from "../../ui/format.js";
 import { notice } from "../../ui/layout.js";
 
 const STORING_KINDS = [VPNS, QUEUES, TOPIC_ENDPOINTS, REPLAY_LOGS];
-const UNCOUNTED = "cannot be counted";
 
 /** @type {(plan: Row) => string[]} */
 const descriptions = ({ losses }) => losses.map((/** @type {Row} */ loss) => loss.description);
 
 /** @param {unknown} failure */
-const uncounted = (failure) => [`The data that this deletes ${UNCOUNTED}: ${ApiError.from(failure).message}`];
+const uncounted = (failure) => [`The data that this deletes cannot be counted: ${ApiError.from(failure).message}`];
 
 /**
  * Asks the broker what new settings would do. An invalid change has no consequences, and saving it reports the reason.
@@ -31,9 +30,7 @@ export async function planChange(kind, change, isNew) {
       body: JSON.stringify({ definitionsVersion: 1, msgVpns: [vpn] }),
       query: { dryRun: true, onConflict: isNew ? "keep" : "merge" },
     });
-    /** @type {string[]} */
-    const warnings = meta.warnings ?? [];
-    return { losses: [...descriptions(data), ...warnings.filter((text) => text.includes(UNCOUNTED))], warnings };
+    return { losses: descriptions(data), warnings: meta.warnings ?? [] };
   } catch (failure) {
     return { losses: isNew ? [] : uncounted(failure), warnings: [] };
   }

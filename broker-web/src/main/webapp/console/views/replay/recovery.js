@@ -57,7 +57,7 @@ export function RunningRecovery({ id }) {
   });
 }
 
-/** Shows nothing if there are no recoveries, as before an upgrade is finalized. */
+/** Shows nothing if there are no recoveries. */
 export function RecoveryList() {
   const rows = usePolling(listRecoveries, [inVpn()]).data ?? [];
   const columns = [

@@ -15,7 +15,6 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.RetryDefaults;
 import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.store.Vpn;
@@ -42,7 +41,6 @@ public final class ConfigurationDraft {
     private final RoutingTable routing;
     private final VpnState state;
     private final long nowMillis;
-    private final FormatLevel level;
     private final Map<EndpointKey, Difference<EndpointConfig>> endpoints = new LinkedHashMap<>();
     private final DraftObjects objects;
     private final List<Runnable> checks = new ArrayList<>();
@@ -53,13 +51,7 @@ public final class ConfigurationDraft {
     private record EndpointKey(EndpointKind kind, String name) {}
 
     private ConfigurationDraft(
-            String vpn,
-            EndpointDirectory directory,
-            RoutingTable routing,
-            VpnState state,
-            long nowMillis,
-            FormatLevel level) {
-        this.level = level;
+            String vpn, EndpointDirectory directory, RoutingTable routing, VpnState state, long nowMillis) {
         this.vpn = vpn;
         this.directory = directory;
         this.routing = routing;
@@ -75,8 +67,7 @@ public final class ConfigurationDraft {
                 core.directory(),
                 core.routing(),
                 state,
-                core.clock().millis(),
-                core.formatLevel());
+                core.clock().millis());
     }
 
     /** Creates a draft for a VPN that does not exist yet. It only validates, and may be used on any thread. */
@@ -93,7 +84,7 @@ public final class ConfigurationDraft {
                 now,
                 List.of()));
         ObjectReferences.builtInObjects(now).forEach(directory.objects()::put);
-        return new ConfigurationDraft(vpn, directory, new RoutingTable(), new VpnState(), now, FormatLevel.LATEST);
+        return new ConfigurationDraft(vpn, directory, new RoutingTable(), new VpnState(), now);
     }
 
     /** Runs a step on the committer, and waits until its change is on disk. Throws if the change is rejected. */
@@ -175,12 +166,8 @@ public final class ConfigurationDraft {
         return nextEndpointId++;
     }
 
-    void requireStorable(String selector) {
-        SelectorParser.requireStorable(selector, level);
-    }
-
     void put(EndpointConfig after) {
-        requireStorable(after.settings().selector());
+        SelectorParser.requireStorableLength(after.settings().selector());
         EndpointKey key = new EndpointKey(after.kind(), after.name());
         endpoints.merge(
                 key, new Difference<>(directory.byId(after.id()), after), (old, changed) -> old.withAfter(after));
@@ -202,10 +189,6 @@ public final class ConfigurationDraft {
 
     VpnConfig vpnConfig() {
         return Objects.requireNonNullElse(changedVpn, directory.vpn());
-    }
-
-    FormatLevel formatLevel() {
-        return level;
     }
 
     RetryDefaults retryDefaults() {

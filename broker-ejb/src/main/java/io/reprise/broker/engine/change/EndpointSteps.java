@@ -10,7 +10,6 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.settings.FirstVersion;
 import io.reprise.broker.model.spi.declaration.DeclaredEndpoint;
 import io.reprise.broker.model.spi.transfer.SubscriberText;
@@ -76,13 +75,11 @@ public record EndpointSteps(ConfigurationDraft draft) {
                 retrySources(settings, SettingSources.ADMINISTRATOR).with(chosen, SettingSources.ADMINISTRATOR));
     }
 
-    /** Records who set the retry attributes, so that later defaults spare them. Below level 4, a link does not tell which were set. */
-    private SettingSources retrySources(EndpointSettings settings, String source) {
+    /** Records who set the retry attributes, so that later defaults spare them. */
+    private static SettingSources retrySources(EndpointSettings settings, String source) {
         Set<String> chosen = new HashSet<>(EndpointSettings.RETRY_ATTRIBUTES);
         chosen.removeAll(settings.values().unset());
-        return draft.formatLevel().allows(FormatLevel.FOUR)
-                ? SettingSources.NONE.with(chosen, source)
-                : SettingSources.NONE;
+        return SettingSources.NONE.with(chosen, source);
     }
 
     /** Creates an endpoint for a client, with the VPN's defaults. A subscription on a declared topic follows that declaration. */

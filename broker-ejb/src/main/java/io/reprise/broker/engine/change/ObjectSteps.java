@@ -6,6 +6,7 @@ import io.reprise.broker.model.object.DivertAttributes;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.object.ObjectView;
+import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.model.settings.FirstVersion;
 
@@ -52,7 +53,7 @@ public record ObjectSteps(ConfigurationDraft draft) {
      */
     private ObjectView checkAndDate(ObjectView divert) {
         DivertAttributes.check(divert.name().label(), divert.values());
-        draft.requireStorable(divert.values().get(DivertAttributes.SELECTOR));
+        SelectorParser.requireStorableLength(divert.values().get(DivertAttributes.SELECTOR));
         ObjectView before = draft.objects().find(divert.name());
         boolean declared = divert.values().get(DivertAttributes.DECLARED);
         long createdMillis = before != null

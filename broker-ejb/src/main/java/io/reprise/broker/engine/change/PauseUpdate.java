@@ -6,7 +6,6 @@ import io.reprise.broker.engine.endpoint.SettingSources;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.spi.declaration.PausedDestinations;
 import java.util.Set;
 
@@ -19,7 +18,6 @@ public record PauseUpdate(String node, PausedDestinations before, PausedDestinat
 
     /** Blocks. Any thread but the committer may run it. */
     public void run(VpnCore core) {
-        core.formatLevel().require(FormatLevel.TWO, "Following a pause in Artemis");
         if (core.directory().all().stream().anyMatch(endpoint -> starts(endpoint) || ends(endpoint))) {
             ConfigurationDraft.commit(
                     core,
@@ -32,7 +30,6 @@ public record PauseUpdate(String node, PausedDestinations before, PausedDestinat
      * a node's, which would end at a restart. Blocks.
      */
     public static void setPaused(VpnCore core, EndpointConfig endpoint, boolean paused) {
-        core.formatLevel().require(FormatLevel.TWO, "Pausing through the management address");
         ConfigurationDraft.commit(core, draft -> {
             EndpointSteps steps = new EndpointSteps(draft);
             EndpointConfig current = steps.require(endpoint.kind(), endpoint.name());

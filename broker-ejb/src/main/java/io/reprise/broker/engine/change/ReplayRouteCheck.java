@@ -44,8 +44,7 @@ record ReplayRouteCheck(ConfigurationDraft draft) implements Runnable {
             throw new BrokerException(
                     ErrorCode.NOT_ALLOWED,
                     "The change would alter which messages the running replay of " + before.label()
-                            + " selects. Wait for the replay or cancel it. A replay that starts after"
-                            + " 'reprise upgrade finalize' allows such changes");
+                            + " selects. Wait for the replay or cancel it. This applies only to a replay from before the upgrade");
         }
     }
 

@@ -2,7 +2,6 @@ package io.reprise.broker.engine.cluster;
 
 import io.reprise.broker.engine.cluster.codec.ValueCodec;
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -20,21 +19,18 @@ public final class CallerCodec {
 
     private CallerCodec() {}
 
-    public static WireWriter write(WireWriter out, Caller caller, Link link) {
+    public static WireWriter write(WireWriter out, Caller caller) {
         ClientIdentity client = caller.client();
         if (client == null) {
             return out.writeByte(0);
         }
-        if (!client.aliases().isEmpty() && link.negotiatedLevel().allows(FormatLevel.THREE)) {
+        if (!client.aliases().isEmpty()) {
             addAliases(out, client);
         }
         return out.writeByte(1)
                 .writeString(client.username())
                 .writeString(client.address())
-                .writeByte(
-                        link.negotiatedLevel().allows(FormatLevel.FOUR)
-                                ? IdentityKind.of(client)
-                                : IdentityKind.withoutVpnRole(client));
+                .writeByte(IdentityKind.of(client));
     }
 
     @SinceLevel(3)

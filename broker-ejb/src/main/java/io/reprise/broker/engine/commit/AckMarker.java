@@ -10,14 +10,11 @@ import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.WorkOrder;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
-import io.reprise.broker.model.format.FormatLevel;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** Marks the entries whose acknowledgements belong in the record [LOG.md L38, L44]. Used only by the {@link Committer} thread. */
 record AckMarker(VpnState state, EndpointDirectory directory) {
@@ -25,7 +22,7 @@ record AckMarker(VpnState state, EndpointDirectory directory) {
     /** The first entry that can be marked always is, which dates the start of the record. */
     EntryHead mark(Draft draft) {
         EntryHead head = draft.head();
-        if (directory.replayLog() == null || !draft.formatLevel().allows(FormatLevel.TWO)) {
+        if (directory.replayLog() == null) {
             return head;
         }
         boolean begins = !state.acks().hasBegun();
@@ -42,10 +39,7 @@ record AckMarker(VpnState state, EndpointDirectory directory) {
         }
         long beginMillis = begins ? state.lastTimeMillis() : 0;
         List<Effect> effects = new ArrayList<>(head.effects());
-        effects.add(
-                draft.formatLevel().allows(FormatLevel.THREE)
-                        ? new Effect.Consumed(beginMillis, withUnnumbered(draft.consumed(), acknowledged))
-                        : new Effect.AcksRecorded(beginMillis, roots(acknowledged)));
+        effects.add(new Effect.Consumed(beginMillis, withUnnumbered(draft.consumed(), acknowledged)));
         return head.with(head.messages(), effects);
     }
 
@@ -54,7 +48,7 @@ record AckMarker(VpnState state, EndpointDirectory directory) {
         return endpoint != null && !endpoint.isTemporary();
     }
 
-    /** Adds those of transactions that began to commit before the log was created, or the upgrade was finalized. */
+    /** Adds those of transactions that began to commit before the log was created, or below format level 3. */
     private List<Consumption> withUnnumbered(List<Consumption> numbered, List<Removed> acknowledged) {
         record Key(long endpointId, long msgId) {}
         Set<Key> known = new HashSet<>();
@@ -77,20 +71,6 @@ record AckMarker(VpnState state, EndpointDirectory directory) {
             }
         }
         return all;
-    }
-
-    /** Recovery could not look these up, because a newer checkpoint row may already lack the message. */
-    private Map<Long, Long> roots(List<Removed> acknowledged) {
-        Map<Long, Long> roots = new TreeMap<>();
-        for (Removed removed : acknowledged) {
-            for (long msgId : removed.msgIds()) {
-                long published = publishedId(removed, msgId);
-                if (published != msgId) {
-                    roots.put(msgId, published);
-                }
-            }
-        }
-        return roots;
     }
 
     private long publishedId(Removed removed, long msgId) {

@@ -556,9 +556,7 @@ public final class Draft {
     public EntryHead head() {
         List<Effect> all = new ArrayList<>(effects.size() + 8);
         removals.forEach(all::add);
-        if (formatLevel().allows(FormatLevel.TWO)) {
-            removals.forEachUnconsumed(all::add);
-        }
+        removals.forEachUnconsumed(all::add);
         all.addAll(effects);
         horizons.forEach(all::add);
         duplicateIds.forEach(all::add);

@@ -24,7 +24,7 @@ record LevelGuard(FormatLevel level) implements ConfigurationWrites {
         @Override
         protected List<RecordMember> computeValue(Class<?> type) {
             return RecordMember.allOf(type).stream()
-                    .filter(member -> member.level() != FormatLevel.OLDEST
+                    .filter(member -> member.level() == FormatLevel.LATEST
                             || !member.accessor().getReturnType().isPrimitive())
                     .toList();
         }

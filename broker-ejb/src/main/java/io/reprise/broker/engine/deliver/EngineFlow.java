@@ -206,9 +206,8 @@ public abstract class EngineFlow implements ConsumerFlow, ProbingFlow, WebhookFl
     }
 
     @Override
-    public boolean enableProbes(PausePolicy pausePolicy, Runnable onChange) {
+    public void enableProbes(PausePolicy pausePolicy, Runnable onChange) {
         dispatch.pausedBeans().enable(this, pausePolicy, onChange);
-        return true;
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.reprise.broker.engine.deliver.failure.FailedMessages.Failure;
 import io.reprise.broker.engine.deliver.failure.FailureVerdict;
 import io.reprise.broker.engine.deliver.failure.StoredPause;
 import io.reprise.broker.model.endpoint.AccessType;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.spi.consumer.ConsecutiveFailures;
 import io.reprise.broker.model.spi.consumer.PausePolicy;
 import io.reprise.broker.model.work.ExponentialBackoff;
@@ -144,11 +143,7 @@ final class OutageRule {
     private long stepAsideMillis(EngineDelivery delivery) {
         long firstMillis =
                 Math.min(FIRST_DELAY_MILLIS, policy.intervalAfter(true).toMillis());
-        // After a takeover, an older node would let the rest of its group overtake a delayed message that has no
-        // counted attempt.
-        boolean keepsKeyOrder =
-                !monitor.hasKeyOrder() || monitor.context().sink().formatLevel().allows(FormatLevel.FOUR);
-        return mayStepAside() && keepsKeyOrder
+        return mayStepAside()
                 ? new ExponentialBackoff(firstMillis, 2, MAX_DELAY_MILLIS)
                         .millisAfter(failed.timesBlamed(delivery.msgId()) + 1)
                 : 0;

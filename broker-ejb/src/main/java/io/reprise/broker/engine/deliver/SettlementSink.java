@@ -4,7 +4,6 @@ import io.reprise.broker.engine.deliver.failure.StoredPause;
 import io.reprise.broker.engine.deliver.state.PendingDeliveryMark;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeathReason;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.List;
 import java.util.Optional;
@@ -35,8 +34,6 @@ public interface SettlementSink {
 
     /** Reports the time from a message's arrival to its first delivery. Not called for replayed copies. */
     void delivered(long millis);
-
-    FormatLevel formatLevel();
 
     /** Returns the pause that was last stored for a bean. */
     Optional<StoredPause> storedPause(long endpointId, String bean);

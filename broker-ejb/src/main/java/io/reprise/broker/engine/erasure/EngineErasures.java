@@ -6,7 +6,6 @@ import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.erasure.ErasureCriteria;
 import io.reprise.broker.model.erasure.ErasureView;
 import io.reprise.broker.model.erasure.Erasures;
-import io.reprise.broker.model.format.FormatLevel;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,7 +14,6 @@ public record EngineErasures(CallScope scope) implements Erasures {
     @Override
     public ErasureView start(ErasureCriteria criteria, boolean dryRun, String requestedBy) {
         VpnEpoch epoch = scope.epoch();
-        epoch.core().formatLevel().require(FormatLevel.TWO, "Erasing messages");
         epoch.core().requireDatabase();
         try {
             return epoch.state(ErasureJobs.class).start(Criteria.of(criteria, epoch), dryRun, requestedBy);

@@ -8,7 +8,6 @@ import io.reprise.broker.model.erasure.ErasurePlace;
 import io.reprise.broker.model.erasure.ErasureView;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.store.ErasureRow;
@@ -119,7 +118,7 @@ public final class ErasureJobs implements BackgroundTask {
     }
 
     private void load() {
-        if (!loaded && core.formatLevel().allows(FormatLevel.TWO)) {
+        if (!loaded) {
             readTable();
         }
     }

@@ -5,7 +5,6 @@ import io.reprise.broker.engine.store.XaServerTable;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorText;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.management.ServerCommits;
 import java.time.InstantSource;
@@ -79,32 +78,23 @@ public final class NodeCommits implements ServerCommits, ServerCommits.Registry 
                 others().stream());
     }
 
-    private boolean hasTable() {
-        return storage.filter(at -> at.catalog().levels().level().allows(FormatLevel.FOUR))
-                .isPresent();
-    }
-
     private List<XaServerTable.Row> announced() {
-        return hasTable() ? storage.orElseThrow().catalog().xaServers().all() : List.of();
-    }
-
-    private Optional<CommitAnnouncements> announcements() {
-        return hasTable() ? announcements : Optional.empty();
+        return storage.map(at -> at.catalog().xaServers().all()).orElse(List.of());
     }
 
     @Override
     public void announce(String vpnName) {
-        announcements().ifPresent(own -> own.announce(vpnName));
+        announcements.ifPresent(own -> own.announce(vpnName));
     }
 
     /** Withdraws the announcements for the VPNs that have been idle since the last call. */
     public void runOnce() {
-        announcements().ifPresent(CommitAnnouncements::runOnce);
+        announcements.ifPresent(CommitAnnouncements::runOnce);
     }
 
     /** Returns what a stopping server must run after its last transaction. */
     public Optional<Runnable> lastTask() {
-        return announcements().map(own -> own::runLast);
+        return announcements.map(own -> own::runLast);
     }
 
     @Override
@@ -124,15 +114,6 @@ public final class NodeCommits implements ServerCommits, ServerCommits.Registry 
                             + (absent.isEmpty() ? "none" : String.join(", ", absent.keySet())));
         }
         rows.forEach(at.catalog().xaServers()::delete);
-    }
-
-    @Override
-    public List<String> warnings() {
-        return cluster.isEmpty() || hasTable()
-                ? List.of()
-                : List.of(
-                        "Until the upgrade is finalized, the broker cannot wait for the XA commits of a node that is down or runs the"
-                                + " previous release. Check that the application's database lists no prepared transaction.");
     }
 
     /** Throws {@code NOT_FOUND} without a transaction manager, as before the adapter has started. */

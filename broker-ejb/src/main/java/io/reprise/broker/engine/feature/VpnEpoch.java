@@ -27,7 +27,7 @@ public interface VpnEpoch {
     /** Returns a feature's state that recovery created before the VPN accepted changes. */
     <T> T state(Class<T> type);
 
-    /** Begins to restart the applications that have these start ids, and lists those of all nodes; none below format level 4. Blocks. */
+    /** Begins to restart the applications that have these start ids, and lists those of all nodes. Blocks. */
     NodeApplications.Answers applications(List<String> restartIds);
 
     /** Returns the executor for work that may block on the database. An {@code Error} in it makes the VPN recover. */

@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.log;
 
 import io.reprise.broker.engine.log.KeyDigest.Use;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.Message;
 
 /**
@@ -14,12 +13,12 @@ public final class GroupId {
 
     private GroupId() {}
 
-    static long of(Message message, FormatLevel level) {
+    static long of(Message message) {
         Integer checksum = KeyHash.of(message);
         if (checksum == null) {
             return 0;
         }
-        long digest = level.allows(FormatLevel.TWO) ? digestOf(message) : 0;
+        long digest = digestOf(message);
         return ((digest << Integer.SIZE) | Integer.toUnsignedLong(checksum)) + 1;
     }
 

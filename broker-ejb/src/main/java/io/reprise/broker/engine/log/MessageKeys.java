@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.log;
 
 import io.reprise.broker.engine.log.KeyDigest.Use;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
@@ -28,21 +27,16 @@ public record MessageKeys(
         Map<Long, KeyDigest> lastValues) {
     public static final MessageKeys NONE = new MessageKeys(0, null, null, false, Map.of());
 
-    /** Returns the keys in the form that every format level can store. */
-    public static MessageKeys of(Message message, ToLongFunction<String> queueIds) {
-        return of(message, FormatLevel.ONE, queueIds);
-    }
-
     /**
      * Returns the keys that do not depend on an endpoint's settings. A direct message can only have a group.
      *
      * @param queueIds gives the endpoint id for a queue's name, so that a new queue inherits no ids from a deleted one
      */
-    public static MessageKeys of(Message message, FormatLevel level, ToLongFunction<String> queueIds) {
+    public static MessageKeys of(Message message, ToLongFunction<String> queueIds) {
         if (message.properties().isEmpty()) {
             return NONE;
         }
-        long group = GroupId.of(message, level);
+        long group = GroupId.of(message);
         String id = message.deliveryMode().isGuaranteed() ? KeyProperties.duplicateId(message) : null;
         String cancelled = KeyProperties.text(message, KeyProperties.CANCEL_SCHEDULED);
         String schedule = cancelled == null ? KeyProperties.text(message, KeyProperties.SCHEDULE_KEY) : cancelled;

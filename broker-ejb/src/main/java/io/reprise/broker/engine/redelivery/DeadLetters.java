@@ -103,7 +103,7 @@ final class DeadLetters {
         return true;
     }
 
-    /** Returns 0 unless the message is a copy of a stored recovery, which implies format level 3. */
+    /** Returns 0 unless the message is a copy of a stored recovery. */
     private static long recoveryCommitNo(AckRef ref, Draft draft) {
         EndpointState source = draft.state().endpoint(ref.endpointId());
         ReplayScope scope =

@@ -19,7 +19,6 @@ import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.RetryObstacle;
@@ -113,7 +112,6 @@ final class MessageActions {
     }
 
     long editAndRetry(long msgId, String text, long originBits) {
-        core.formatLevel().require(FormatLevel.FOUR, "Editing a dead letter");
         MessageSlot slot = requireReadable(msgId);
         Message original = readMessage(msgId);
         if (original == null || slot.deadLetter() == null) {

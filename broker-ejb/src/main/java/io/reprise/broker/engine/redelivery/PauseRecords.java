@@ -5,7 +5,6 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.failure.StoredPause;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.state.SessionTable;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -16,10 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * Keeps the pauses of up to 1,000 beans as records of a reserved session. Nothing is stored below format level 3, because an older node
- * would take that session for an MQTT client's. Thread-safe.
- */
+/** Keeps the pauses of up to 1,000 beans as records of a reserved session. Thread-safe. */
 record PauseRecords(VpnCore core) {
     private static final int MAX_RECORDS = 1_000;
 
@@ -28,9 +24,6 @@ record PauseRecords(VpnCore core) {
     }
 
     void store(long endpointId, String bean, Supplier<Optional<StoredPause>> current) {
-        if (!core.formatLevel().allows(FormatLevel.THREE)) {
-            return;
-        }
         core.write(draft -> {
             obsoleteKeys().forEach(key -> change(key, Optional.empty(), draft));
             change(key(endpointId, bean), current.get(), draft);

@@ -12,7 +12,6 @@ import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.engine.log.HistoryNote.Outcome;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.delivery.DeathReason;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 
@@ -55,7 +54,7 @@ final class ReturnOperation extends Operation {
         boolean current = !delivery.wasClaimedAgain() && !hasLaterAttempt(draft);
         int deadLettered = 0;
         if (current && draft.isAcknowledgeable(ref)) {
-            noteAttempt(draft.history(), draft.formatLevel());
+            noteAttempt(draft.history());
             delivery.strikesAfterLoss()
                     .ifPresent(strikes -> draft.addEffect(
                             new Effect.Doubted(ref.endpointId(), ref.generation(), ref.msgId(), strikes)));
@@ -80,7 +79,7 @@ final class ReturnOperation extends Operation {
     }
 
     /** A message that was only prefetched and then released has had no attempt. */
-    private void noteAttempt(DraftHistory history, FormatLevel level) {
+    private void noteAttempt(DraftHistory history) {
         if (delivery.isRejected()) {
             history.attempt(delivery, Outcome.REJECTED);
         } else if (delivery.isBatched()) {
@@ -88,7 +87,7 @@ final class ReturnOperation extends Operation {
         } else if (delivery.deathReason() == DeathReason.CONSUMER_LOST) {
             history.attempt(delivery, counts ? Outcome.CONNECTION_LOST : Outcome.CONNECTION_LOST_UNCOUNTED);
         } else if (counts && delivery.verdict().noted()) {
-            history.attempt(delivery, delivery.verdict().outcome(Outcome.FAILED, level));
+            history.attempt(delivery, delivery.verdict().outcome(Outcome.FAILED));
         }
     }
 

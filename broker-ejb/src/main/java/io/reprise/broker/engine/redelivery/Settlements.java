@@ -16,7 +16,6 @@ import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.delivery.DeathReason;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.List;
 import java.util.Optional;
@@ -68,11 +67,6 @@ public record Settlements(VpnCore core) implements SettlementSink {
     @Override
     public void delivered(long millis) {
         core.listener().delivered(millis);
-    }
-
-    @Override
-    public FormatLevel formatLevel() {
-        return core.formatLevel();
     }
 
     @Override

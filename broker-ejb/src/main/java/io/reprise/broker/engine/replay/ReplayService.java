@@ -38,7 +38,6 @@ import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.erasure.Erasures;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -150,10 +149,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
                         .requireNoGap(endpoint);
                 hasGap = !consumed.gap().isEmpty();
                 plan = consumed.narrow(
-                        plan,
-                        core.formatLevel().allows(FormatLevel.THREE)
-                                ? Redo.ofSingleReplay(request.consumed().get().parallel())
-                                : null);
+                        plan, Redo.ofSingleReplay(request.consumed().get().parallel()));
             }
             LossRecorder losses = new LossRecorder(core, replayAccess.recoveries(), endpoint, plan, hasGap);
             if (!new ReplayDecider(core).start(plan, losses)) {

@@ -219,10 +219,7 @@ record BranchDecider(
                 if (verdict.noted()) {
                     draft.history()
                             .add(noted.attempt(
-                                    ack,
-                                    batch
-                                            ? Outcome.BATCH_FAILED
-                                            : verdict.outcome(Outcome.ROLLED_BACK, draft.formatLevel())));
+                                    ack, batch ? Outcome.BATCH_FAILED : verdict.outcome(Outcome.ROLLED_BACK)));
                 }
                 if (batch || !verdict.counts()) {
                     draft.addEffect(new Doubted(

@@ -12,7 +12,6 @@ import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.LiveTap;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.SpecialProperties;
-import io.reprise.broker.model.message.WellFormedMessages;
 import io.reprise.broker.model.spi.LiveSpi;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Optional;
@@ -62,11 +61,7 @@ record CallerLiveSubjects(CallScope scope, ClientCounters client) implements Liv
     public void publish(Message direct) {
         scope.access().requireSend(scope.directory(), direct.topic());
         TemporaryTopics.requireExists(scope, direct.topic());
-        scope.epoch()
-                .live()
-                .publish(
-                        WellFormedMessages.storableAt(scope.core().formatLevel(), SpecialProperties.apply(direct)),
-                        client);
+        scope.epoch().live().publish(SpecialProperties.apply(direct), client);
     }
 
     @Override

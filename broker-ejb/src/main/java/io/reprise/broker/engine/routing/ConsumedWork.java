@@ -10,7 +10,6 @@ import io.reprise.broker.engine.log.Redo;
 import io.reprise.broker.engine.log.SendsDigest;
 import io.reprise.broker.engine.log.WorkOrder;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
@@ -53,9 +52,7 @@ final class ConsumedWork {
      * @param coordinated see {@link Consumption.Commit}
      */
     List<Consumption> of(WorkUnit unit, boolean coordinated) {
-        if (unit.acknowledgements().isEmpty()
-                || core.directory().replayLog() == null
-                || !core.formatLevel().allows(FormatLevel.THREE)) {
+        if (unit.acknowledgements().isEmpty() || core.directory().replayLog() == null) {
             return List.of();
         }
         List<Transaction> transactions = new ArrayList<>();
@@ -106,7 +103,6 @@ final class ConsumedWork {
     private List<Consumption> number(Transaction transaction, boolean coordinated, @Nullable Sends sends) {
         List<EngineDelivery> deliveries = transaction.recorded();
         List<Consumption> consumed = new ArrayList<>(deliveries.size());
-        boolean recordsDetails = core.formatLevel().allows(FormatLevel.FOUR);
         long order = orders.reserve(
                 core.summary().lastCommitNo(),
                 transaction.unit().acknowledgements().size());
@@ -120,10 +116,8 @@ final class ConsumedWork {
                     order,
                     recoveryCommitNo(delivery),
                     delivery.deadLetter().orElse(null),
-                    recordsDetails
-                            ? new Consumption.Commit(coordinated, delivery.isConcurrent(), delivery.isRemote())
-                            : null,
-                    recordsDetails && consumed.isEmpty() ? sends : null));
+                    new Consumption.Commit(coordinated, delivery.isConcurrent(), delivery.isRemote()),
+                    consumed.isEmpty() ? sends : null));
             order = WorkOrder.following(order);
         }
         return consumed;
@@ -143,7 +137,7 @@ final class ConsumedWork {
 
     /** Returns nothing if the sends cannot be compared. */
     private Optional<Sends> sends(WorkUnit unit, List<EngineDelivery> deliveries) {
-        if (deliveries.isEmpty() || !core.formatLevel().allows(FormatLevel.FOUR)) {
+        if (deliveries.isEmpty()) {
             return Optional.empty();
         }
         SendsDigest digest = SendsDigest.of(unit.publishes());

@@ -103,7 +103,6 @@ record DurableSubscriptions(EndpointAdministration endpoints, CallScope scope) {
         endpoints.requireSubscribe(request.topic());
         if (!request.selector().isBlank()) {
             SelectorParser.parse(request.selector());
-            SelectorParser.requireStorable(request.selector(), scope.core().formatLevel());
         }
         rejectLossByModeChange(view, request.topic());
         endpoints.deleteEndpoint(EndpointKind.TOPIC_ENDPOINT, view.name());

@@ -14,7 +14,6 @@ import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.Idempotent;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.transfer.EndpointBacklog;
@@ -28,15 +27,10 @@ import java.util.Objects;
 
 /** Imports, exports and holds for a move between brokers. Stateless and thread-safe. */
 record EngineTransfers(CallScope scope) implements Transfers {
-    private VpnCore core() {
-        VpnCore core = scope.core();
-        core.formatLevel().require(FormatLevel.TWO, "Moving messages from or to Artemis");
-        return core;
-    }
 
     @Override
     public List<EndpointBacklog> backlogs() {
-        VpnCore core = core();
+        VpnCore core = scope.core();
         core.requireDatabase();
         return core.callOnCommitter(state -> core.directory().all().stream()
                 .filter(endpoint -> !endpoint.isTemporary() && !endpoint.isStagingQueue())
@@ -59,13 +53,13 @@ record EngineTransfers(CallScope scope) implements Transfers {
         EndpointSettings settings = AdoptedSubscriptions.settings(selector);
         EndpointSteps.requireValid(settings.kind(), name, settings);
         Idempotent.create(() -> ConfigurationDraft.commit(
-                core(), draft -> new EndpointSteps(draft).create(settings.kind(), name, settings, List.of(topic))));
+                scope.core(),
+                draft -> new EndpointSteps(draft).create(settings.kind(), name, settings, List.of(topic))));
     }
 
     @Override
     public void noteSubscriber(String name, TopicFilter topic, String selector, SubscriberText text) {
-        VpnCore core = core();
-        core.formatLevel().require(FormatLevel.THREE, "Keeping a subscriber's text");
+        VpnCore core = scope.core();
         EndpointConfig subscription = core.endpoint(EndpointKind.TOPIC_ENDPOINT, name);
         SubscriberText kept = text.isStorable() ? text : null;
         if (subscription.subscribesTo(List.of(topic), selector) && !Objects.equals(kept, subscription.subscriber())) {
@@ -75,7 +69,7 @@ record EngineTransfers(CallScope scope) implements Transfers {
 
     @Override
     public void add(EndpointKey endpoint, List<ImportedMessage> messages, CommitTicket ticket) {
-        core().requireDatabase();
+        scope.core().requireDatabase();
         WorkUnit unit = new WorkUnit();
         messages.forEach(imported -> unit.publish(imported.message()));
         new EngineVpn(scope, ClientCounters.ANONYMOUS)
@@ -86,7 +80,7 @@ record EngineTransfers(CallScope scope) implements Transfers {
 
     @Override
     public void remove(EndpointKey endpoint, long origin, List<Long> msgIds) {
-        VpnCore core = core();
+        VpnCore core = scope.core();
         EndpointConfig config = core.directory().byName(endpoint.kind(), endpoint.name());
         try {
             if (config != null && origin == scope.epoch().originBits()) {
@@ -99,12 +93,13 @@ record EngineTransfers(CallScope scope) implements Transfers {
 
     @Override
     public void hold(EndpointKey endpoint) {
-        Idempotent.create(() -> ConfigurationDraft.commit(core(), draft -> new StagingSteps(draft).create(endpoint)));
+        Idempotent.create(
+                () -> ConfigurationDraft.commit(scope.core(), draft -> new StagingSteps(draft).create(endpoint)));
     }
 
     @Override
     public boolean release(EndpointKey endpoint) {
-        VpnCore core = core();
+        VpnCore core = scope.core();
         EndpointConfig target = core.endpoint(endpoint.kind(), endpoint.name());
         EndpointConfig staging = core.directory().stagingQueues().of(target);
         if (staging == null) {

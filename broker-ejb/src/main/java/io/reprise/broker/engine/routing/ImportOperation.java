@@ -217,7 +217,6 @@ final class ImportOperation extends Operation {
     private MessageKeys keys(Message message, Draft draft) {
         MessageKeys keys = MessageKeys.of(
                 message,
-                draft.formatLevel(),
                 name -> Optional.ofNullable(core.directory().resolve(EndpointKind.QUEUE, name))
                         .map(EndpointConfig::id)
                         .orElse(0L));

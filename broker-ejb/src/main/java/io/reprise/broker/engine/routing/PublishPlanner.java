@@ -186,7 +186,7 @@ final class PublishPlanner {
                 return duplicate;
             }
         }
-        MessageKeys keys = MessageKeys.of(message, draft.formatLevel(), this::queueId);
+        MessageKeys keys = MessageKeys.of(message, this::queueId);
         RoutingDecision duplicate = keys.duplicateId() == null
                 ? null
                 : totals.keys.checkDuplicate(

@@ -9,7 +9,6 @@ import io.reprise.broker.engine.store.FencedException;
 import io.reprise.broker.engine.store.SlotStore;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -152,8 +151,7 @@ public final class SlotLeases implements BackgroundTask {
     /** Returns what the application needs to write the slot of an open lease. */
     public SlotLease grant(SlotClaim claim, SlotUnit unit, List<EngineDelivery> deliveries) {
         long sequence = claim.slot.resolved().sequence();
-        boolean recordsAcks =
-                core.directory().replayLog() != null && core.formatLevel().allows(FormatLevel.TWO);
+        boolean recordsAcks = core.directory().replayLog() != null;
         byte[] content =
                 recordsAcks && !(deliveries.isEmpty() && unit.work().consumed().isEmpty())
                         ? pool.cipher()

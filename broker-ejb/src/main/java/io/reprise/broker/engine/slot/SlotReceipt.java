@@ -26,7 +26,7 @@ public record SlotReceipt(long leasedAfterCommitNo, List<Ack> acks) {
     @SinceLevel(2)
     public record Ack(long endpointId, long rootMsgId) {}
 
-    /** Below format level 3, only the deliveries say what the unit acknowledges. */
+    /** If the replay log is newer than the unit, only the deliveries say what it acknowledges. */
     static SlotReceipt of(long lastCommitNo, SlotUnit unit, List<EngineDelivery> deliveries) {
         Set<Ack> acks = new LinkedHashSet<>();
         deliveries.forEach(delivery ->

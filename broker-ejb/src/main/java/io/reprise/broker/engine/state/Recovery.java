@@ -8,7 +8,6 @@ import io.reprise.broker.engine.store.CheckpointHeader;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.store.BacklogRow;
@@ -71,9 +70,7 @@ public final class Recovery {
         CheckpointHeader header = store.loadCheckpoint(this::load);
         branches.forEach(state::addBranch);
         state.loadPublishers(publishers);
-        if (store.formatLevel().allows(FormatLevel.TWO)) {
-            store.acks().newestBefore(Long.MAX_VALUE, 1).forEach(state.acks()::load);
-        }
+        store.acks().newestBefore(Long.MAX_VALUE, 1).forEach(state.acks()::load);
         Checkpoint checkpoint = header.checkpoint();
         long from = 1;
         if (checkpoint != null) {

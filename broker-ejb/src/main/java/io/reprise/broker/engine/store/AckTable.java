@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The stored blocks of a VPN's record of acknowledgements, which checkpoints write [LOG.md L38]. It exists from format level 2 on. Any
+ * The stored blocks of a VPN's record of acknowledgements, which checkpoints write [LOG.md L38]. Any
  * thread may call it. It fails as {@link VpnStore} does.
  */
 public interface AckTable {
@@ -28,10 +28,10 @@ public interface AckTable {
     /** Returns the named positions in the record, which are written as configuration [LOG.md L39]. */
     List<RestorePointRow> restorePoints();
 
-    /** Returns the recoveries, which are also written as configuration. Needs format level 3 [LOG.md L46]. */
+    /** Returns the recoveries, which are also written as configuration [LOG.md L46]. */
     List<RecoveryRow> recoveries();
 
-    /** Returns the id that the last loaded backup file of an application's schema has reported. Needs format level 4. */
+    /** Returns the id that the last loaded backup file of an application's schema has reported. */
     Optional<String> loadedBackupId(String schema);
 
     /** Deletes that id. Checks the owner's epoch. */

@@ -61,7 +61,7 @@ public final class Database implements VpnCatalog {
             throw DatabaseFailures.toBrokerException(failure);
         }
         dataSource = new ConfiguredDataSource(pool, new SessionSettings(options, galera));
-        levels = new SqlLevelTable(dataSource, galera, options.upgrade());
+        levels = new SqlLevelTable(dataSource, galera, options);
         levels.migrateAtStart();
         factory = sessionFactory(dataSource);
         sessions = new SessionRunner(factory, dataSource);

@@ -38,10 +38,11 @@ record DeletedVpnCleaner(SessionRunner sessions, String vpn) {
             "message_history",
             "commit_slot",
             "commit_slot_key",
-            "body_chunk");
-
-    /** Those that exist only from a later format level on. */
-    static final List<String> CLEARED_IF_PRESENT = List.of("ack_block", "restore_point", "erasure", "recovery");
+            "body_chunk",
+            "ack_block",
+            "restore_point",
+            "erasure",
+            "recovery");
 
     /**
      * @throws FencedException if the VPN was recreated meanwhile, or another broker is also cleaning it up
@@ -51,7 +52,6 @@ record DeletedVpnCleaner(SessionRunner sessions, String vpn) {
         openingEntry.ifPresent(opening -> {
             long epoch = opening.epoch();
             CLEARED_TABLES.forEach(table -> clear(epoch, table, ""));
-            CLEARED_IF_PRESENT.stream().filter(this::exists).forEach(table -> clear(epoch, table, ""));
             sessions.inOwnerTransaction(vpn, epoch, session -> endLog(session, opening));
             clear(
                     epoch,
@@ -67,15 +67,6 @@ record DeletedVpnCleaner(SessionRunner sessions, String vpn) {
         return nothingToClean
                 ? Optional.empty()
                 : Optional.of(new Takeover(session, vpn, "deleted").runWithoutExistenceCheck());
-    }
-
-    private boolean exists(String table) {
-        return sessions.call(session -> !session.createNativeQuery(
-                        "SELECT table_name FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = :name",
-                        String.class)
-                .setParameter("name", table)
-                .getResultList()
-                .isEmpty());
     }
 
     private void clear(long epoch, String table, String condition) {

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.store;
 import io.reprise.broker.model.store.ErasureRow;
 import java.util.List;
 
-/** A VPN's erasure jobs, from format level 2 on [LOG.md L41]. Any thread may call it. It fails as {@link VpnStore} does. */
+/** A VPN's erasure jobs [LOG.md L41]. Any thread may call it. It fails as {@link VpnStore} does. */
 public interface ErasureTable {
     List<ErasureRow> all();
 

@@ -47,6 +47,16 @@ final class OwnerLock implements AutoCloseable {
         return "reprise:" + schema + ":" + encodeVpnName(vpn);
     }
 
+    /** Returns whether any connection to this database server holds the VPN's lock. */
+    static boolean isHeld(Connection connection, String vpn) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement("SELECT IS_USED_LOCK(?) IS NOT NULL")) {
+            query.setString(1, name(connection.getCatalog(), vpn));
+            try (ResultSet row = query.executeQuery()) {
+                return row.next() && row.getBoolean(1);
+            }
+        }
+    }
+
     /** Hashes names that could collide, because lock names are case-insensitive and limited in length. */
     private static String encodeVpnName(String vpn) {
         return SAFE_NAME.matcher(vpn).matches()

@@ -78,11 +78,6 @@ final class SchemaMigration {
         return Integer.parseInt(file.substring(1, file.indexOf("__")));
     }
 
-    /** Runs the migrations of all levels. */
-    static void run(DataSource dataSource, boolean galera) {
-        run(dataSource, galera, lastVersion(FormatLevel.LATEST));
-    }
-
     /**
      * @throws BrokerException if the user lacks privileges, or the schema belongs to a newer version
      */

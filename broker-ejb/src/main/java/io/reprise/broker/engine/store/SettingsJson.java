@@ -29,7 +29,6 @@ public final class SettingsJson {
 
     /**
      * @param sources where the values come from, by attribute name
-     * @param subscriber must be null below format level 3
      */
     public static String write(
             EndpointSettings settings, Map<String, String> sources, @Nullable SubscriberText subscriber) {

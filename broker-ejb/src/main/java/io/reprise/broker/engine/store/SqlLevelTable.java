@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.store;
 
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.vpn.Broker;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Objects;
@@ -17,44 +17,72 @@ final class SqlLevelTable implements LevelTable {
 
     private final DataSource dataSource;
     private final boolean galera;
-    private final UpgradePolicy policy;
+    private final DatabaseOptions options;
     private final AtomicReference<FormatLevel> level = new AtomicReference<>(FormatLevel.OLDEST);
 
-    SqlLevelTable(DataSource dataSource, boolean galera, UpgradePolicy policy) {
+    SqlLevelTable(DataSource dataSource, boolean galera, DatabaseOptions options) {
         this.dataSource = dataSource;
         this.galera = galera;
-        this.policy = policy;
+        this.options = options;
     }
 
-    /** Migrates the schema as far as its level and the policy allow. */
+    /** Migrates the schema to the previous release's level at least, and further if the policy allows it. */
     void migrateAtStart() {
-        if (refresh() != FormatLevel.LATEST && query(this::raisesAtStart)) {
+        boolean predatesLevels =
+                query(SchemaMigration::appliedVersion) < SchemaMigration.lastVersion(FormatLevel.OLDEST);
+        if (!refresh().allows(FormatLevel.PREVIOUS)) {
+            excludeRetiredLevels();
+        }
+        if (level() != FormatLevel.LATEST && raisesAtStart(predatesLevels)) {
             raise();
+        } else if (!level().allows(FormatLevel.PREVIOUS)) {
+            raiseTo(FormatLevel.PREVIOUS);
         } else {
             SchemaMigration.run(dataSource, galera, SchemaMigration.lastVersion(level()));
         }
     }
 
-    private boolean raisesAtStart(Connection connection) throws SQLException {
-        boolean cannotRoll =
-                SchemaMigration.appliedVersion(connection) < SchemaMigration.lastVersion(FormatLevel.OLDEST);
-        return switch (policy) {
-            case AUTOMATIC -> cannotRoll || !isServed(connection);
-            case ROLLING -> cannotRoll;
+    /** Shuts out the releases before the previous one. Throws while any other broker serves the database. */
+    private void excludeRetiredLevels() {
+        EarlierOwners owners = query(EarlierOwners::read);
+        if (owners.first().isEmpty()) {
+            return;
+        }
+        query(connection -> owners.watch(connection, options)).ifPresent(this::requireFinalized);
+        SchemaMigration.run(dataSource, galera, SchemaMigration.firstVersion(FormatLevel.PREVIOUS));
+        // One of them may have taken a VPN over since the first check.
+        query(owners::running).ifPresent(this::requireFinalized);
+    }
+
+    /** The running node may have raised the level meanwhile, as when two nodes of this release start together. */
+    private void requireFinalized(String runningNode) {
+        if (!refresh().allows(FormatLevel.PREVIOUS)) {
+            throw new BrokerException(
+                    ErrorCode.DATABASE_ACCESS_REFUSED,
+                    "This release needs format level " + FormatLevel.PREVIOUS.number() + ", but node '" + runningNode
+                            + "' is using the database at level " + level().number() + ". If it runs release "
+                            + FormatLevel.PREVIOUS_RELEASE
+                            + ", run 'reprise upgrade finalize' against it. Otherwise stop all nodes of earlier releases.");
+        }
+    }
+
+    private boolean raisesAtStart(boolean predatesLevels) {
+        return switch (policy()) {
+            case AUTOMATIC -> predatesLevels || !query(this::isServed);
+            case ROLLING -> predatesLevels;
             case HOLD -> false;
         };
     }
 
     /** On Galera there is no lock to ask, so an owner counts until it has released the VPN or has been replaced. */
     private boolean isServed(Connection connection) throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement(
-                galera ? "SELECT NOT released FROM vpn_owner WHERE vpn = ?" : "SELECT IS_USED_LOCK(?) IS NOT NULL")) {
-            query.setString(
-                    1, galera ? Broker.DEFAULT_VPN : OwnerLock.name(connection.getCatalog(), Broker.DEFAULT_VPN));
-            try (ResultSet row = query.executeQuery()) {
-                return row.next() && row.getBoolean(1);
-            }
-        }
+        return galera
+                ? SchemaMigration.queryLong(
+                                connection,
+                                "SELECT COUNT(*) FROM vpn_owner WHERE NOT released AND vpn = '" + Broker.DEFAULT_VPN
+                                        + "'")
+                        > 0
+                : OwnerLock.isHeld(connection, Broker.DEFAULT_VPN);
     }
 
     @Override
@@ -64,7 +92,7 @@ final class SqlLevelTable implements LevelTable {
 
     @Override
     public UpgradePolicy policy() {
-        return policy;
+        return options.upgrade();
     }
 
     @Override
@@ -94,14 +122,17 @@ final class SqlLevelTable implements LevelTable {
 
     @Override
     public void raise() {
-        SchemaMigration.run(dataSource, galera);
+        raiseTo(FormatLevel.LATEST);
+    }
+
+    private void raiseTo(FormatLevel target) {
+        SchemaMigration.run(dataSource, galera, SchemaMigration.lastVersion(target));
         Conflicts.retry(() -> query(connection -> {
             try (Statement insert = connection.createStatement()) {
-                return insert.executeUpdate(
-                        "INSERT IGNORE INTO format_level (level) VALUES (" + FormatLevel.LATEST.number() + ")");
+                return insert.executeUpdate("INSERT IGNORE INTO format_level (level) VALUES (" + target.number() + ")");
             }
         }));
-        level.set(FormatLevel.LATEST);
+        level.set(target);
     }
 
     private <T> T query(ReturningWork<T> work) {

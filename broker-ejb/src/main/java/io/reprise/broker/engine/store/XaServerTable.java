@@ -3,7 +3,7 @@ package io.reprise.broker.engine.store;
 import java.util.List;
 
 /**
- * The servers that may have unfinished commits. It exists from format level 4 on. Thread-safe; every method blocks, and throws a
+ * The servers that may have unfinished commits. Thread-safe; every method blocks, and throws a
  * {@code BrokerException} if the database fails.
  */
 public interface XaServerTable {

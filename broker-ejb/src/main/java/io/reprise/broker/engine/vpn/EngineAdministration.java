@@ -32,7 +32,6 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.history.MessageHistoryPage;
 import io.reprise.broker.model.history.MessageHistoryQuery;
 import io.reprise.broker.model.live.SnapshotView;
@@ -181,10 +180,9 @@ final class EngineAdministration implements AdministrationSpi {
         // An endpoint that no declaration or retry default concerns is spared the second commit.
         boolean isDeclared = endpoint.sources().declared()
                 || core().directory().declarations().of(kind, endpoint.name(), endpoint.subscriptions()) != null;
-        boolean choosesRetry = core().formatLevel().allows(FormatLevel.FOUR)
-                && !attributes.stream()
-                        .filter(EndpointSettings.RETRY_ATTRIBUTES::contains)
-                        .allMatch(endpoint.sources()::isOverride);
+        boolean choosesRetry = !attributes.stream()
+                .filter(EndpointSettings.RETRY_ATTRIBUTES::contains)
+                .allMatch(endpoint.sources()::isOverride);
         if (isDeclared || choosesRetry) {
             ConfigurationDraft.commit(
                     core(), draft -> new EndpointSteps(draft).confirm(kind, endpoint.name(), attributes));

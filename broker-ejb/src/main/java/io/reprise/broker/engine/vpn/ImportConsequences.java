@@ -6,8 +6,6 @@ import io.reprise.broker.model.definition.DefinitionNames;
 import io.reprise.broker.model.definition.PlannedAction;
 import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.model.definition.VpnDefinition;
-import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,7 +30,7 @@ final class ImportConsequences {
                 .filter(change -> change.action() == PlannedAction.CHANGE)
                 .toList();
         if (!isNew && !changed.isEmpty()) {
-            countAtOwner(vpn, changed);
+            losses.addAll(vpns.atOwner(vpn.name()).losses(vpn, changed));
         }
         warnings.addAll(ImportWarnings.of(vpn, changes));
     }
@@ -44,21 +42,6 @@ final class ImportConsequences {
                 "pruning '" + change.name() + "' from " + change.collection() + " deletes",
                 change.messages(),
                 isLog ? DataLoss.Kind.LOGGED_MESSAGES : DataLoss.Kind.MESSAGES);
-    }
-
-    /** Another node cannot be asked until an upgrade is finalized, which must not prevent the import. */
-    private void countAtOwner(VpnDefinition vpn, List<PlannedChange> changed) {
-        try {
-            losses.addAll(vpns.atOwner(vpn.name()).losses(vpn, changed));
-        } catch (BrokerException e) {
-            if (e.code() != ErrorCode.NOT_ALLOWED) {
-                throw e;
-            }
-            warnings.add(
-                    0,
-                    "VPN '" + vpn.name() + "': The data that the new settings delete cannot be counted: "
-                            + e.getMessage());
-        }
     }
 
     List<DataLoss> losses() {

@@ -44,7 +44,6 @@ import io.reprise.broker.engine.state.StorageUsage;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.engine.vpn.EngineThreads.RepeatingTask;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.spi.ThreadFailures;
@@ -431,9 +430,7 @@ final class OwnedVpn implements VpnEpoch {
 
     @Override
     public NodeApplications.Answers applications(List<String> restartIds) {
-        return core.formatLevel().allows(FormatLevel.FOUR)
-                ? features.applications().askAll(settings.node(), restartIds)
-                : new NodeApplications.Answers(Map.of(), List.of());
+        return features.applications().askAll(settings.node(), restartIds);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.Acl;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
@@ -18,7 +17,6 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.spi.access.RemoteClients;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.VpnName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +30,7 @@ class ClosedVpnTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void admitsOnlyKnownClientsOnEveryNode(int node) {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.FOUR, 2)) {
+        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2)) {
             Broker api = cluster.node(node).api();
             List<ClientIdentity> strangers = List.of(
                     ClientIdentity.inServer("ann"),
@@ -73,19 +71,6 @@ class ClosedVpnTest {
 
             assertThat(isDenied(till)).isTrue();
             Acl.assertDenied(() -> Acl.bind(till, "orders"));
-        }
-    }
-
-    @Test
-    void noVpnIsClosedWhileAnEarlierReleaseCanServeIt() {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.THREE, 2)) {
-            for (var node : List.of(cluster.node(0), cluster.node(1))) {
-                assertThatThrownBy(() -> node.administration().changeVpn(CLOSED, -1))
-                        .hasMessageContaining("format level 4");
-                assertThatThrownBy(() -> node.broker().createVpn(VpnName.of("hr"), CLOSED))
-                        .hasMessageContaining("format level 4");
-                assertThat(node.broker().storedVpnNames()).containsExactly(Broker.DEFAULT_VPN);
-            }
         }
     }
 

@@ -3,13 +3,11 @@ package io.reprise.broker.engine.access;
 import static io.reprise.broker.model.access.DefaultAction.ALLOW;
 import static io.reprise.broker.model.access.DefaultAction.DISALLOW;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.Acl;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
@@ -22,7 +20,6 @@ import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.spi.LockSpi;
 import io.reprise.broker.model.spi.QueueChange;
-import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
@@ -103,7 +100,7 @@ class SimilarNamesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(from = "FOUR")
     void rulesOfAnAliasApplyToOpenConnectionsOnEveryNode(FormatLevel level) {
         try (InMemoryCluster cluster = InMemoryCluster.startAt(level, 2)) {
             List<MessageVpn> connections = Stream.of(0, 1)
@@ -119,7 +116,7 @@ class SimilarNamesTest {
 
     @Test
     void rulesApplyOnEveryNodeBeforeTheUpgradeIsFinalized() {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.TWO, 2)) {
+        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2)) {
             restrictTill(cluster);
 
             for (int node = 0; node < 2; node++) {
@@ -133,7 +130,7 @@ class SimilarNamesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(from = "FOUR")
     void rulesApplyToDirectMessagesOnAnotherNode(FormatLevel level) {
         try (InMemoryCluster cluster = InMemoryCluster.startAt(level, 2)) {
             restrictTill(cluster);
@@ -151,7 +148,7 @@ class SimilarNamesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(from = "FOUR")
     void rulesApplyToASessionsSubscriptionsOnAnotherNode(FormatLevel level) {
         try (InMemoryCluster cluster = InMemoryCluster.startAt(level, 2)) {
             restrictTill(cluster);
@@ -172,7 +169,7 @@ class SimilarNamesTest {
 
     @Test
     void rulesAndLimitsApplyToEndpointsOnAnotherNodeBeforeTheUpgradeIsFinalized() {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.TWO, 2)) {
+        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2)) {
             restrictTill(cluster);
             cluster.node(0)
                     .administration()
@@ -198,24 +195,6 @@ class SimilarNamesTest {
                 .isTrue();
         assertThat(mayPublish(broker.connect(exact("yard", "Bob")), "approve/Bob"))
                 .isFalse();
-    }
-
-    @Test
-    void ownerOfThePreviousReleaseIsSentNothingThatItCannotRead() {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.TWO, 1)) {
-            restrictTill(cluster);
-            var old = cluster.add("old", "old", new UpgradeSpi.Release(new BuildInfo("1.0.0", "unknown"), 2));
-            cluster.awaitReady();
-            cluster.handOver(Broker.DEFAULT_VPN, old);
-
-            assertThat(mayPublish(cluster.node(0).api().vpn(Broker.DEFAULT_VPN, exact("desk", "till")), "a"))
-                    .isTrue();
-            assertThatThrownBy(() -> cluster.node(0)
-                            .broker()
-                            .administration(Broker.DEFAULT_VPN)
-                            .endpointCountOfSimilarOwners(List.of("till")))
-                    .hasMessageContaining("needs format level 3");
-        }
     }
 
     private static ClientIdentity exact(String name, String alias) {

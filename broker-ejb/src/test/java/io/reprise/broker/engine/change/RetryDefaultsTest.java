@@ -2,7 +2,6 @@ package io.reprise.broker.engine.change;
 
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.DefinitionTexts;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
@@ -14,7 +13,6 @@ import io.reprise.broker.model.definition.OnConflict;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.RetryDefaults;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.spi.AdministrationSpi;
@@ -179,13 +177,5 @@ class RetryDefaultsTest {
 
         assertThat(broker.broker().administration("hr").settingSources(QUEUE, "#DEAD_MSG_QUEUE"))
                 .containsEntry("maxRedelivery", "default");
-    }
-
-    @Test
-    void theyAreRefusedUntilTheUpgradeIsFinalized() {
-        try (InMemoryBroker old = InMemoryBroker.startAt(FormatLevel.THREE)) {
-            assertThatThrownBy(() -> old.administration().changeVpn(WITH_DEFAULTS, -1))
-                    .hasMessageContaining("finalize");
-        }
     }
 }

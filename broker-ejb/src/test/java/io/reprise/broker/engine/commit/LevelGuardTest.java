@@ -18,25 +18,25 @@ class LevelGuardTest {
 
     enum Cause {
         RELEASED,
-        @SinceLevel(2)
+        @SinceLevel(5)
         ADDED
     }
 
-    @SinceLevel(2)
+    @SinceLevel(5)
     record Added() {}
 
     record Extended(
-            Cause cause, List<Object> parts, @SinceLevel(2) long extra) {}
+            Cause cause, List<Object> parts, @SinceLevel(5) long extra) {}
 
     @Test
     void findsANewRecordComponentOrConstantAtAnyDepth() {
-        new LevelGuard(FormatLevel.ONE).check(new Extended(Cause.RELEASED, List.of("text"), 0));
+        new LevelGuard(FormatLevel.PREVIOUS).check(new Extended(Cause.RELEASED, List.of("text"), 0));
 
         for (Object part : List.of(new Added(), Optional.of(Cause.ADDED), new Extended(Cause.RELEASED, List.of(), 1))) {
             Extended whole = new Extended(Cause.RELEASED, List.of(part), 0);
-            assertThatThrownBy(() -> new LevelGuard(FormatLevel.ONE).check(whole))
+            assertThatThrownBy(() -> new LevelGuard(FormatLevel.PREVIOUS).check(whole))
                     .hasMessageContaining("reprise upgrade finalize");
-            new LevelGuard(FormatLevel.TWO).check(whole);
+            new LevelGuard(FormatLevel.LATEST).check(whole);
         }
     }
 
@@ -45,15 +45,15 @@ class LevelGuardTest {
         AttributeList list = new AttributeList("queue");
         list.declare("released", new AttributeType.Flag(), "", false, "");
         Attribute<Boolean> added =
-                list.declare("added", new AttributeType.Flag(), "", false, "").since(FormatLevel.TWO);
+                list.declare("added", new AttributeType.Flag(), "", false, "").since(FormatLevel.LATEST);
         AttributeValues set = list.defaults().with(added, true);
 
         assertThat(SettingsJson.write(list.defaults())).contains("released").doesNotContain("added");
         assertThat(SettingsJson.readInto(list.defaults(), SettingsJson.write(set)))
                 .isEqualTo(set);
-        list.defaults().requireWritable(FormatLevel.ONE);
-        set.requireWritable(FormatLevel.TWO);
-        assertThatThrownBy(() -> set.requireWritable(FormatLevel.ONE))
-                .hasMessageContaining("The attribute added needs format level 2");
+        list.defaults().requireWritable(FormatLevel.PREVIOUS);
+        set.requireWritable(FormatLevel.LATEST);
+        assertThatThrownBy(() -> set.requireWritable(FormatLevel.PREVIOUS))
+                .hasMessageContaining("The attribute added needs format level 5");
     }
 }

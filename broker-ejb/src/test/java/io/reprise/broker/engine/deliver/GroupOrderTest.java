@@ -6,6 +6,7 @@ import static io.reprise.broker.engine.vpn.TestVpn.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.KeyFixture;
+import io.reprise.broker.engine.fixture.RetiredFormats;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -47,9 +48,8 @@ class GroupOrderTest extends KeyFixture {
 
     @Test
     void aGroupStaysInOrderWhenTheFormatLevelRises() {
-        broker.rows().formatLevel(FormatLevel.ONE);
         publish("a0", "a1");
-        broker.rows().formatLevel(FormatLevel.TWO);
+        broker = new RetiredFormats(FormatLevel.ONE).restart(broker);
         publish("a2", "b0", "a3");
         restart(true);
         Delivery running = next(broker.consume("q"));
@@ -61,9 +61,8 @@ class GroupOrderTest extends KeyFixture {
 
     @Test
     void aMessageFromTheEarlierFormatLevelWaitsForALaterOneThatHasStarted() {
-        broker.rows().formatLevel(FormatLevel.ONE);
         publish("a0");
-        broker.rows().formatLevel(FormatLevel.TWO);
+        broker = new RetiredFormats(FormatLevel.ONE).restart(broker);
         send(message("urgent").property("JMSXGroupID", "a").priority(9));
         Delivery running = next(broker.consume("q"));
 

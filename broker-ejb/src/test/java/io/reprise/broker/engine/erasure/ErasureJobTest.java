@@ -15,7 +15,6 @@ import io.reprise.broker.model.erasure.ErasureCriteria;
 import io.reprise.broker.model.erasure.ErasureState;
 import io.reprise.broker.model.erasure.ErasureView;
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.BranchId;
@@ -258,13 +257,5 @@ class ErasureJobTest extends ErasureFixture {
         assertThatThrownBy(() -> broker.replay()
                         .erasures(Caller.client(Broker.DEFAULT_VPN, new ClientIdentity("bob", "", false))))
                 .hasMessageContaining("administrator");
-    }
-
-    @Test
-    void erasureNeedsAFinalizedUpgrade() {
-        broker.rows().formatLevel(FormatLevel.ONE);
-
-        assertThatThrownBy(() -> start(CUSTOMER)).hasMessageContaining("upgrade finalize");
-        assertThat(erasures().list()).isEmpty();
     }
 }

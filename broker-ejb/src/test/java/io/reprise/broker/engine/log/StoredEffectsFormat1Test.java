@@ -2,6 +2,7 @@ package io.reprise.broker.engine.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.RetiredFormats;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.TransactionState;
 import io.reprise.broker.model.management.TransactionView;
@@ -96,7 +97,7 @@ class StoredEffectsFormat1Test {
                 .property(KeyProperties.CANCEL_SCHEDULED, "s")
                 .property("symbol", 42)
                 .build();
-        MessageKeys keys = MessageKeys.of(message, queue -> 0)
+        MessageKeys keys = RetiredFormats.withoutGroupDigest(MessageKeys.of(message, queue -> 0))
                 .withLastValues(Map.of(300L, Objects.requireNonNull(MessageKeys.lastValue(message, "symbol"))));
         MessageSlot slot = TestSlots.published(7, "t", 5, 4, true, false, TIME, 0, List.of(), BodyLocation.NOT_STORED);
 

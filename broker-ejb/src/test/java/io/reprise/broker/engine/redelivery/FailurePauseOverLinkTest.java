@@ -11,20 +11,16 @@ import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.WorkUnit;
 import java.time.Duration;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
 /** The consumer is on a cluster node that does not own the VPN. The clock stands still, so a pause does not end by itself. */
 @OverLink
 class FailurePauseOverLinkTest {
-    @ParameterizedTest
-    @CsvSource({"ONE, false", "TWO, true"})
-    void onlyAReceiveThatDoesNotWaitEndsThePause(FormatLevel level, boolean paused) {
-        try (InMemoryBroker broker =
-                InMemoryBroker.startAt(level, new SettableClock(), TestSettings::withFailurePauses)) {
+    @Test
+    void onlyAReceiveThatDoesNotWaitEndsThePause() {
+        try (InMemoryBroker broker = InMemoryBroker.start(new SettableClock(), TestSettings::withFailurePauses)) {
             broker.administration().createEndpoint(EndpointKind.QUEUE, "q", TestVpn.queue(), TestVpn.filters("t"));
             broker.vpn()
                     .commit(WorkUnit.publishing(TestVpn.message("t", "poison")))
@@ -36,10 +32,8 @@ class FailurePauseOverLinkTest {
                 broker.vpn().fail(TestVpn.next(session)).await().orThrow();
             }
 
-            if (paused) {
-                assertThat(session.takeNow(() -> false)).isNull();
-                assertThat(session.receive(Duration.ofMillis(1))).isNull();
-            }
+            assertThat(session.takeNow(() -> false)).isNull();
+            assertThat(session.receive(Duration.ofMillis(1))).isNull();
 
             assertThat(session.receiveNow()).extracting(Delivery::deliveryCount).isEqualTo(11);
         }

@@ -9,7 +9,6 @@ import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.VpnAdministration;
@@ -17,18 +16,15 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
 /** The clients and the operator are on a cluster node that does not own the VPN. */
 @OverLink
 class LinkedConditionTest {
-    @ParameterizedTest
-    @CsvSource({"ONE, BLOCKED, BLOCKED", "TWO, STUCK, REFUSING_SENDS"})
-    void namesTheStuckConsumersNodeAndTheRefusedSender(
-            FormatLevel level, EndpointCondition stuck, EndpointCondition refusing) {
+    @Test
+    void namesTheStuckConsumersNodeAndTheRefusedSender() {
         SettableClock clock = new SettableClock();
-        try (InMemoryBroker broker = InMemoryBroker.startAt(level, clock, settings -> settings)) {
+        try (InMemoryBroker broker = InMemoryBroker.start(clock, settings -> settings)) {
             VpnAdministration vpn = broker.administration();
             vpn.createEndpoint(
                     EndpointKind.QUEUE,
@@ -43,12 +39,12 @@ class LinkedConditionTest {
 
             await().until(() -> {
                 clock.advance(Duration.ofSeconds(10));
-                return vpn.endpointHealth(EndpointKind.QUEUE, "q").condition() == stuck;
+                return vpn.endpointHealth(EndpointKind.QUEUE, "q").condition() == EndpointCondition.STUCK;
             });
             broker.vpn().named("shop").commit(WorkUnit.publishing(large));
 
             EndpointHealth health = vpn.endpointHealth(EndpointKind.QUEUE, "q");
-            assertThat(health.condition()).isEqualTo(refusing);
+            assertThat(health.condition()).isEqualTo(EndpointCondition.REFUSING_SENDS);
             assertThat(health.reason()).contains("from client 'shop'", "'billing' on node 'linked' has had message 1");
         }
     }

@@ -14,7 +14,6 @@ import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.history.MessageHistoryQuery;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.EndpointHealth;
@@ -247,16 +246,6 @@ class OutageTest {
         broker = broker.restarted();
 
         assertThat(work(bean(1))).isEmpty();
-    }
-
-    @Test
-    void groupedMessageGetsNoUncountedDelayWhileAnOlderNodeCouldTakeOver() {
-        broker.close();
-        broker = InMemoryBroker.startAt(FormatLevel.THREE, clock, settings -> settings);
-        service = Result.SUCCESS;
-        fill("grouped", "a1? a2 b1");
-
-        assertThat(work(bean(1))).startsWith("a1?", "b1", "a1?").doesNotContain("a2");
     }
 
     @Test

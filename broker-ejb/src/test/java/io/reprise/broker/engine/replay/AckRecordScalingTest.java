@@ -9,7 +9,6 @@ import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ConsumedPeriod;
 import io.reprise.broker.model.replay.EndpointNames;
@@ -20,10 +19,8 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
-import java.lang.management.ManagementFactory;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +32,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("bench")
 class AckRecordScalingTest {
     private static final int ACKS = Integer.getInteger("bench.acks", 1_000_000);
-    private static final int ROUNDS = 21;
 
     @ParameterizedTest
     @EnumSource(names = {"UNTIDY", "SPARSE"})
@@ -138,37 +134,5 @@ class AckRecordScalingTest {
                         .preview(EndpointKind.QUEUE, "q", request)
                         .matchingMsgs())
                 .isEqualTo(ACKS));
-    }
-
-    /** Format level 1 has the replay log without the record. One acknowledgement per commit is the most expensive case. */
-    @Test
-    void recordingTakesTheCommitterUnderTwoMicroseconds() {
-        double[] extra = IntStream.range(0, ROUNDS)
-                .mapToDouble(round -> committerMicros(FormatLevel.LATEST) - committerMicros(FormatLevel.ONE))
-                .sorted()
-                .toArray();
-
-        assertThat(report("record, µs of CPU per acknowledgement", extra[ROUNDS / 2]))
-                .isLessThan(2);
-    }
-
-    private static double committerMicros(FormatLevel level) {
-        int count = ACKS / 200;
-        try (TestVpn vpn = TestVpn.start()) {
-            vpn.rows().formatLevel(level);
-            ReplayLogs.enable(vpn);
-            vpn.createQueue("q", "t");
-            IntStream.range(0, count)
-                    .forEach(n -> vpn.vpn
-                            .commit(WorkUnit.publishing(TestVpn.message("t", "")))
-                            .orThrow());
-            DeliverySession session = vpn.consume("q");
-            LongSupplier cpuNanos = () -> vpn.core()
-                    .callOnCommitter(
-                            state -> ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
-            long beforeNanos = cpuNanos.getAsLong();
-            IntStream.range(0, count).forEach(n -> vpn.acknowledge(TestVpn.next(session)));
-            return (cpuNanos.getAsLong() - beforeNanos) / 1e3 / count;
-        }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.engine.fixture.RetiredFormats;
 import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.vpn.TestVpn;
@@ -178,17 +179,15 @@ class ConsumedReplayTest extends ReplayFixture {
     }
 
     @Test
-    void theRecordBeginsWhenTheUpgradeIsFinalized() {
+    void theRecordBeginsAtTheUpgradeFromLevelOne() {
         broker.close();
         broker = TestVpn.start();
-        broker.rows().formatLevel(FormatLevel.ONE);
         enableTheLog();
         publish(0, 2);
         Instant early = pause();
         consume(1);
-        assertThatThrownBy(() -> start(since(early))).hasMessageContaining("reprise upgrade finalize");
 
-        broker.rows().formatLevel(FormatLevel.TWO);
+        broker = new RetiredFormats(FormatLevel.ONE).restart(broker);
         Instant late = pause();
         consume(1);
         restart(true);

@@ -81,8 +81,8 @@ class ReplayResultTest {
     }
 
     @Test
-    void anotherNodeCountsOnceTheUpgradeIsFinalized() {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.ONE, 2)) {
+    void anotherNodeCountsDeadLettersAndTheirTwins() {
+        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2)) {
             BrokerSpi other =
                     cluster.node(cluster.node(0).owns("default") ? 1 : 0).broker();
             VpnAdministration vpn = new BrokerAdapter(other).administration("default");
@@ -93,9 +93,6 @@ class ReplayResultTest {
                     .orThrow();
             replay(vpn);
             await().until(() -> vpn.messages(EndpointKind.QUEUE, "q").deadLetter("") == 1);
-            assertThat(status(vpn).deadLetteredMsgs()).isZero();
-
-            cluster.finalizeUpgrade();
             replay(vpn);
             await().until(() -> vpn.messages(EndpointKind.QUEUE, "q").deadLetter("") == 1);
 

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.fixture.RetiredFormats;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.BindRequest;
@@ -113,13 +114,11 @@ class ReplayRoutesTest extends ReplayFixture {
     @ParameterizedTest
     @EnumSource
     void aReplayFromLevelOneRefusesTheChangeUntilItEnds(Change kind) {
-        broker.rows().formatLevel(FormatLevel.ONE);
         Runnable change = fillQueueBefore(kind);
         start(ALL);
 
-        assertThatThrownBy(change::run).hasMessageContaining("running replay of queue 'q'");
-        broker.rows().formatLevel(FormatLevel.TWO);
-        broker = broker.restarted();
+        broker = new RetiredFormats(FormatLevel.ONE).restart(broker);
+
         assertThatThrownBy(change::run).hasMessageContaining("running replay of queue 'q'");
 
         assertThat(drainReplay()).hasSize(MESSAGES);
@@ -128,29 +127,14 @@ class ReplayRoutesTest extends ReplayFixture {
 
     @ParameterizedTest
     @CsvSource({"t/1, false", "other, true"})
-    void aReplayAtLevelOneAllowsADivertThatDoesNotAffectIt(String source, boolean exclusive) {
-        broker.rows().formatLevel(FormatLevel.ONE);
+    void aReplayFromLevelOneAllowsADivertThatDoesNotAffectIt(String source, boolean exclusive) {
         fill("t/1");
         start(ALL);
+        broker = new RetiredFormats(FormatLevel.ONE).restart(broker);
 
         divert(source, "elsewhere", exclusive);
 
         assertThat(drainReplay()).hasSize(MESSAGES);
-    }
-
-    @Test
-    void levelOneRefusesAClientsReplayOnlyWhileItHasMessagesOlderThanADivert() {
-        broker.rows().formatLevel(FormatLevel.ONE);
-        broker.publish("secret", "before").orThrow();
-        divert("secret", "t/copy", false);
-        broker.clock.advance(Duration.ofSeconds(1));
-        broker.publish("secret", "after").orThrow();
-
-        assertThatThrownBy(this::startAsClient).hasMessageContaining("reprise upgrade finalize");
-        broker.administration.replayLog().trimOlderThan(broker.clock.instant());
-        startAsClient();
-
-        assertThat(drainReplay()).containsExactly("after");
     }
 
     @Test

@@ -3,13 +3,11 @@ package io.reprise.broker.engine.replay;
 import static io.reprise.broker.engine.fixture.ErrorAssertions.assertFails;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.Faults;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRange;
@@ -71,16 +69,6 @@ class ReplayStartTest extends ReplayFixture {
 
         assertThat(standby.startReplay("id", WHOLE_LOG)).isEmpty();
         assertFails(ErrorCode.REPLAY_NOT_ACTIVE_FLOW, () -> standby.startReplay("new", WHOLE_LOG));
-    }
-
-    @Test
-    void aSelectorPrefixIsRefusedUntilTheUpgradeIsFinalized() {
-        broker.rows().formatLevel(FormatLevel.ONE);
-        ReplayRequest request =
-                new ReplayRequest(WHOLE_LOG.from(), WHOLE_LOG.to(), 0, "hyphenated_props:a-b = 1", false);
-
-        assertThatThrownBy(() -> start(request)).hasMessageContaining("upgrade finalize");
-        assertThat(status().startCount()).isZero();
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.retention;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.ReplayLogFixture;
@@ -11,7 +10,6 @@ import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointName;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.ReplayLogAttributes;
@@ -186,15 +184,6 @@ class AgeLimitTest {
         return Stream.concat(rows.log().stream().flatMap(row -> Stream.ofNullable(row.body())), uploads)
                 .map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1).replaceAll("x+", "x"))
                 .collect(Collectors.joining());
-    }
-
-    @Test
-    void limitsAreRefusedUntilTheUpgradeIsFinalized() {
-        broker.rows().formatLevel(FormatLevel.ONE);
-
-        assertThatThrownBy(() -> limitLog(1)).hasMessageContaining("upgrade finalize");
-        assertThatThrownBy(() -> broker.change(DEAD, EndpointAttributes.MAX_MSG_AGE, 1L))
-                .hasMessageContaining("upgrade finalize");
     }
 
     @Test

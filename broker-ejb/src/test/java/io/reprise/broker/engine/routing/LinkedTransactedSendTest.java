@@ -2,7 +2,6 @@ package io.reprise.broker.engine.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.OverLink;
@@ -16,21 +15,15 @@ import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import org.junit.jupiter.api.Test;
 
-/** A link carries the checks of a transaction's sends only when every node can read them. */
+/** A link carries the checks of a transaction's sends. */
 @OverLink
 class LinkedTransactedSendTest {
     @Test
-    void onlyTheCommitFailsUntilTheUpgradeIsFinalized() {
-        try (InMemoryBroker broker = InMemoryBroker.startAt(FormatLevel.THREE)) {
+    void aSendToAMissingQueueFailsInsteadOfTheCommit() {
+        try (InMemoryBroker broker = InMemoryBroker.startAt(FormatLevel.PREVIOUS)) {
             VpnSpi vpn = broker.broker().routing().open(Caller.management(Broker.DEFAULT_VPN));
             Message reply = TestVpn.message("#P2P/QUE/#TEMP/gone", "reply");
-            assertThat(vpn.commit(WorkUnit.publishing(vpn.requireSend(reply, 0)).transacted()))
-                    .isInstanceOf(CommitOutcome.Rejected.class);
-
-            broker.finalizeUpgrade();
-
-            await().untilAsserted(() ->
-                    assertThatThrownBy(() -> vpn.requireSend(reply, 0)).hasMessageContaining("does not exist"));
+            assertThatThrownBy(() -> vpn.requireSend(reply, 0)).hasMessageContaining("does not exist");
             assertThat(vpn.commit(WorkUnit.publishing(reply).transacted())).isInstanceOf(CommitOutcome.Stored.class);
         }
     }

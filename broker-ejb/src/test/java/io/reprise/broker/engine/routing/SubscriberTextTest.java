@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -17,7 +16,7 @@ class SubscriberTextTest {
     private static final TopicFilter NEWS = TopicFilter.of("news");
     private static final SubscriberText TEXT = new SubscriberText("jms.topic.news", "\ta = 1\r\n", true);
 
-    private InMemoryBroker broker = InMemoryBroker.startAt(FormatLevel.TWO);
+    private InMemoryBroker broker = InMemoryBroker.startAt(FormatLevel.PREVIOUS);
 
     @BeforeEach
     void subscribe() {
@@ -30,9 +29,7 @@ class SubscriberTextTest {
     }
 
     @Test
-    void isKeptFromLevelThreeAndSurvivesARestart() {
-        assertThatThrownBy(() -> note("a = 1", TEXT)).hasMessageContaining("reprise upgrade finalize");
-        broker.finalizeUpgrade();
+    void survivesARestart() {
 
         note("a = 1", TEXT);
         broker = broker.restarted();
@@ -42,7 +39,6 @@ class SubscriberTextTest {
 
     @Test
     void belongsToOneTopicAndSelector() {
-        broker.finalizeUpgrade();
         note("a = 2", TEXT);
         assertThat(kept()).isNull();
 
@@ -54,7 +50,6 @@ class SubscriberTextTest {
 
     @Test
     void aTextThatIsTooLongMakesTheEarlierOneUnknown() {
-        broker.finalizeUpgrade();
         note("a = 1", TEXT);
 
         note("a = 1", SubscriberText.ofClient("a = 1" + " ".repeat(8_000), ""));

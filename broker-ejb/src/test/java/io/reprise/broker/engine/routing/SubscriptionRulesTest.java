@@ -3,7 +3,6 @@ package io.reprise.broker.engine.routing;
 import static io.reprise.broker.engine.fixture.ErrorAssertions.assertFails;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.Faults;
 import io.reprise.broker.engine.fixture.QueueFixture;
@@ -15,7 +14,6 @@ import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -58,11 +56,8 @@ class SubscriptionRulesTest extends QueueFixture {
     void aNewTopicWithARefusedSelectorKeepsTheOldSubscription() {
         subscribe(NEWS, "");
         broker.publish("news", "kept").orThrow();
-        broker.rows().formatLevel(FormatLevel.ONE);
 
         assertFails(ErrorCode.INVALID_SELECTOR, () -> subscribe(TopicFilter.of("sport"), "a ="));
-        assertThatThrownBy(() -> subscribe(TopicFilter.of("sport"), "hyphenated_props:a-b = 1"))
-                .hasMessageContaining("upgrade finalize");
 
         assertSubscriptionIsSharedWithOneMessage();
     }

@@ -21,7 +21,6 @@ import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageState;
@@ -468,15 +467,6 @@ class TransfersTest {
 
         transfers.remove(ORDERS, id.origin(), List.of(id.msgId(), id.msgId() + 1));
         assertThat(texts(ORDERS)).isEmpty();
-    }
-
-    @Test
-    void anUnfinishedUpgradeRefusesAHold() {
-        try (InMemoryBroker old = InMemoryBroker.startAt(FormatLevel.ONE)) {
-            assertThatThrownBy(() ->
-                            old.broker().administration("default").transfers().hold(ORDERS))
-                    .hasMessageContaining("upgrade finalize");
-        }
     }
 
     private boolean isHeld() {

@@ -5,13 +5,11 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.DefaultAction;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.publish.CommitOutcome;
-import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.vpn.Broker;
 import java.util.List;
 import java.util.Locale;
@@ -47,22 +45,18 @@ final class AccessSteps {
             world.ledger.mayPublish = publish;
             world.ledger.maySubscribe = subscribe;
             Broker broker = world.deployment.broker(0);
-            boolean closed = publish
-                    && !subscribe
-                    && UpgradeSpi.of(world.deployment.spi(0)).level().allows(FormatLevel.FOUR);
+            boolean closed = publish && !subscribe;
             world.administration().changeVpn(world.monitor().vpn().settings().with(VpnAttributes.CLOSED, closed), -1);
             Violation.check(
                     admitsStranger(broker) != closed, "access", "a stranger's admission contradicts closed=%s", closed);
             if (!publish) {
                 String respelled = World.USER.toUpperCase(Locale.ROOT);
-                boolean byAlias = subscribe
-                        && UpgradeSpi.of(world.deployment.spi(0)).level().allows(FormatLevel.THREE);
                 ClientIdentity client = new ClientIdentity(
-                        byAlias ? "alias" : respelled,
+                        subscribe ? "alias" : respelled,
                         World.IDENTITY.address(),
                         false,
                         true,
-                        byAlias ? List.of(World.USER) : List.of());
+                        subscribe ? List.of(World.USER) : List.of());
                 CommitOutcome outcome = Acl.publish(broker.vpn(Broker.DEFAULT_VPN, client), "respelled");
                 Violation.check(
                         outcome instanceof CommitOutcome.Rejected rejected

@@ -11,7 +11,6 @@ import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.model.vpn.Broker;
@@ -41,8 +40,6 @@ final class Audit implements Invariant {
     final AuditedCommits unfinished = new AuditedCommits();
     final AuditedPauses pauses = new AuditedPauses();
     final Map<Integer, AuditedWork> branches = new TreeMap<>();
-
-    boolean hadOldestLevel;
 
     private final Ledger ledger;
     private final Queue<Commit> unread = new ConcurrentLinkedQueue<>();
@@ -78,12 +75,6 @@ final class Audit implements Invariant {
         return endpoints().stream()
                 .filter(endpoint -> endpoint.config.name().equals(name))
                 .findAny();
-    }
-
-    /** Returns empty until the upgrade is finalized. */
-    Optional<AuditedEndpoint> endpointAtLevelTwo(World world, String name) {
-        return endpoint(name)
-                .filter(found -> world.deployment.store().formatLevel().allows(FormatLevel.TWO));
     }
 
     Optional<AuditedEndpoint> stagingQueue(EndpointConfig endpoint) {

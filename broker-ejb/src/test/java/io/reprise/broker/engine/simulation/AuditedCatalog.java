@@ -50,10 +50,7 @@ final class AuditedCatalog {
             steps.add(
                     steps.size() - choices.below(STEPS / 2),
                     new AuditedOperatorSteps.SetFormatLevel(FormatLevel.LATEST));
-            steps.add(
-                    0,
-                    new AuditedOperatorSteps.SetFormatLevel(
-                            choices.pick(FormatLevel.ONE, FormatLevel.TWO, FormatLevel.THREE)));
+            steps.add(0, new AuditedOperatorSteps.SetFormatLevel(FormatLevel.PREVIOUS));
         }
         for (int erasures = choices.pick(0, 1, 3); erasures > 0; erasures--) {
             steps.add(steps.size() - 1 - choices.below(STEPS), AuditedErasures.Erase.draw(choices));

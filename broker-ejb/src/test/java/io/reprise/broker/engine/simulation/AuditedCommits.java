@@ -1,9 +1,7 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.engine.fixture.FakeTransactionLog;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.DeliveryPause;
-import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.management.ServerCommits;
 import java.time.Duration;
 import java.util.List;
@@ -31,9 +29,7 @@ final class AuditedCommits {
     record LeaveUnfinished(int node, String id, String source) implements Step {
         @Override
         public void apply(World world) {
-            if (UpgradeSpi.of(world.deployment.spi(node)).level().allows(FormatLevel.FOUR)) {
-                logOf(world, node).leaveUnfinished(id, source);
-            }
+            logOf(world, node).leaveUnfinished(id, source);
         }
     }
 
@@ -47,7 +43,7 @@ final class AuditedCommits {
     record TryBackup(String name) implements Step {
         @Override
         public void apply(World world) {
-            world.audit.endpointAtLevelTwo(world, name).ifPresent(endpoint -> {
+            world.audit.endpoint(name).ifPresent(endpoint -> {
                 DeliveryPause pause =
                         ConsumedSteps.points(world).pause(AuditedPauses.namesOf(endpoint), Duration.ofSeconds(1));
                 ConsumedSteps.points(world).resume(pause.id());

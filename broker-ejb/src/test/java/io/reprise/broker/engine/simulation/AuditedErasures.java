@@ -3,7 +3,6 @@ package io.reprise.broker.engine.simulation;
 import io.reprise.broker.model.erasure.ErasureCriteria;
 import io.reprise.broker.model.erasure.ErasureState;
 import io.reprise.broker.model.erasure.Erasures;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.ArrayList;
@@ -29,9 +28,7 @@ final class AuditedErasures {
 
         @Override
         public void apply(World world) {
-            if (world.deployment.store().formatLevel().allows(FormatLevel.TWO)) {
-                world.audit.erasures.start(world, this);
-            }
+            world.audit.erasures.start(world, this);
         }
     }
 

@@ -57,12 +57,11 @@ final class AuditedOperatorSteps {
         }
     }
 
-    /** A trace may begin at a released level, and finalize the upgrade at any later step. */
+    /** A trace may begin at the previous release's level, and finalize the upgrade at any later step. */
     record SetFormatLevel(FormatLevel level) implements Step {
         @Override
         public void apply(World world) {
             world.deployment.store().formatLevel(level);
-            world.audit.hadOldestLevel |= level == FormatLevel.OLDEST;
         }
     }
 

@@ -40,16 +40,14 @@ final class AuditedPauses {
     record ToggleInArtemis(String queue) implements Step {
         @Override
         public void apply(World world) {
-            world.audit
-                    .endpointAtLevelTwo(world, queue)
-                    .ifPresent(endpoint -> world.audit.pauses.toggle(world, endpoint));
+            world.audit.endpoint(queue).ifPresent(endpoint -> world.audit.pauses.toggle(world, endpoint));
         }
     }
 
     record PauseDelivery(String name, int limitSeconds) implements Step {
         @Override
         public void apply(World world) {
-            world.audit.endpointAtLevelTwo(world, name).ifPresent(endpoint -> {
+            world.audit.endpoint(name).ifPresent(endpoint -> {
                 world.audit.pauses.observe(world);
                 world.audit.pauses.timed.put(
                         ConsumedSteps.points(world)

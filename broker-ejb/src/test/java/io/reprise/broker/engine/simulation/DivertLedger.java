@@ -63,10 +63,6 @@ final class DivertLedger {
 
         @Override
         public void apply(World world) {
-            Refusals.ofRouteChanges(world).attempt(() -> toggle(world));
-        }
-
-        private void toggle(World world) {
             ObjectName object = ObjectName.of(ObjectKind.DIVERT, name);
             if (world.ledger.diverts.diverts.containsKey(name)) {
                 world.administration().objects().delete(object, -1);

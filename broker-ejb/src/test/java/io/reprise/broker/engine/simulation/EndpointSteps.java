@@ -2,7 +2,6 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.ArrayList;
@@ -102,10 +101,6 @@ final class EndpointSteps {
 
         @Override
         public void apply(World world) {
-            if (change.containsKey(DELAY_ORDER)
-                    && !world.deployment.store().formatLevel().allows(FormatLevel.FOUR)) {
-                return;
-            }
             world.ledger.endpoint(name).ifPresent(endpoint -> {
                 endpoint.configure(endpoint.settings.with(change));
                 world.administration().changeEndpoint(endpoint.kind(), name, endpoint.settings, -1);

@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.simulation;
 
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.spi.transfer.EndpointBacklog;
 import io.reprise.broker.model.spi.transfer.SubscriberText;
 import java.util.Objects;
@@ -17,12 +16,10 @@ record NoteSubscriber(String address, int spaces, boolean outdated) implements S
 
     @Override
     public void apply(World world) {
-        if (isSupported(world)) {
-            world.audit
-                    .endpoint(RandomChoices.TOPIC_ENDPOINT)
-                    .filter(endpoint -> !endpoint.config.subscriptions().isEmpty())
-                    .ifPresent(endpoint -> note(world, endpoint));
-        }
+        world.audit
+                .endpoint(RandomChoices.TOPIC_ENDPOINT)
+                .filter(endpoint -> !endpoint.config.subscriptions().isEmpty())
+                .ifPresent(endpoint -> note(world, endpoint));
     }
 
     private void note(World world, AuditedEndpoint endpoint) {
@@ -38,7 +35,7 @@ record NoteSubscriber(String address, int spaces, boolean outdated) implements S
 
     /** Compares the text that a move back would get with the expected one. */
     static void check(World world, AuditedEndpoint endpoint) {
-        if (endpoint.config.name().equals(RandomChoices.TOPIC_ENDPOINT) && isSupported(world)) {
+        if (endpoint.config.name().equals(RandomChoices.TOPIC_ENDPOINT)) {
             EndpointBacklog reported = TransferSteps.transfers(world).backlogs().stream()
                     .filter(backlog -> backlog.key().equals(TransferSteps.key(endpoint)))
                     .findAny()
@@ -51,9 +48,5 @@ record NoteSubscriber(String address, int spaces, boolean outdated) implements S
                     String.valueOf(reported.subscriber()),
                     String.valueOf(endpoint.subscriber));
         }
-    }
-
-    private static boolean isSupported(World world) {
-        return world.deployment.store().formatLevel().allows(FormatLevel.THREE);
     }
 }

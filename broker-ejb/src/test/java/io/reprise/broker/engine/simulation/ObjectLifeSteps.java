@@ -39,10 +39,6 @@ final class ObjectLifeSteps {
         @Override
         public void apply(World world) {
             world.awaitEngine();
-            Refusals.ofRouteChanges(world).attempt(() -> toggle(world));
-        }
-
-        private void toggle(World world) {
             world.audit
                     .endpoint(name)
                     .ifPresentOrElse(

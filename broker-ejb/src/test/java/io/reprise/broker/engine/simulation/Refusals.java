@@ -34,11 +34,6 @@ record Refusals(Set<ErrorCode> codes) {
         return new Refusals(Stream.concat(codes.stream(), Stream.of(more)).collect(Collectors.toSet()));
     }
 
-    /** The broker refuses to change the routes of a replay that started before an upgrade was finalized. */
-    static Refusals ofRouteChanges(World world) {
-        return new Refusals(world.audit.hadOldestLevel ? Set.of(ErrorCode.NOT_ALLOWED) : Set.of());
-    }
-
     /** Returns false if the broker refuses the call. */
     boolean attempt(Runnable call) {
         try {

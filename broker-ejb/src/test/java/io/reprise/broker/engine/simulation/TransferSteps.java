@@ -49,9 +49,7 @@ final class TransferSteps {
     record Hold(String name) implements Step {
         @Override
         public void apply(World world) {
-            world.audit
-                    .endpointAtLevelTwo(world, name)
-                    .ifPresent(endpoint -> transfers(world).hold(key(endpoint)));
+            world.audit.endpoint(name).ifPresent(endpoint -> transfers(world).hold(key(endpoint)));
         }
     }
 
@@ -111,7 +109,7 @@ final class TransferSteps {
         @Override
         public void apply(World world) {
             world.audit
-                    .endpointAtLevelTwo(world, name)
+                    .endpoint(name)
                     .filter(endpoint -> !batch(world, endpoint).isEmpty())
                     .ifPresent(endpoint -> {
                         CommitTicket ticket = new CommitTicket(channel, 0).next(world.ledger.nowMillis());

@@ -192,7 +192,7 @@ class GaleraStoreTest {
         try (Database owner = Database.connect(member(0).jdbcUrl(schema), GALERA.user(), GALERA.password(), held);
                 Database other = Database.connect(member(1).jdbcUrl(schema), GALERA.user(), GALERA.password(), held);
                 VpnStore store = takeOver(owner)) {
-            assertThat(store.formatLevel()).isEqualTo(FormatLevel.ONE);
+            assertThat(store.formatLevel()).isEqualTo(FormatLevel.PREVIOUS);
             CompletableFuture<Void> finalizing = CompletableFuture.runAsync(
                     () -> {
                         other.levels().excludeOlderBrokers();

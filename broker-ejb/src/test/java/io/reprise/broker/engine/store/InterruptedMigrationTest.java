@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.format.FormatLevel;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -52,10 +53,11 @@ class InterruptedMigrationTest {
         server.execute("GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, INDEX ON " + schema
                 + ".* TO limited@'%' IDENTIFIED BY 'limited'");
         DataSource limited = new MariaDbDataSource(server.url(schema) + "?user=limited&password=limited");
-        assertThatThrownBy(() -> SchemaMigration.run(limited, false)).hasMessageContaining("ALTER command denied");
+        assertThatThrownBy(() -> SchemaMigration.run(limited, false, SchemaMigration.lastVersion(FormatLevel.LATEST)))
+                .hasMessageContaining("ALTER command denied");
 
         server.execute("GRANT ALTER ON " + schema + ".* TO limited@'%'");
-        SchemaMigration.run(limited, false);
+        SchemaMigration.run(limited, false, SchemaMigration.lastVersion(FormatLevel.LATEST));
 
         assertComplete();
     }
@@ -65,19 +67,19 @@ class InterruptedMigrationTest {
         server.execute("CREATE TABLE " + schema + ".subscription (customer INT)");
         DataSource plain = proxy(DataSource.class, (self, method, args) -> server.connect(schema));
         for (int start = 0; start < 2; start++) {
-            assertThatThrownBy(() -> SchemaMigration.run(plain, false))
+            assertThatThrownBy(() -> SchemaMigration.run(plain, false, SchemaMigration.lastVersion(FormatLevel.LATEST)))
                     .hasMessageContaining("'subscription' already exists");
         }
 
         server.execute("DROP TABLE " + schema + ".subscription");
-        SchemaMigration.run(plain, false);
+        SchemaMigration.run(plain, false, SchemaMigration.lastVersion(FormatLevel.LATEST));
 
         assertComplete();
     }
 
     private static boolean migrates(DataSource dataSource) {
         try {
-            SchemaMigration.run(dataSource, false);
+            SchemaMigration.run(dataSource, false, SchemaMigration.lastVersion(FormatLevel.LATEST));
             return true;
         } catch (BrokerException interrupted) {
             return false;
@@ -86,7 +88,10 @@ class InterruptedMigrationTest {
 
     private void assertComplete() throws SQLException {
         String reference = server.newDatabase();
-        SchemaMigration.run(proxy(DataSource.class, (self, method, args) -> server.connect(reference)), false);
+        SchemaMigration.run(
+                proxy(DataSource.class, (self, method, args) -> server.connect(reference)),
+                false,
+                SchemaMigration.lastVersion(FormatLevel.LATEST));
         assertThat(definition(schema)).isEqualTo(definition(reference));
     }
 

@@ -16,36 +16,35 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Map;
-import java.util.stream.Stream;
+import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mariadb.jdbc.MariaDbDataSource;
 
 @NullMarked
 class L37FormatLevelTest {
 
-    private static final Map<FormatLevel, Long> RELEASED_VERSIONS =
-            Map.of(FormatLevel.ONE, 18L, FormatLevel.TWO, 22L, FormatLevel.THREE, 24L);
+    private static final long PREVIOUS_VERSION = 27;
+    private static final DatabaseOptions IMPATIENT =
+            DatabaseOptions.defaults().withUpgrade(UpgradePolicy.ROLLING).withLiveOwnerWait(Duration.ZERO);
 
     private final MariaDbServer server = MariaDbServer.shared();
     private final String schema = server.newDatabase();
 
-    @ParameterizedTest
-    @MethodSource("releasedLevels")
-    void onlyASingleServerWithoutALiveOwnerRaisesTheLevelAtItsStart(FormatLevel released) throws SQLException {
-        createAt(released);
+    @Test
+    void onlyASingleServerWithoutALiveOwnerRaisesTheLevelAtItsStart() throws SQLException {
+        createAt(FormatLevel.PREVIOUS);
         try (Database held = connect(UpgradePolicy.HOLD)) {
-            assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(released);
+            assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(FormatLevel.PREVIOUS);
             try (VpnStore owned = held.openVpn("default", "active")) {
-                assertThat(owned.formatLevel()).isEqualTo(released);
-                assertThat(levelAtStart(UpgradePolicy.AUTOMATIC)).isEqualTo(released);
+                assertThat(owned.formatLevel()).isEqualTo(FormatLevel.PREVIOUS);
+                assertThat(levelAtStart(UpgradePolicy.AUTOMATIC)).isEqualTo(FormatLevel.PREVIOUS);
             }
-            assertThat(recordedVersion()).isEqualTo(RELEASED_VERSIONS.get(released));
+            assertThat(recordedVersion()).isEqualTo(PREVIOUS_VERSION);
             soon().until(() -> number("SELECT IS_FREE_LOCK('" + OwnerLock.name(schema, "default") + "')") == 1);
 
             assertThat(levelAtStart(UpgradePolicy.AUTOMATIC)).isEqualTo(FormatLevel.LATEST);
@@ -65,28 +64,26 @@ class L37FormatLevelTest {
         assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(FormatLevel.LATEST);
     }
 
-    @ParameterizedTest
-    @MethodSource("releasedLevels")
-    void aMissingPrivilegeLeavesTheWayBackOpen(FormatLevel released) throws SQLException {
-        createAt(released);
+    @Test
+    void aMissingPrivilegeLeavesTheWayBackOpen() throws SQLException {
+        createAt(FormatLevel.PREVIOUS);
         server.execute("GRANT SELECT, INSERT, UPDATE, DELETE ON " + schema + ".* TO no_ddl@'%' IDENTIFIED BY 'no_ddl'");
-        LevelTable levels = new SqlLevelTable(dataSource("no_ddl", "no_ddl"), false, UpgradePolicy.HOLD);
+        LevelTable levels = new SqlLevelTable(dataSource("no_ddl", "no_ddl"), false, DatabaseOptions.defaults());
 
         assertThatThrownBy(levels::excludeOlderBrokers).hasMessageContaining("command denied");
 
         assertThat(levels.excludesOlderBrokers()).isFalse();
-        assertThat(recordedVersion()).isEqualTo(RELEASED_VERSIONS.get(released));
+        assertThat(recordedVersion()).isEqualTo(PREVIOUS_VERSION);
     }
 
-    @ParameterizedTest
-    @MethodSource("releasedLevels")
-    void anInterruptedFinalizingKeepsTheOldLevelAndCanBeCompleted(FormatLevel released) throws SQLException {
-        createAt(released);
+    @Test
+    void anInterruptedFinalizingKeepsTheOldLevelAndCanBeCompleted() throws SQLException {
+        createAt(FormatLevel.PREVIOUS);
         try (Database first = connect(UpgradePolicy.HOLD)) {
             first.levels().excludeOlderBrokers();
 
             try (Database second = connect(UpgradePolicy.ROLLING)) {
-                assertThat(second.levels().level()).isEqualTo(released);
+                assertThat(second.levels().level()).isEqualTo(FormatLevel.PREVIOUS);
                 assertThat(second.levels().excludesOlderBrokers()).isTrue();
                 second.levels().raise();
             }
@@ -96,23 +93,11 @@ class L37FormatLevelTest {
     }
 
     @Test
-    void aNodeFollowsThePreviousReleaseToItsLevelAndKeepsTheWayBackOpen() throws SQLException {
-        try (Database held = connect(UpgradePolicy.HOLD)) {
-            assertThat(held.levels().level()).isEqualTo(FormatLevel.ONE);
-
-            createAt(FormatLevel.THREE);
-
-            assertThat(held.levels().refresh()).isEqualTo(FormatLevel.THREE);
-            assertThat(held.levels().excludesOlderBrokers()).isFalse();
-        }
-    }
-
-    @Test
     void aNodeStartsBetweenTheMigrationsOfASkippedLevelAndCanFinalize() throws SQLException {
         SchemaMigration.run(
                 dataSource(server.user(), server.password()), false, SchemaMigration.firstVersion(FormatLevel.TWO));
 
-        assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(FormatLevel.ONE);
+        assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(FormatLevel.PREVIOUS);
         assertThat(levelAtStart(UpgradePolicy.AUTOMATIC)).isEqualTo(FormatLevel.LATEST);
     }
 
@@ -164,6 +149,63 @@ class L37FormatLevelTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"ONE, HOLD, FOUR", "TWO, ROLLING, FOUR", "THREE, HOLD, FOUR", "THREE, AUTOMATIC, FIVE"})
+    void aRetiredLevelEndsAtTheStartAlsoAfterItsOwnerCrashed(
+            FormatLevel retired, UpgradePolicy policy, FormatLevel expected) throws SQLException {
+        createAt(retired);
+        addOwner(true);
+
+        try (Database database = connect(IMPATIENT.withUpgrade(policy).withOwnerSilence(Duration.ofSeconds(1)))) {
+            assertThat(database.levels().level()).isEqualTo(expected);
+        }
+
+        assertThat(number("SELECT MAX(level) FROM format_level")).isEqualTo(expected.number());
+        assertThat(recordedVersion()).isEqualTo(SchemaMigration.lastVersion(expected));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNodeWaitsAtARetiredLevelUntilTheOwnerFinalizesOrStops(boolean finalizes) throws SQLException {
+        createAt(FormatLevel.THREE);
+        addOwner(false);
+        try (Connection owner = server.connect(schema)) {
+            SchemaMigration.queryLong(owner, "SELECT GET_LOCK('" + OwnerLock.name(schema, "hr") + "', 0)");
+            try (BrokerNode node = new BrokerNode(() -> connect(IMPATIENT))) {
+                node.awaitAlarm(
+                        "database-away",
+                        "node 'old' is using the database at level 3. If it runs release 1.2, run 'reprise upgrade finalize'");
+                assertThat(recordedVersion()).isEqualTo(24);
+
+                if (finalizes) {
+                    createAt(FormatLevel.FOUR);
+                } else {
+                    SchemaMigration.queryLong(owner, "SELECT RELEASE_ALL_LOCKS()");
+                }
+
+                soon().until(() -> UpgradeSpi.of(node.broker).storedLevel().isPresent());
+                assertThat(UpgradeSpi.of(node.broker).level()).isEqualTo(FormatLevel.FOUR);
+            }
+        }
+    }
+
+    /** An owner on another Galera member shows no lock. */
+    @Test
+    void aHeartbeatAloneKeepsARetiredLevel() throws SQLException {
+        createAt(FormatLevel.THREE);
+        addOwner(true);
+
+        var start = CompletableFuture.runAsync(
+                () -> connect(IMPATIENT.withOwnerSilence(Duration.ofMinutes(1))).close());
+        soon().until(() -> {
+            server.execute("UPDATE " + schema + ".vpn_owner SET touch = touch + 1");
+            return start.isDone();
+        });
+
+        assertThatThrownBy(start::join).hasMessageContaining("node 'old' is using the database");
+        assertThat(recordedVersion()).isEqualTo(24);
+    }
+
     /** A statement that waits for a table's lock, or copies the table, holds up every commit behind it. */
     @Test
     void theNewLevelsMigrationsCannotHoldUpCommits() {
@@ -171,10 +213,6 @@ class L37FormatLevelTest {
                         .flatMap(file -> ((MigrationScript) MigrationScript.load(file)).statements().stream()))
                 .isNotEmpty()
                 .allMatch(sql -> sql.matches("(?s)CREATE TABLE .*|ALTER TABLE \\w+ WAIT 1\\s.*ALGORITHM ?= ?INSTANT"));
-    }
-
-    private static Stream<FormatLevel> releasedLevels() {
-        return RELEASED_VERSIONS.keySet().stream().sorted();
     }
 
     /** Leaves the database as the release of that level does. */
@@ -191,12 +229,18 @@ class L37FormatLevelTest {
         }
     }
 
+    private void addOwner(boolean withHeartbeat) {
+        server.execute(
+                "INSERT INTO %s.vpn_owner (vpn, epoch, touch, node, since, heartbeat_epoch) VALUES ('hr', 1, 0, 'old', 0, %b)"
+                        .formatted(schema, withHeartbeat));
+    }
+
     private Database connect(UpgradePolicy policy) {
-        return Database.connect(
-                server.url(schema),
-                server.user(),
-                server.password(),
-                DatabaseOptions.defaults().withUpgrade(policy));
+        return connect(DatabaseOptions.defaults().withUpgrade(policy));
+    }
+
+    private Database connect(DatabaseOptions options) {
+        return Database.connect(server.url(schema), server.user(), server.password(), options);
     }
 
     private DataSource dataSource(String user, String password) throws SQLException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.store.ServerCheck;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -149,8 +150,8 @@ class L9StartCheckTest {
         try (Connection connection = good.connect(shared)) {
             connection.createStatement().execute("CREATE TABLE somebody_elses (id INT)");
 
-            SchemaMigration.run(dataSource, false);
-            SchemaMigration.run(dataSource, false);
+            SchemaMigration.run(dataSource, false, SchemaMigration.lastVersion(FormatLevel.LATEST));
+            SchemaMigration.run(dataSource, false, SchemaMigration.lastVersion(FormatLevel.LATEST));
 
             assertThat(tables(connection)).contains("somebody_elses", "log_entry", "checkpoint");
         }

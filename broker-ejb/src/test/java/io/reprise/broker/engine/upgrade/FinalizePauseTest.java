@@ -76,7 +76,7 @@ class FinalizePauseTest {
         Duration longest = Duration.ofNanos(longestNanos);
         System.out.println("finalizing with " + WAITING + " waiting messages: the longest send took "
                 + longest.toMillis() + " ms");
-        assertThat(finalizing.join()).as("the level before").isEqualTo(FormatLevel.ONE);
+        assertThat(finalizing.join()).as("the level before").isEqualTo(FormatLevel.PREVIOUS);
         assertThat(longest).isLessThan(Duration.ofSeconds(2));
     }
 }

@@ -20,25 +20,13 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** Release 1.1.0 can hold its database at any of these levels. */
-@ParameterizedClass
-@EnumSource(names = {"ONE", "TWO", "THREE"})
 class UpgradeTest {
 
-    private static final UpgradeSpi.Release OLD = new UpgradeSpi.Release(new BuildInfo("1.1.0", "unknown"), 3);
+    private static final UpgradeSpi.Release OLD = new UpgradeSpi.Release(new BuildInfo("1.2.0", "unknown"), 4);
 
-    private final FormatLevel before;
-    private final InMemoryCluster cluster;
-    private final UpgradeSpi upgrade;
-
-    UpgradeTest(FormatLevel before) {
-        this.before = before;
-        cluster = InMemoryCluster.startAt(before, 2);
-        upgrade = UpgradeSpi.of(cluster.node(1).broker());
-    }
+    private final InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2);
+    private final UpgradeSpi upgrade = UpgradeSpi.of(cluster.node(1).broker());
 
     @AfterEach
     void close() {
@@ -49,10 +37,9 @@ class UpgradeTest {
     void finalizingRaisesTheLevelAndClearsTheAlarmOnEveryNode() {
         soon().until(() -> hasAlarm(cluster.node(0)) && hasAlarm(cluster.node(1)));
         assertThat(cluster.node(1).broker().cluster().remoteAlarms().get("node0"))
-                .as("a node of level 1 could not read the alarm")
-                .hasSize(before == FormatLevel.ONE ? 0 : 1);
+                .hasSize(1);
 
-        assertThat(upgrade.finalizeUpgrade()).isEqualTo(before);
+        assertThat(upgrade.finalizeUpgrade()).isEqualTo(FormatLevel.PREVIOUS);
 
         assertThat(upgrade.level()).isEqualTo(FormatLevel.LATEST);
         soon().until(() -> !hasAlarm(cluster.node(0)) && !hasAlarm(cluster.node(1)));
@@ -66,7 +53,7 @@ class UpgradeTest {
         assertThat(upgrade.releases()).containsEntry("old", OLD).containsEntry("node0", UpgradeSpi.Release.CURRENT);
         assertThatThrownBy(upgrade::finalizeUpgrade)
                 .hasMessage(
-                        "Cannot finalize the upgrade: node 'old' runs version 1.1.0, which supports at most format level 3");
+                        "Cannot finalize the upgrade: node 'old' runs version 1.2.0, which supports at most format level 4");
         assertThat(cluster.catalog().levels().excludesOlderBrokers()).isFalse();
     }
 
@@ -83,7 +70,7 @@ class UpgradeTest {
         cluster.catalog().levels().afterExclusion(this::addOldNode);
 
         assertThatThrownBy(upgrade::finalizeUpgrade).hasMessageContainingAll("Finalizing has begun", "node 'old'");
-        assertThat(upgrade.level()).isEqualTo(before);
+        assertThat(upgrade.level()).isEqualTo(FormatLevel.PREVIOUS);
 
         cluster.node(2).stop();
         soon().until(() -> upgrade.level() == FormatLevel.LATEST);
@@ -97,20 +84,20 @@ class UpgradeTest {
 
         soon().untilAsserted(() -> assertThat(old.broker().health())
                 .anyMatch(check -> !check.up()
-                        && check.detail().contains("has been finalized, but node 'old' runs version 1.1.0")));
+                        && check.detail().contains("has been finalized, but node 'old' runs version 1.2.0")));
         assertThat(upgrade.releases()).containsOnlyKeys("node0", "node1");
     }
 
     @Test
     void theCommitterRefusesARowOfTheNewLevelAndGoesOn() {
-        @SinceLevel(4)
+        @SinceLevel(5)
         record NewRow() {}
         VpnCore core =
                 Objects.requireNonNull(EngineInternals.core(cluster.node(0).engine(), Broker.DEFAULT_VPN));
         ConfigurationPlan plan = new ConfigurationPlan(List.of(), writes -> writes.insert(new NewRow()), () -> {});
 
         assertThatThrownBy(() -> core.configure(state -> plan).await().orThrow())
-                .hasMessageContainingAll("NewRow needs format level 4", "reprise upgrade finalize");
+                .hasMessageContainingAll("NewRow needs format level 5", "reprise upgrade finalize");
         core.configure(state -> ConfigurationPlan.NOTHING).await().orThrow();
     }
 

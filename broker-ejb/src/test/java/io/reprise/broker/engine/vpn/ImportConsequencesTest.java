@@ -215,20 +215,16 @@ class ImportConsequencesTest {
     }
 
     @Test
-    void anotherNodeMergesAtEveryLevelAndCountsOnceTheUpgradeIsFinalized() {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.ONE, 2)) {
+    void anotherNodeMergesAndCounts() {
+        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2)) {
             BrokerSpi other =
                     cluster.node(cluster.node(0).owns("default") ? 1 : 0).broker();
             assertThat(run(other.definitions(), "'maxMsgHistoryUsage':1", OnConflict.MERGE, false)
                             .warnings())
-                    .singleElement()
-                    .asString()
-                    .contains("cannot be counted");
+                    .isEmpty();
             other.vpn("default")
                     .commit(WorkUnit.publishing(TestVpn.message("t", "m")))
                     .orThrow();
-
-            cluster.finalizeUpgrade();
 
             await().untilAsserted(
                             () -> assertThat(run(other.definitions(), "'maxMsgHistoryUsage':0", OnConflict.MERGE, true)

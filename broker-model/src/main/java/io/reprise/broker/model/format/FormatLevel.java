@@ -20,7 +20,15 @@ public enum FormatLevel {
     /** Release 1.3: schema V28 and later. */
     FIVE;
 
+    /** The level of a format that declares none. */
     public static final FormatLevel OLDEST = ONE;
+
+    /** The lowest level at which this release runs. The formats of lower ones are only read. */
+    public static final FormatLevel PREVIOUS = FOUR;
+
+    /** The release whose own level is {@link #PREVIOUS}. */
+    public static final String PREVIOUS_RELEASE = "1.2";
+
     public static final FormatLevel LATEST = FIVE;
 
     private static final ClassValue<List<FormatLevel>> OF_CONSTANTS = new ClassValue<>() {

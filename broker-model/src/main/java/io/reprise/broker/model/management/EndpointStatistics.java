@@ -57,7 +57,7 @@ public record EndpointStatistics(
         @SinceLevel(value = 3, optional = true) long stagedMsgCount,
         @SinceLevel(value = 3, optional = true) long totalMsgCount) {
 
-    /** Below format level 3, another node sends no total. */
+    /** A total of 0 stands for the backlog and the reserved messages. */
     public EndpointStatistics {
         totalMsgCount = totalMsgCount == 0 ? spooledMsgCount + reservedMsgCount : totalMsgCount;
     }

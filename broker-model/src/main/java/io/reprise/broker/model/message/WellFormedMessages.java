@@ -2,7 +2,6 @@ package io.reprise.broker.model.message;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.reprise.broker.model.format.FormatLevel;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,14 +17,6 @@ public final class WellFormedMessages {
     /** Returns the message for a protocol whose text is UTF-8. Reads a body that is stored in chunks, if it can have text. */
     public static Message of(Message message) {
         return withHeaders(withBody(message));
-    }
-
-    /** Returns the message as it may be stored, or sent to another node. Below level 3, a node takes a surrogate for damage. */
-    public static Message storableAt(FormatLevel level, Message message) {
-        if (level.allows(FormatLevel.THREE)) {
-            return message;
-        }
-        return message.largeBody() == null ? of(message) : withHeaders(message);
     }
 
     /** Returns a copy of properties or map entries. */

@@ -2,7 +2,6 @@ package io.reprise.broker.model.selector;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.selector.Tokens.Kind;
 import io.reprise.broker.model.selector.Tokens.Token;
 import java.util.ArrayList;
@@ -72,7 +71,16 @@ public final class SelectorParser {
      * @throws BrokerException {@code INVALID_SELECTOR} with the position and the reason
      */
     public static Expression parse(String text) {
-        return parse(text, FormatLevel.LATEST);
+        if (text.length() > MAX_LENGTH) {
+            throw new BrokerException(ErrorCode.INVALID_SELECTOR, text.length() + " characters, allowed " + MAX_LENGTH);
+        }
+        try {
+            return new SelectorParser(text).selector();
+        } catch (IllegalArgumentException e) {
+            throw new BrokerException(ErrorCode.INVALID_SELECTOR, String.valueOf(e.getMessage()), e);
+        } catch (StackOverflowError e) {
+            throw new BrokerException(ErrorCode.INVALID_SELECTOR, "nested too deeply");
+        }
     }
 
     /** Throws {@code INVALID_SELECTOR} if a selector is too long to be stored. */
@@ -81,32 +89,6 @@ public final class SelectorParser {
             throw new BrokerException(
                     ErrorCode.INVALID_SELECTOR,
                     "A selector of " + text.length() + " characters cannot be stored; allowed " + MAX_STORED_LENGTH);
-        }
-    }
-
-    /** Like {@link #requireStorableLength}, and throws {@code NOT_ALLOWED} if a node of this level could not read the selector. */
-    public static void requireStorable(String text, FormatLevel level) {
-        requireStorableLength(text);
-        if (!level.allows(FormatLevel.TWO) && text.contains(":")) {
-            parse(text, level);
-        }
-    }
-
-    private static Expression parse(String text, FormatLevel level) {
-        if (text.length() > MAX_LENGTH) {
-            throw new BrokerException(ErrorCode.INVALID_SELECTOR, text.length() + " characters, allowed " + MAX_LENGTH);
-        }
-        try {
-            SelectorParser parser = new SelectorParser(text);
-            Expression selector = parser.selector();
-            if (parser.tokens.isPrefixed()) {
-                level.require(FormatLevel.TWO, "A stored selector with a prefix");
-            }
-            return selector;
-        } catch (IllegalArgumentException e) {
-            throw new BrokerException(ErrorCode.INVALID_SELECTOR, String.valueOf(e.getMessage()), e);
-        } catch (StackOverflowError e) {
-            throw new BrokerException(ErrorCode.INVALID_SELECTOR, "nested too deeply");
         }
     }
 

@@ -43,18 +43,12 @@ final class Tokens {
 
     private final String text;
     private Token current;
-    private boolean prefixed;
     private boolean hyphenatedNames;
     private boolean convertsStrings;
 
     Tokens(String text) {
         this.text = text;
         this.current = read(readPrefixes(0));
-    }
-
-    /** Whether any of Artemis's prefixes has been read. */
-    boolean isPrefixed() {
-        return prefixed;
     }
 
     boolean convertsStrings() {
@@ -128,7 +122,6 @@ final class Tokens {
             } else {
                 convertsStrings = enabled;
             }
-            prefixed = true;
             end = prefix.end();
         }
         return end;

@@ -11,7 +11,7 @@ public interface BodyStoreSpi extends LargeBody.Store {
     /** Begins the body of a message for a queue, if the caller may send to it. */
     LargeBody.Id begin(TopicName queue);
 
-    /** Like {@link #begin}, with the queue's limit for a dead letter. Only for a move from another broker, at format level 2. */
+    /** Like {@link #begin}, with the queue's limit for a dead letter. Only for a move from another broker. */
     LargeBody.Id beginDeadLetter(TopicName queue);
 
     /** Stores the next chunk. Only the last one may be shorter than {@link LargeBody#CHUNK_BYTES}. */

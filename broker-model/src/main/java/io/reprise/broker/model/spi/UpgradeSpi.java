@@ -34,7 +34,7 @@ public interface UpgradeSpi {
         });
     }
 
-    /** Returns the level that this node writes, which is the oldest until it has reached the database. Never blocks. */
+    /** Returns the level that this node writes, which is the previous release's until it has reached the database. Never blocks. */
     FormatLevel level();
 
     /** Returns the database's level; empty until this node has reached it. Never blocks. */

@@ -1,10 +1,8 @@
 package io.reprise.broker.ra.artemis;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.BrokerSpi;
-import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.artemis.ArtemisConfiguration;
 import io.reprise.broker.model.spi.artemis.ConfigurationMapping;
 import io.reprise.broker.model.spi.artemis.Finding;
@@ -57,10 +55,7 @@ public final class DeclarationWatch implements DeclarationRefresh.Source {
     }
 
     private record Mapped(
-            List<ArtemisConfiguration> servers,
-            FormatLevel level,
-            Declarations declarations,
-            Map<Finding, Set<String>> findings) {}
+            List<ArtemisConfiguration> servers, Declarations declarations, Map<Finding, Set<String>> findings) {}
 
     DeclarationWatch(
             BrokerSpi broker,
@@ -216,17 +211,12 @@ public final class DeclarationWatch implements DeclarationRefresh.Source {
     /** Returns the last configuration that could be read, or null. */
     private synchronized @Nullable Mapped read() {
         try {
-            FormatLevel level = UpgradeSpi.of(broker).level();
             artemis.get()
-                    .filter(servers ->
-                            current == null || level != current.level() || !servers.equals(current.servers()))
+                    .filter(servers -> current == null || !servers.equals(current.servers()))
                     .ifPresent(servers -> {
-                        ConfigurationMapping mapping = new ConfigurationMapping(servers, ArtemisNames::topic, level);
+                        ConfigurationMapping mapping = new ConfigurationMapping(servers, ArtemisNames::topic);
                         current = new Mapped(
-                                servers,
-                                level,
-                                mapping.declarations(UUID.randomUUID().toString()),
-                                mapping.findings());
+                                servers, mapping.declarations(UUID.randomUUID().toString()), mapping.findings());
                     });
             if (failedReads >= FULL_CHECK_EVERY) {
                 alarms.readable();

@@ -87,13 +87,10 @@ record QueueControl(CoreConnection connection, Caller caller, EndpointView endpo
                 System.Logger.Level.INFO, action + " '" + endpoint.name() + "' through the management address");
     }
 
-    /** Below format level 3, another node reports no reasons, and only the setting is known. */
     private boolean isPaused() {
         Set<WaitReason> reasons =
                 endpoints().endpointHealth(endpoint.kind(), endpoint.name()).waitReasons();
-        return reasons.isEmpty()
-                ? !endpoint.settings().egressEnabled()
-                : reasons.contains(WaitReason.EGRESS_DISABLED) || reasons.contains(WaitReason.RESTORE_POINT);
+        return reasons.contains(WaitReason.EGRESS_DISABLED) || reasons.contains(WaitReason.RESTORE_POINT);
     }
 
     private EndpointStatistics statistics() {

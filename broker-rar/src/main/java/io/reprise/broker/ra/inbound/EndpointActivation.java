@@ -486,7 +486,6 @@ public final class EndpointActivation implements Activation, ManagedActivation {
     @Override
     public void check(ArtemisSnapshot artemis) {
         refreshStatus();
-        flowPause.ifPresent(pause -> pause.enableProbes(this::refreshPause));
         if (endpoint.isGuessWrong()) {
             rebind("Its JNDI name is now bound to another destination");
         }

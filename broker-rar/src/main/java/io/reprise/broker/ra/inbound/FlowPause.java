@@ -13,8 +13,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the engine pause and probe one flow of a bean. The engine cannot do that for a live subscriber, nor over a link below format level
- * 3. Such a bean unbinds for the interval instead. Thread-safe.
+ * Lets the engine pause and probe one flow of a bean. The engine cannot do that for a live subscriber, which
+ * unbinds for the interval instead. Thread-safe.
  */
 final class FlowPause implements Presenter.OutcomeListener {
     private final @Nullable ProbingFlow flow;
@@ -40,9 +40,10 @@ final class FlowPause implements Presenter.OutcomeListener {
         this.streak = new ConsecutiveFailures(policy.failures());
     }
 
-    /** May wait for another node. Call it again from time to time, because the format level can rise. */
+    /** May wait for another node. */
     void enableProbes(Runnable onChange) {
-        if (flow != null && probing.isEmpty() && expectsUncountedFailures() && flow.enableProbes(policy, onChange)) {
+        if (flow != null && expectsUncountedFailures()) {
+            flow.enableProbes(policy, onChange);
             probing = Optional.of(flow);
             onChange.run();
         }
@@ -68,17 +69,11 @@ final class FlowPause implements Presenter.OutcomeListener {
     }
 
     @Override
-    public void onFailure(Delivery first, Throwable cause, Runnable release) {
+    public void onFailure(Delivery first, Throwable cause) {
         outages.find(first, cause)
                 .ifPresent(outage -> probing.ifPresentOrElse(
-                        engine -> engine.markOutage(first.msgId(), outage), () -> unbindForOutage(outage, release)));
-    }
-
-    private void unbindForOutage(String outage, Runnable release) {
-        unbind.accept(outage, policy.intervalAfter(true));
-        if (flow != null) {
-            release.run();
-        }
+                        engine -> engine.markOutage(first.msgId(), outage),
+                        () -> unbind.accept(outage, policy.intervalAfter(true))));
     }
 
     @Override

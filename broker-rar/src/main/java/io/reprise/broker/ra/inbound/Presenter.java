@@ -1,6 +1,5 @@
 package io.reprise.broker.ra.inbound;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.logging.SafeLogger;
@@ -29,12 +28,8 @@ record Presenter(
     interface OutcomeListener {
         void onOutcome(Delivery delivery, DeliveryOutcome outcome);
 
-        /**
-         * Called before a failed transaction is settled.
-         *
-         * @param release returns its messages uncounted, unless it was prepared or has a slot
-         */
-        default void onFailure(Delivery first, Throwable cause, Runnable release) {}
+        /** Called before a failed transaction is settled. */
+        default void onFailure(Delivery first, Throwable cause) {}
 
         /** Whether the bean can have failures that are not counted, after which only {@code JMSRedelivered} shows a repeat. */
         default boolean expectsUncountedFailures() {
@@ -81,11 +76,7 @@ record Presenter(
                     "A recovery's batch of " + deliveries.size() + " messages, from message " + first.msgId()
                             + ", failed with " + failure.kind() + ". They are redone singly");
         } else if (cause != null && !attempt.wasRefused()) {
-            bean.outcomes()
-                    .onFailure(
-                            first,
-                            cause,
-                            () -> deliveries.forEach(each -> receiver.settle(each.token(), Outcome.RELEASE)));
+            bean.outcomes().onFailure(first, cause);
         }
         DeliveryOutcome outcome = settlement.end(first, attempt);
         if (outcome == DeliveryOutcome.FAILED) {

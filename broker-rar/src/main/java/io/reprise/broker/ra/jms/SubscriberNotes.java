@@ -1,10 +1,6 @@
 package io.reprise.broker.ra.jms;
 
-import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.spi.BrokerSpi;
-import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -14,18 +10,14 @@ import io.reprise.broker.model.vpn.Broker;
 public record SubscriberNotes(BrokerSpi broker, String vpnName) {
     /** Call it after the bind, so that a refused subscriber changes nothing. Blocks, and closes the flow if it fails. */
     public void note(ConsumerFlow flow, String subscription, TopicFilter topic, String selector, SubscriberText text) {
-        if (!vpnName.equals(Broker.DEFAULT_VPN)
-                || !UpgradeSpi.of(broker).level().allows(FormatLevel.THREE)) {
+        if (!vpnName.equals(Broker.DEFAULT_VPN)) {
             return;
         }
         try {
             broker.routing().transfers(vpnName).noteSubscriber(subscription, topic, selector, text);
         } catch (RuntimeException e) {
-            // The VPN's owner may reach the level a moment after this node.
-            if (!(e instanceof BrokerException refusal && refusal.code() == ErrorCode.NOT_ALLOWED)) {
-                flow.close();
-                throw e;
-            }
+            flow.close();
+            throw e;
         }
     }
 }

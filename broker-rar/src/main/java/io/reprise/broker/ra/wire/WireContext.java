@@ -70,17 +70,9 @@ public final class WireContext {
     }
 
     private static int ownedEndpoints(AdministrationSpi vpn, ClientIdentity user) {
-        if (user.inexactName()) {
-            try {
-                return vpn.endpointCountOfSimilarOwners(user.names());
-            } catch (BrokerException e) {
-                // An owner of release 1.0 can count only exact names.
-                if (e.code() != ErrorCode.NOT_ALLOWED) {
-                    throw e;
-                }
-            }
-        }
-        return user.names().stream().mapToInt(vpn::ownedEndpointCount).sum();
+        return user.inexactName()
+                ? vpn.endpointCountOfSimilarOwners(user.names())
+                : user.names().stream().mapToInt(vpn::ownedEndpointCount).sum();
     }
 
     /** Whether the server was starting or suspended at the last check. Does not block. */

@@ -11,7 +11,6 @@ import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.VpnEndpoints;
@@ -484,46 +483,5 @@ class DeclarationWatchTest {
         pauseThroughTheManagementAddress(false);
         pauseInArtemis(pauses, "jms.queue.orders", "jms.queue.DLQ");
         assertThat(orders().egressEnabled()).isTrue();
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theManagementAddressNeitherPausesNorResumesDuringAnUpgrade(boolean pause) {
-        broker.close();
-        broker = InMemoryBroker.startAt(FormatLevel.ONE);
-        watch(true).runOnce(true);
-
-        assertThatThrownBy(() -> pauseThroughTheManagementAddress(pause))
-                .hasMessageContaining("reprise upgrade finalize");
-        assertThat(orders().egressEnabled()).isTrue();
-
-        broker.finalizeUpgrade();
-        pauseThroughTheManagementAddress(pause);
-        assertThat(orders().egressEnabled()).isEqualTo(!pause);
-    }
-
-    @Test
-    void pausesAndSelectorPrefixesWaitForTheEndOfAnUpgrade() {
-        broker.close();
-        broker = InMemoryBroker.startAt(FormatLevel.ONE);
-        watch = watch(true);
-        PauseWatch pauses = pauseWatch();
-        String selector = "hyphenated_props:a-b = 1";
-        diverts.add(new Divert("copy", "jms.queue.orders", "jms.queue.copies", selector, false, ""));
-
-        watch.runOnce(true);
-        pauseInArtemis(pauses, "jms.queue.orders");
-        assertThat(orders().egressEnabled()).isTrue();
-        assertThat(alarms()).containsExactly("divert copy");
-        assertThatThrownBy(() -> endpoints()
-                        .changeEndpoint(
-                                EndpointKind.QUEUE, "orders", orders().with(EndpointAttributes.SELECTOR, selector), -1))
-                .hasMessageContaining("reprise upgrade finalize");
-
-        broker.finalizeUpgrade();
-        watch.runOnce(true);
-        pauses.runOnce();
-        assertThat(orders().egressEnabled()).isFalse();
-        assertThat(alarms()).isEmpty();
     }
 }

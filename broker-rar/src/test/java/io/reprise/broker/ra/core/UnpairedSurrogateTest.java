@@ -2,12 +2,6 @@ package io.reprise.broker.ra.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.fixture.InMemoryBroker;
-import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.format.FormatLevel;
-import io.reprise.broker.ra.jms.ConnectionSettings;
-import io.reprise.broker.ra.jms.RepriseConnectionFactory;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -16,7 +10,6 @@ import jakarta.jms.Queue;
 import jakarta.jms.StreamMessage;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,25 +40,6 @@ class UnpairedSurrogateTest extends CoreFixture {
 
         assertThat(statistics("orders").spooledMsgCount()).isEqualTo(2);
         assertThat(text(context.createConsumer(orders, "cut = 'a\uD83E'"))).isEqualTo("a\uD83E");
-    }
-
-    @Test
-    void eachHalfIsReplacedUntilTheUpgradeIsFinalized() throws JMSException {
-        try (InMemoryBroker held = InMemoryBroker.startAt(FormatLevel.TWO);
-                JMSContext context = new RepriseConnectionFactory(
-                                held::broker, "default", ConnectionSettings.DEFAULTS, ForkJoinPool.commonPool())
-                        .createContext()) {
-            held.administration()
-                    .createEndpoint(
-                            EndpointKind.QUEUE, "orders", EndpointSettings.standard(EndpointKind.QUEUE), List.of());
-            send(context);
-            assertReceived(context, "\uFFFDü😀\uD7FF\uFFFD\uFFFD\uFFFD");
-
-            held.finalizeUpgrade();
-
-            send(context);
-            assertReceived(context, CUT);
-        }
     }
 
     private static void send(JMSContext context) throws JMSException {

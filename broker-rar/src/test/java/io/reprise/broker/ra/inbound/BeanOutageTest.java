@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.OverLink;
 import io.reprise.broker.engine.fixture.SettableClock;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.spi.management.ActivationState;
 import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.spi.management.Activations;
@@ -43,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @OverLink
 class BeanOutageTest {
     private final SettableClock clock = new SettableClock();
-    private final InMemoryBroker engine = InMemoryBroker.startAt(FormatLevel.TWO, clock, settings -> settings);
+    private final InMemoryBroker engine = InMemoryBroker.start(clock, settings -> settings);
 
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker(engine);
@@ -80,7 +79,6 @@ class BeanOutageTest {
     void systemPropertiesKeepAllMessagesThroughALongOutage() throws Exception {
         System.setProperty("reprise.maxSequentialDeliveryFailures", "5");
         System.setProperty("reprise.failurePauseInterval", "PT1M");
-        engine.finalizeUpgrade();
 
         deployAndFail(8);
 
@@ -102,7 +100,6 @@ class BeanOutageTest {
         } else if (mode.endsWith("prepare")) {
             service = () -> manager.getTransaction().enlistResource(new ForeignResource().refusingToPrepare());
         }
-        engine.finalizeUpgrade();
 
         deployAndFail(2);
 
@@ -127,7 +124,6 @@ class BeanOutageTest {
         service = () -> {
             throw new SQLException("the pool's wrapper", new SQLException("the driver's error", state));
         };
-        engine.finalizeUpgrade();
 
         deployAndWait(1);
 
@@ -140,7 +136,6 @@ class BeanOutageTest {
         LogRecord trace = new LogRecord(Level.SEVERE, "the container's report");
         trace.setThrown(new ConnectException("refused"));
         List<Boolean> logged = new ArrayList<>();
-        engine.finalizeUpgrade();
         deployAndFail(100);
         service = () -> {
             logged.add(ContainerLogFilter.SERVER.isLoggable(trace));
@@ -150,17 +145,6 @@ class BeanOutageTest {
         IntStream.range(0, 60).forEach(minute -> passMinute());
 
         assertThat(logged).hasSizeGreaterThan(50).containsOnlyOnce(true);
-    }
-
-    @Test
-    void beforeTheUpgradeIsFinalizedTheBeanUnbindsWithoutCounting() throws Exception {
-        spec.setOutageExceptions("java.net.ConnectException");
-
-        deployAndFail(1);
-
-        assertThat(queue.waiting()).containsExactly("m0:0");
-        assertThat(activation().reason()).endsWith("it resumes after PT10S");
-        assertRecovers(1);
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Every new MQTT session, temporary destination and durable subscription of a listener is checked against its user's allowance. */
 class EndpointAllowanceTest {
-    private final InMemoryBroker engine = InMemoryBroker.startAt(FormatLevel.TWO);
+    private final InMemoryBroker engine = InMemoryBroker.startAt(FormatLevel.PREVIOUS);
     private final WireContext context = new WireContext(
             engine.broker(),
             WireSettings.read(Map.of("reprise.wire.maxEndpointsPerUser", 2)),

@@ -115,10 +115,10 @@ class RollingUpgradeIT {
 
     private void assertOldNodeIsReported() throws InterruptedException {
         assertThat(cli(second).run("nodes").ok())
-                .containsPattern("node1 .* 1.1.0 +3 +3")
-                .containsPattern("node2 .* 3 +4");
-        assertThat(runFromPage(second, "reprise status")).contains("Format level 3", "upgrade-unfinished");
-        assertThat(cli(second).run(FINALIZE).err()).contains("node 'node1' runs version 1.1.0");
+                .containsPattern("node1 .* 1.2.0 +4 +4")
+                .containsPattern("node2 .* 4 +5");
+        assertThat(runFromPage(second, "reprise status")).contains("Format level 4", "upgrade-unfinished");
+        assertThat(cli(second).run(FINALIZE).err()).contains("node 'node1' runs version 1.2.0");
         assertThat(cli(first).run(FINALIZE).err()).contains("node 'node1' runs an older release");
     }
 
@@ -157,11 +157,11 @@ class RollingUpgradeIT {
     private void finalizeWithAKill(ClusterNode node) throws SQLException, InterruptedException {
         killDuringTheMigration(node);
         try {
-            assertThat(runFromPage(cluster.other(node), FINALIZE)).contains("at format level 4");
+            assertThat(runFromPage(cluster.other(node), FINALIZE)).contains("at format level 5");
         } finally {
             node.restart();
         }
-        assertThat(cli(node).run("status").ok()).contains("Format level 4").doesNotContain("upgrade-unfinished");
+        assertThat(cli(node).run("status").ok()).contains("Format level 5").doesNotContain("upgrade-unfinished");
     }
 
     private void assertReleasedPointRecovers() {
@@ -176,7 +176,7 @@ class RollingUpgradeIT {
         first.server().management().deploy(previous);
         await().atMost(LIMIT)
                 .untilAsserted(
-                        () -> assertThat(first.client().health()).contains("this broker supports at most version 24"));
+                        () -> assertThat(first.client().health()).contains("this broker supports at most version 27"));
     }
 
     private void step(String what, ClusterNode node, ThrowingConsumer<ClusterNode> maintenance) throws Throwable {
@@ -237,11 +237,11 @@ class RollingUpgradeIT {
             await("the migration")
                     .atMost(LIMIT)
                     .until(() -> !schema.column(
-                                    "SHOW TABLE STATUS WHERE name = 'format_level' AND comment LIKE 'One row%'")
+                                    "SELECT id FROM information_schema.processlist WHERE db = DATABASE() AND state = 'User lock' AND info LIKE '%GET_LOCK(DATABASE()%'")
                             .isEmpty());
             node.server().kill();
             assertThat(error.join()).isNotEmpty();
-            assertThat(schema.column("SELECT level FROM format_level")).containsExactly("3");
+            assertThat(schema.column("SELECT level FROM format_level")).containsExactly("4");
         }
         schema.execute("DROP TRIGGER pause");
         await("the new view")

@@ -17,6 +17,6 @@ class UnfinalizedDataTest extends SchemaV22DataTest {
 
     @BeforeAll
     static void openTheDump(@TempDir Path folder) throws IOException {
-        open(Baseline.DATABASE.lines(Baseline.V22), folder, UpgradePolicy.HOLD, FormatLevel.TWO);
+        open(Baseline.DATABASE.lines(Baseline.V22), folder, UpgradePolicy.HOLD, FormatLevel.PREVIOUS);
     }
 }

@@ -17,6 +17,6 @@ class UnfinalizedV24DataTest extends SchemaV24DataTest {
 
     @BeforeAll
     static void openTheDump(@TempDir Path folder) throws IOException {
-        open(Baseline.DATABASE.lines(Baseline.V24), folder, UpgradePolicy.HOLD, FormatLevel.THREE);
+        open(Baseline.DATABASE.lines(Baseline.V24), folder, UpgradePolicy.HOLD, FormatLevel.PREVIOUS);
     }
 }

@@ -32,7 +32,7 @@ public record LinkedBodies(Link link, Caller caller) implements BodyStoreSpi {
 
     private LargeBody.Id begin(BodyRequest request, TopicName queue) {
         return BodyRequest.readId(
-                call(CallerCodec.write(request.frame(), caller, link).writeString(queue.text())));
+                call(CallerCodec.write(request.frame(), caller).writeString(queue.text())));
     }
 
     @Override

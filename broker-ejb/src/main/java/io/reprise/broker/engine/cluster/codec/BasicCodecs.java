@@ -172,9 +172,7 @@ final class BasicCodecs {
         Map<String, Object> changed = values.toStoredMap();
         values.declaration().defaults().toStoredMap().forEach(changed::remove);
         changed.values().forEach(BasicCodecs::requireUtf8);
-        if (level.allows(FormatLevel.FOUR)) {
-            addUnset(changed, values);
-        }
+        addUnset(changed, values);
         TypedValues.writeMap(out.writeString(values.declaration().ofWhat()), changed);
     }
 

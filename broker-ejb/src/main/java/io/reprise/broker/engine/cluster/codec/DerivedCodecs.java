@@ -121,7 +121,7 @@ final class DerivedCodecs {
         if (fallback.isEmpty()) {
             level.requireConstant(constant);
         }
-        return nameAt(level, Enum.valueOf(constant.getDeclaringClass(), fallback));
+        return fallback;
     }
 
     private static ValueCodec<Object> ofSealed(Class<?> type) {

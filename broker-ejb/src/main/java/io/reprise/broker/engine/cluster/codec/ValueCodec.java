@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Records, enums, sealed types, lists, sets, maps and optionals are derived by {@link DerivedCodecs}, and their members may be
  * null. {@link BasicCodecs} lists the other supported types. Reading invalid bytes throws {@code MalformedWireException}.
  *
- * <p>A codec reads every format level. It writes the oldest, unless it comes from {@link #at}.
+ * <p>A codec reads every format level. It writes the previous release's, unless it comes from {@link #at}.
  */
 public final class ValueCodec<T> {
     private final Writer<T> writer;
@@ -32,7 +32,7 @@ public final class ValueCodec<T> {
 
     /** For a type that is the same at all levels. */
     ValueCodec(BiConsumer<WireWriter, T> writer, Function<WireReader, T> reader) {
-        this((out, value, any) -> writer.accept(out, value), reader, FormatLevel.OLDEST);
+        this((out, value, any) -> writer.accept(out, value), reader, FormatLevel.PREVIOUS);
     }
 
     private ValueCodec(Writer<T> writer, Function<WireReader, T> reader, FormatLevel level) {
@@ -42,7 +42,7 @@ public final class ValueCodec<T> {
     }
 
     static <T> ValueCodec<T> byLevel(Writer<T> writer, Function<WireReader, T> reader) {
-        return new ValueCodec<>(writer, reader, FormatLevel.OLDEST);
+        return new ValueCodec<>(writer, reader, FormatLevel.PREVIOUS);
     }
 
     /** Returns a codec that writes the given level. A value that needs a higher one is refused as by {@link FormatLevel#require}. */

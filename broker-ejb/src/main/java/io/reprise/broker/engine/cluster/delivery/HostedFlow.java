@@ -3,7 +3,6 @@ package io.reprise.broker.engine.cluster.delivery;
 import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.delivery.FlowEnd;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
@@ -39,13 +38,12 @@ record HostedFlow(Link link, long id, ConsumerFlow flow, VpnSpi vpn, Executor re
         reportPause();
     }
 
-    /** Synchronized, so that the last notice has the latest state. The other node has asked for it, so it reads level 3. */
+    /** Synchronized, so that the last notice has the latest state. */
     @SinceLevel(3)
     private synchronized void reportPause() {
         link.send(
                 ServiceId.DELIVERY,
                 Codecs.PAUSE
-                        .at(FormatLevel.THREE)
                         .writeNullable(
                                 Notice.PAUSE_CHANGED.to(id), probing().pause().orElse(null))
                         .toByteArray());

@@ -73,7 +73,7 @@ final class HostedSession {
         limit = taken + frame.readVarInt();
         setDrain(Codecs.FLAG.read(frame));
         prefetchOnAck = Codecs.FLAG.read(frame);
-        // Below format level 2, only a bean is known to wait.
+        // A node of release 1.2 omits the flag until it has noticed that level 1 has ended.
         waits = frame.remaining() > 0 ? Codecs.FLAG.read(frame) : prefetchOnAck;
         BeanCommit.requestedOverLink(session, prefetchOnAck);
         resume();

@@ -42,7 +42,7 @@ final class LinkedFlow implements ConsumerFlow, ProbingFlow, LinkedOwner.Target 
 
     static ConsumerFlow bind(LinkedOwner owner, Caller caller, BindRequest request) {
         LinkedFlow flow = new LinkedFlow(owner, request);
-        owner.open(Codecs.BIND.write(CallerCodec.write(Command.BIND.to(flow.id), caller, owner.link()), request));
+        owner.open(Codecs.BIND.write(CallerCodec.write(Command.BIND.to(flow.id), caller), request));
         owner.register(flow.id, flow);
         return flow;
     }
@@ -112,14 +112,10 @@ final class LinkedFlow implements ConsumerFlow, ProbingFlow, LinkedOwner.Target 
 
     @Override
     @SinceLevel(3)
-    public boolean enableProbes(PausePolicy policy, Runnable onChange) {
+    public void enableProbes(PausePolicy policy, Runnable onChange) {
         FormatLevel level = owner.link().formatLevel();
-        if (!level.allows(FormatLevel.THREE)) {
-            return false;
-        }
         onPauseChange = onChange;
         var unused = owner.callIfOpen(Codecs.PAUSE_POLICY.at(level).write(Command.ENABLE_PROBES.to(id), policy));
-        return true;
     }
 
     @Override

@@ -32,7 +32,7 @@ public record RoutedConsumers(Routes routes) {
                     LinkedOwner owner = LinkedOwner.of(link);
                     long id = owner.nextId();
                     owner.open(Codecs.KIND
-                            .write(CallerCodec.write(Command.OPEN_BROWSER.to(id), caller, link), kind)
+                            .write(CallerCodec.write(Command.OPEN_BROWSER.to(id), caller), kind)
                             .writeString(endpointName)
                             .writeString(selector));
                     Browse browser = new LinkedBrowser(owner, id);
@@ -49,7 +49,7 @@ public record RoutedConsumers(Routes routes) {
             LinkedOwner owner = LinkedOwner.of(link);
             long id = owner.nextId();
             WireReader answer = owner.open(
-                    Codecs.TEMPORARY.write(CallerCodec.write(Command.CREATE_TEMPORARY.to(id), caller, link), request));
+                    Codecs.TEMPORARY.write(CallerCodec.write(Command.CREATE_TEMPORARY.to(id), caller), request));
             return new LinkedTemporary(owner, id, request.kind(), answer.readString());
         });
     }

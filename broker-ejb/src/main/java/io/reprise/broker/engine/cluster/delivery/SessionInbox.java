@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -91,9 +90,7 @@ final class SessionInbox {
         highestLimit = Math.max(highestLimit, taken + messages);
         WireWriter command = Command.CREDIT.to(sessionId).writeVarLong(taken).writeVarInt(messages);
         Codecs.FLAG.write(Codecs.FLAG.write(command, drain), prefetchOnAck);
-        if (owner.link().formatLevel().allows(FormatLevel.TWO)) {
-            writeWaits(command, waits);
-        }
+        writeWaits(command, waits);
         owner.send(command);
     }
 

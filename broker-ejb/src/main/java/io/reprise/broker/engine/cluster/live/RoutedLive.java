@@ -11,7 +11,6 @@ import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.LiveTap;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.message.WellFormedMessages;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.BrokerSpi;
@@ -78,8 +77,7 @@ public record RoutedLive(
                     return true;
                 },
                 link -> {
-                    new LiveCall.Publish(caller, clientName, WellFormedMessages.storableAt(link.formatLevel(), direct))
-                            .send(link);
+                    new LiveCall.Publish(caller, clientName, direct).send(link);
                     return true;
                 });
     }

@@ -82,10 +82,9 @@ public final class ClusterView implements ClusterSpi, Cluster.Calls {
         }
     }
 
-    /** Only nodes that know the topic ask, so the answer does not depend on the cluster's format level. */
     @SinceLevel(2)
     private static byte[] encode(List<RunningDelivery> deliveries) {
-        return DELIVERIES.at(FormatLevel.TWO).encode(deliveries);
+        return DELIVERIES.encode(deliveries);
     }
 
     @Override

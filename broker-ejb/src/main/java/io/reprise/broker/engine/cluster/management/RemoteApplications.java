@@ -3,7 +3,6 @@ package io.reprise.broker.engine.cluster.management;
 import io.reprise.broker.engine.cluster.Peers;
 import io.reprise.broker.engine.cluster.codec.ValueCodec;
 import io.reprise.broker.engine.feature.NodeApplications;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.spi.management.DeployedApplication;
 import java.util.List;
@@ -18,7 +17,7 @@ public record RemoteApplications(Peers peers) implements NodeApplications.OtherN
     private static final ValueCodec<List<String>> REQUEST =
             ValueCodec.of(String.class).list();
     private static final ValueCodec<List<DeployedApplication>> ANSWER =
-            ValueCodec.of(DeployedApplication.class).list().at(FormatLevel.FOUR);
+            ValueCodec.of(DeployedApplication.class).list();
 
     public static void connect(NodeApplications local, Peers peers) {
         peers.serve(

@@ -5,7 +5,6 @@ import io.reprise.broker.engine.cluster.codec.ValueCodec;
 import io.reprise.broker.engine.feature.NodeCommits;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.management.ServerCommits;
@@ -25,9 +24,8 @@ public record RemoteCommits(Peers peers, String node) implements ServerCommits {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
     private static final ValueCodec<String> TEXT = ValueCodec.of(String.class);
     private static final ValueCodec<List<Unfinished>> UNFINISHED =
-            ValueCodec.of(Unfinished.class).list().at(FormatLevel.FOUR);
-    private static final ValueCodec<Progress> PROGRESS =
-            ValueCodec.of(Progress.class).at(FormatLevel.FOUR);
+            ValueCodec.of(Unfinished.class).list();
+    private static final ValueCodec<Progress> PROGRESS = ValueCodec.of(Progress.class);
 
     public static void connect(NodeCommits local, Peers peers) {
         peers.serve(

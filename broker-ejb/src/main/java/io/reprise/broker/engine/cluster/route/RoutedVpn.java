@@ -14,11 +14,9 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.message.WellFormedMessages;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -27,7 +25,6 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.BodyStoreSpi;
 import io.reprise.broker.model.spi.BodyUpload;
 import io.reprise.broker.model.spi.SlotLease;
-import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.vpn.Caller;
@@ -82,9 +79,7 @@ record RoutedVpn(
     private PendingOutcome withUploads(WorkUnit unit, Function<WorkUnit, PendingOutcome> send) {
         WorkUnit completed;
         try {
-            FormatLevel level = UpgradeSpi.of(routes.local()).level();
-            completed = BodyUpload.complete(
-                    this, unit.mapPublishes(message -> WellFormedMessages.storableAt(level, message)));
+            completed = BodyUpload.complete(this, unit);
         } catch (BrokerException e) {
             unit.discardUploads();
             return PendingOutcome.refused(e);
@@ -215,12 +210,7 @@ record RoutedVpn(
         ClientIdentity client = caller.client();
         return vpn.route().call(() -> local.requireSend(message, replayedMsgId), link -> {
             String topic = message.topic().text();
-            VpnCalls.send(
-                    link,
-                    caller,
-                    link.formatLevel().allows(FormatLevel.FOUR)
-                            ? new VpnCall.RequireSend(topic, replayedMsgId)
-                            : new VpnCall.RequirePublish(topic));
+            VpnCalls.send(link, caller, new VpnCall.RequireSend(topic, replayedMsgId));
             return client == null ? message : message.of(client.username());
         });
     }

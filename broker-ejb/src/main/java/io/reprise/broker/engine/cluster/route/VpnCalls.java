@@ -30,7 +30,7 @@ record VpnCalls(ClusterEngine engine) implements LinkService {
             return link.call(
                     ServiceId.VPN,
                     CALLS.at(link.formatLevel())
-                            .write(CallerCodec.write(new WireWriter(96), caller, link), call)
+                            .write(CallerCodec.write(new WireWriter(96), caller), call)
                             .toByteArray());
         } catch (BrokerException e) {
             // Only a deletion changes anything. The other calls can be repeated.

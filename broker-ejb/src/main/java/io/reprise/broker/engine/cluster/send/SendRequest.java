@@ -7,7 +7,6 @@ import io.reprise.broker.engine.cluster.codec.ValueCodec;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
@@ -109,20 +108,19 @@ public record SendRequest(
         if (slot != null) {
             slot.write(out);
         }
-        CallerCodec.write(out, caller, link);
+        CallerCodec.write(out, caller);
         TEXT.writeNullable(out, clientName);
         BRANCH.writeNullable(out, branch);
         MESSAGES.write(out, unit.publishes()).writeByte(unit.isAnsweredAtAdmission() ? 1 : 0);
         CHANGES.write(out, unit.sessionChanges()).writeVarInt(acknowledged.size());
         acknowledged.forEach(delivery -> out.writeVarLong(delivery.handle()));
         TICKET.writeNullable(out, unit.ticket());
-        out.writeByte(flags(link.formatLevel()));
+        out.writeByte(flags());
         return out.toByteArray();
     }
 
-    private int flags(FormatLevel level) {
-        return (unit.isUnawaited() ? UNAWAITED : 0)
-                | (unit.isTransacted() && level.allows(FormatLevel.FOUR) ? TRANSACTED : 0);
+    private int flags() {
+        return (unit.isUnawaited() ? UNAWAITED : 0) | (unit.isTransacted() ? TRANSACTED : 0);
     }
 
     /** @param deliveries returns the delivery of a handle, or throws */

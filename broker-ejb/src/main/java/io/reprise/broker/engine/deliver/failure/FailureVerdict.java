@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.deliver.failure;
 
 import io.reprise.broker.engine.log.HistoryNote;
-import io.reprise.broker.model.format.FormatLevel;
 
 /**
  * What a failed delivery costs its message.
@@ -29,8 +28,8 @@ public record FailureVerdict(boolean counts, long minDelayMillis, boolean noted)
         return delayMillis == 0 ? 0 : nowMillis + delayMillis;
     }
 
-    /** Returns the outcome for the message's history. Below level 3, an uncounted failure is recorded like a counted one. */
-    public HistoryNote.Outcome outcome(HistoryNote.Outcome ifCounted, FormatLevel level) {
-        return counts || !level.allows(FormatLevel.THREE) ? ifCounted : HistoryNote.Outcome.OUTAGE;
+    /** Returns the outcome for the message's history. */
+    public HistoryNote.Outcome outcome(HistoryNote.Outcome ifCounted) {
+        return counts ? ifCounted : HistoryNote.Outcome.OUTAGE;
     }
 }

@@ -148,7 +148,7 @@ public final class ReplayDecider {
             return Optional.of(
                     new Rejected(ErrorCode.NOT_ALLOWED, "Cannot replay: " + LastValues.stagedRefusal(endpoint)));
         }
-        return new StartingRoutes(core).refusal(plan, endpoint);
+        return Optional.empty();
     }
 
     /** Submits the next batch of copies. The outcome has the number that were added or skipped as withdrawn or erased. */

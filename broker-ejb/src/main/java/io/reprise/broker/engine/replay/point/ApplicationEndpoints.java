@@ -6,7 +6,6 @@ import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorText;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.RestorePointPreview;
 import io.reprise.broker.model.spi.management.DeployedApplication;
@@ -22,7 +21,6 @@ final class ApplicationEndpoints {
         if (given.isEmpty()) {
             return new RestorePointPreview(given, ChosenEndpoints.canonical(core, others), List.of());
         }
-        core.formatLevel().require(FormatLevel.FOUR, "A restore point for an application");
         NodeApplications.Answers nodes = epoch.applications(List.of()).requireAll();
         List<String> names =
                 given.stream().map(name -> fullName(name, nodes)).distinct().toList();

@@ -7,7 +7,6 @@ import io.reprise.broker.engine.slot.SlotReceipt;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.BackupPosition;
 import io.reprise.broker.model.replay.RestorePoint;
 import java.util.Collections;
@@ -24,7 +23,6 @@ import java.util.stream.Collectors;
 record BackupLocator(VpnCore core, long originBits) {
 
     PointPosition locate(BackupPosition backup) {
-        core.formatLevel().require(FormatLevel.TWO, "A restore point");
         // A snapshot can show an entry that is not applied yet, so the committer is asked.
         if (backup.origin() != originBits
                 || backup.commitNo() < 1

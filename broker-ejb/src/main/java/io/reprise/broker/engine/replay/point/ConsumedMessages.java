@@ -13,7 +13,6 @@ import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.ConsumedPeriod;
 import io.reprise.broker.model.replay.ReplayState;
 import java.time.Instant;
@@ -46,11 +45,6 @@ public record ConsumedMessages(
     /** Reads the record. Blocks on the database. */
     public static ConsumedMessages find(
             VpnCore core, RestorePointCatalog points, EndpointConfig endpoint, ConsumedPeriod period) {
-        core.formatLevel().require(FormatLevel.TWO, "A replay of consumed messages");
-        if (endpoint.settings().isLastValueQueue()) {
-            core.formatLevel()
-                    .require(FormatLevel.THREE, "A replay of the messages that a last-value queue has consumed");
-        }
         try {
             return period.restorePoint().isEmpty()
                     ? betweenTimes(core, endpoint, period)

@@ -9,7 +9,6 @@ import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorText;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.replay.DeliveryPause;
 import io.reprise.broker.model.replay.EndpointNames;
@@ -55,7 +54,6 @@ public final class DeliveryPauses {
     }
 
     DeliveryPause begin(EndpointNames names, Duration limit) {
-        core.formatLevel().require(FormatLevel.TWO, "A pause of delivery");
         if (limit.compareTo(Duration.ofSeconds(1)) < 0 || limit.compareTo(DeliveryPause.MAX_LIMIT) > 0) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER,

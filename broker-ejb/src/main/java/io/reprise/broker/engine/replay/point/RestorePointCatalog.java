@@ -9,7 +9,6 @@ import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorText;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.replay.RestorePoints;
 import io.reprise.broker.model.store.RestorePointRow;
@@ -32,9 +31,7 @@ public final class RestorePointCatalog {
     /** Reads the points from the database. */
     public RestorePointCatalog(VpnCore core, RecoveryHistory recoveries) {
         this.core = core;
-        if (core.formatLevel().allows(FormatLevel.TWO)) {
-            core.store().acks().restorePoints().forEach(row -> points.put(row.name(), StoredPoint.of(row)));
-        }
+        core.store().acks().restorePoints().forEach(row -> points.put(row.name(), StoredPoint.of(row)));
         this.recoveries = recoveries;
         this.coverage = new PointCoverage(core, this::all, recoveries);
     }
@@ -100,11 +97,7 @@ public final class RestorePointCatalog {
 
     /** @param locator runs on the committer thread, and may refuse by throwing */
     void create(RestorePointRequest request, Function<VpnState, PointPosition> locator) {
-        core.formatLevel().require(FormatLevel.TWO, "A restore point");
         request.requireValidName();
-        if (!request.backupIds().isEmpty() || !request.keepReplacedAs().isEmpty()) {
-            core.formatLevel().require(FormatLevel.FOUR, "Identifying a backup's files, or keeping a replaced point,");
-        }
 
         core.configure(state -> planStoring(pointAt(request, locator.apply(state), state), request))
                 .await()

@@ -7,7 +7,6 @@ import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.replay.feed.AckReader;
 import io.reprise.broker.engine.replay.point.StoredPoint;
 import io.reprise.broker.model.error.ErrorText;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryRisk.Kind;
@@ -70,12 +69,9 @@ final class ConsumerRisks {
         this.options = options;
     }
 
-    /** Finds none below format level 4, which records nothing about commits. */
     static List<RecoveryRisk> find(
             VpnCore core, StoredPoint point, List<EndpointConfig> endpoints, RecoveryOptions options) {
-        return core.formatLevel().allows(FormatLevel.FOUR)
-                ? new ConsumerRisks(core, options).since(point, endpoints)
-                : List.of();
+        return new ConsumerRisks(core, options).since(point, endpoints);
     }
 
     private List<RecoveryRisk> since(StoredPoint point, List<EndpointConfig> endpoints) {

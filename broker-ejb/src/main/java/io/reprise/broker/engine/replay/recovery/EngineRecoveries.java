@@ -3,13 +3,11 @@ package io.reprise.broker.engine.replay.recovery;
 import io.reprise.broker.engine.deliver.RecoveryGate;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.CallScope;
-import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.redelivery.EngineMessages;
 import io.reprise.broker.engine.replay.feed.LogReader;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.ActionOutcome;
 import io.reprise.broker.model.management.MessageAction;
@@ -32,18 +30,18 @@ public record EngineRecoveries(CallScope scope) implements Recoveries {
 
     @Override
     public RecoveryPreview preview(RecoveryRequest request) {
-        return LogReader.translatingReadFailures(() -> new RecoveryPlanner(epoch(), request).preview());
+        return LogReader.translatingReadFailures(() -> new RecoveryPlanner(scope.epoch(), request).preview());
     }
 
     @Override
     public RecoveryStatus begin(RecoveryRequest request) {
-        return get(LogReader.translatingReadFailures(() -> new RecoverySteps(epoch()).begin(request)));
+        return get(LogReader.translatingReadFailures(() -> new RecoverySteps(scope.epoch()).begin(request)));
     }
 
     @Override
     public RecoveryStatus redo(long id, RecoveryOptions options) {
         return LogReader.translatingReadFailures(() -> {
-            new RecoverySteps(epoch()).redo(id, options);
+            new RecoverySteps(scope.epoch()).redo(id, options);
             return get(id);
         });
     }
@@ -69,13 +67,13 @@ public record EngineRecoveries(CallScope scope) implements Recoveries {
 
     @Override
     public RecoveryStatus cancel(long id) {
-        new RecoverySteps(epoch()).cancel(id);
+        new RecoverySteps(scope.epoch()).cancel(id);
         return get(id);
     }
 
     @Override
     public RecoveryStatus get(long id) {
-        new RecoverySteps(epoch()).runOnce();
+        new RecoverySteps(scope.epoch()).runOnce();
         return catalog().statusOf(catalog().require(id));
     }
 
@@ -85,11 +83,6 @@ public record EngineRecoveries(CallScope scope) implements Recoveries {
     }
 
     private RecoveryCatalog catalog() {
-        return epoch().state(RecoveryCatalog.class);
-    }
-
-    private VpnEpoch epoch() {
-        scope.core().formatLevel().require(FormatLevel.THREE, "An ordered recovery");
-        return scope.epoch();
+        return scope.epoch().state(RecoveryCatalog.class);
     }
 }

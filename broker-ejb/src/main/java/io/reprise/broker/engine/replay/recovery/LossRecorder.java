@@ -14,7 +14,6 @@ import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.state.UnconsumedCopies;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.ReplayState;
 import java.util.HashMap;
 import java.util.List;
@@ -65,7 +64,6 @@ public final class LossRecorder implements ReplayDecider.StoredWithStart {
         omitsWork = acceptsGap || !plan.scope().selector().isEmpty();
         EndpointReplay last = core.dispatchOf(endpoint).storedSummary().replay();
         restartsUntouched = rollForward != null
-                && core.formatLevel().allows(FormatLevel.THREE)
                 && last.state().isRunning()
                 && rollForward.equals(last.scope().rollForward())
                 && acknowledgedNothingSince(core, endpoint, rollForward.beganCommitNo());
@@ -94,9 +92,6 @@ public final class LossRecorder implements ReplayDecider.StoredWithStart {
     }
 
     private List<StoredRecovery> changes(EndpointSummary before, long commitNo) {
-        if (!core.formatLevel().allows(FormatLevel.THREE)) {
-            return List.of();
-        }
         long id = catalog.nextSingleReplayId();
         Map<Long, StoredRecovery> changed = new HashMap<>();
         unfinished(before)

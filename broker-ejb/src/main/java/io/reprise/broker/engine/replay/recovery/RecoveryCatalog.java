@@ -12,7 +12,6 @@ import io.reprise.broker.engine.replay.point.RestorePointCatalog;
 import io.reprise.broker.engine.replay.point.StoredPoint;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
@@ -57,10 +56,8 @@ public final class RecoveryCatalog implements RecoveryHistory {
         this.commits = commits;
         this.core = core;
         this.points = new RestorePointCatalog(core, this);
-        if (core.formatLevel().allows(FormatLevel.THREE)) {
-            core.store().acks().recoveries().forEach(row -> rows.put(row.recoveryId(), StoredRecovery.of(row)));
-            unfinished().forEach(this::setGates);
-        }
+        core.store().acks().recoveries().forEach(row -> rows.put(row.recoveryId(), StoredRecovery.of(row)));
+        unfinished().forEach(this::setGates);
     }
 
     public RestorePointCatalog points() {

@@ -20,7 +20,6 @@ import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.ConsumedPeriod;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.RecoveryOptions;
@@ -66,9 +65,6 @@ final class RecoveryPlanner {
 
     RecoveryPlanner(VpnEpoch epoch, RecoveryRequest given) {
         core = epoch.core();
-        if (given.options().batchSize() > 0) {
-            core.formatLevel().require(FormatLevel.FOUR, "A recovery in batches");
-        }
         RestorePointCatalog points = epoch.state(RestorePointCatalog.class);
         recoveries = epoch.state(RecoveryCatalog.class);
         point = points.require(given.restorePoint());

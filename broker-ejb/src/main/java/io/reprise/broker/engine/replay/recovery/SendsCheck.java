@@ -8,7 +8,6 @@ import io.reprise.broker.engine.log.SendsDigest;
 import io.reprise.broker.engine.replay.feed.AckReader;
 import io.reprise.broker.engine.replay.feed.LogReader;
 import io.reprise.broker.engine.replay.recovery.StoredRecovery.Progress;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryState;
 import java.util.List;
@@ -54,9 +53,7 @@ final class SendsCheck {
 
     /** Returns the recovery's outcome with what the comparison has found. Call it once. */
     Progress addTo(Progress outcome) {
-        if (!outcome.state().hasEnded()
-                || !recovery.request().options().dropSends()
-                || !core.formatLevel().allows(FormatLevel.FOUR)) {
+        if (!outcome.state().hasEnded() || !recovery.request().options().dropSends()) {
             return outcome;
         }
         boolean isRecorded = LogReader.translatingReadFailures(

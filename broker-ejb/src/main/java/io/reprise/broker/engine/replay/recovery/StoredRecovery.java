@@ -65,12 +65,11 @@ record StoredRecovery(
             return new Progress(state, total, nowRedone, nowSkipped, missing, reason, differing, risks);
         }
 
-        /** Needs format level 4, unless there are none. */
         Progress withDiffering(DifferingSends found) {
             return new Progress(state, total, redone, skipped, missing, reason, found, risks);
         }
 
-        /** Adds risks. Needs format level 4, unless there are none. */
+        /** Adds risks. */
         Progress withRisks(List<RecoveryRisk> more) {
             return new Progress(
                     state, total, redone, skipped, missing, reason, differing, RecoveryRisk.merge(risks, more));

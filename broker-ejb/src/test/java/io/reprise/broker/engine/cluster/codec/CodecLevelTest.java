@@ -18,12 +18,10 @@ class CodecLevelTest {
 
     enum Reason {
         KNOWN,
-        @SinceLevel(value = 2, fallback = "KNOWN")
+        @SinceLevel(value = 5, fallback = "KNOWN")
         REFINED,
-        @SinceLevel(2)
-        ADDED,
-        @SinceLevel(value = 3, fallback = "REFINED")
-        REFINED_AGAIN
+        @SinceLevel(5)
+        ADDED
     }
 
     record OldRequest(OldReason reason, Map<OldReason, Long> counts) {}
@@ -31,11 +29,11 @@ class CodecLevelTest {
     record Request(
             Reason reason,
             Map<Reason, Long> counts,
-            @SinceLevel(2) String target,
-            @SinceLevel(value = 2, optional = true) long hint) {}
+            @SinceLevel(5) String target,
+            @SinceLevel(value = 5, optional = true) long hint) {}
 
     sealed interface Call {
-        @SinceLevel(2)
+        @SinceLevel(5)
         record Added() implements Call {}
     }
 
@@ -54,28 +52,19 @@ class CodecLevelTest {
     }
 
     @Test
-    void aConstantFallsBackUntilTheLevelKnowsIt() {
-        ValueCodec<Reason> codec = ValueCodec.of(Reason.class);
-
-        assertThat(List.of(FormatLevel.ONE, FormatLevel.TWO, FormatLevel.THREE))
-                .map(level -> codec.decode(codec.at(level).encode(Reason.REFINED_AGAIN)))
-                .containsExactly(Reason.KNOWN, Reason.REFINED, Reason.REFINED_AGAIN);
-    }
-
-    @Test
     void aValueThatTheOldLevelCannotExpressIsRefused() {
         assertThatThrownBy(() -> NEW.encode(List.of(new Request(Reason.KNOWN, Map.of(), "other", 0))))
                 .hasMessageContainingAll("'target' of a Request", "reprise upgrade finalize");
         assertThatThrownBy(() -> NEW.encode(List.of(new Request(Reason.ADDED, Map.of(), "", 0))))
-                .hasMessageContaining("Reason ADDED needs format level 2");
+                .hasMessageContaining("Reason ADDED needs format level 5");
         assertThatThrownBy(() -> ValueCodec.of(Call.class).encode(new Call.Added()))
-                .hasMessageContaining("Added needs format level 2");
+                .hasMessageContaining("Added needs format level 5");
     }
 
     @Test
     void aNodeThatStillWritesTheOldLevelReadsTheNewOne() {
         List<Request> requests = List.of(new Request(Reason.REFINED, Map.of(Reason.ADDED, 2L), "other", 7));
 
-        assertThat(NEW.decode(NEW.at(FormatLevel.TWO).encode(requests))).isEqualTo(requests);
+        assertThat(NEW.decode(NEW.at(FormatLevel.LATEST).encode(requests))).isEqualTo(requests);
     }
 }

@@ -53,7 +53,7 @@ class LinksTest {
 
     private enum FrameType {
         RELEASED,
-        @SinceLevel(2)
+        @SinceLevel(5)
         ADDED
     }
 
@@ -90,7 +90,7 @@ class LinksTest {
         ClusterEngine withoutVpns = (ClusterEngine) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {ClusterEngine.class},
-                (proxy, method, arguments) -> method.getName().equals("formatLevel") ? FormatLevel.ONE : null);
+                (proxy, method, arguments) -> method.getName().equals("formatLevel") ? FormatLevel.PREVIOUS : null);
         InMemoryNetwork.Port port = network.port(node);
         Links links = new Links(
                 port, withoutVpns, workers, new MemoryBudget(0, task -> {}), vpn -> List.of(new Service()), () -> {});
@@ -256,7 +256,7 @@ class LinksTest {
 
         assertThatThrownBy(() -> link.send(ServiceId.SEND, added)).hasMessageContaining("reprise upgrade finalize");
         assertThatThrownBy(() -> link.call(ServiceId.SEND, added))
-                .hasMessageContaining("FrameType ADDED needs format level 2");
+                .hasMessageContaining("FrameType ADDED needs format level 5");
 
         CompletableFuture<WireReader> answer =
                 link.request(ServiceId.SEND, new byte[] {(byte) FrameType.RELEASED.ordinal()});

@@ -4,13 +4,11 @@ import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.ReplayLogSettings;
@@ -26,7 +24,6 @@ import io.reprise.broker.model.replay.RestorePoints;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -223,21 +220,6 @@ class RestorePointTest extends RestorePointFixture {
 
         assertThatThrownBy(() -> create("p0")).hasMessageContaining("already exists");
         assertThatThrownBy(() -> create("more")).hasMessageContaining("has 256 restore points");
-    }
-
-    @Test
-    void pointsNeedAFinalizedUpgrade() {
-        broker.close();
-        broker = InMemoryBroker.startAt(FormatLevel.ONE);
-        enableTheLog();
-        assertThatThrownBy(() -> create("p")).hasMessageContaining("reprise upgrade finalize");
-
-        broker.finalizeUpgrade();
-
-        assertThat(soon().ignoreExceptions()
-                        .until(() -> create("p"), Objects::nonNull)
-                        .covered())
-                .isTrue();
     }
 
     private static ReplayRequest acceptingGap(String point) {

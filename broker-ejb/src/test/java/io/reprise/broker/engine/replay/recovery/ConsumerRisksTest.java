@@ -76,15 +76,14 @@ class ConsumerRisksTest extends RecoveryFixture {
 
     @Test
     void aRecoveryFromBeforeAnUpgradeCompletesAndTheNextNamesTheUncheckedWork() {
-        startAgainAt(FormatLevel.THREE);
+        startWithoutCheckpoints();
         publish("q", "a", "b");
         consumeAndSend("1");
         consumeAndSend("2");
         long id = recover(RecoveryOptions.DROP_SENDS);
         consumeAndSend("1");
 
-        broker.finalizeUpgrade();
-        broker.reopen(VPN);
+        upgradeFrom(FormatLevel.THREE);
         consumeAndSend("2");
 
         assertThat(await(id, RecoveryState.COMPLETE).redoneMsgs()).isEqualTo(2);

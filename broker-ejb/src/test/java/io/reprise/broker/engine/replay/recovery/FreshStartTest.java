@@ -5,11 +5,9 @@ import static io.reprise.broker.engine.fixture.TestApplications.bean;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.TestApplications;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryPreview;
@@ -19,7 +17,6 @@ import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RestorePointPreview;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.spi.management.DeployedApplication;
-import io.reprise.broker.model.vpn.Caller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -192,16 +189,5 @@ class FreshStartTest extends RecoveryFixture {
         assertThat(recoveries().redo(stop("dump"), RecoveryOptions.DEFAULT).risks())
                 .extracting(RecoveryRisk::subject)
                 .contains("a");
-    }
-
-    @Test
-    void anApplicationsPointNeedsTheFinalizedUpgrade() {
-        try (InMemoryBroker older = InMemoryBroker.startAt(FormatLevel.THREE)) {
-            assertThatThrownBy(() -> older.broker()
-                            .replay()
-                            .restorePoints(Caller.management(VPN))
-                            .create(pointOf("shop.war")))
-                    .hasMessageContaining("finalize");
-        }
     }
 }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.fixture.RetiredFormats;
 import io.reprise.broker.engine.replay.feed.ReplayDecider;
 import io.reprise.broker.engine.replay.point.RestorePointFixture;
+import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineInternals;
 import io.reprise.broker.engine.vpn.TestVpn;
@@ -143,6 +145,26 @@ public abstract class RecoveryFixture extends RestorePointFixture {
     protected void startAgainAt(FormatLevel level) {
         broker.close();
         broker = InMemoryBroker.startAt(level);
+        setUpAgain();
+    }
+
+    /** Prepares for {@link #upgradeFrom}. */
+    protected void startWithoutCheckpoints() {
+        broker.close();
+        broker = InMemoryBroker.start();
+        broker.store(VPN).failAlways(InMemoryVpnStore.Call.WRITE_CHECKPOINT, true);
+        setUpAgain();
+    }
+
+    /** Restarts the broker as if an earlier release had written its log. */
+    protected void upgradeFrom(FormatLevel retired) {
+        InMemoryVpnStore store = broker.store(VPN);
+        broker.close();
+        new RetiredFormats(retired).rewrite(store);
+        broker = broker.restarted();
+    }
+
+    private void setUpAgain() {
         enableTheLog();
         BOTH.queues()
                 .forEach(queue -> broker.administration()

@@ -281,19 +281,16 @@ class RecoveryStateTest extends RecoveryFixture {
     }
 
     @Test
-    void aPointOfThePreviousReleaseUsesTheOrderOfItsCommits() {
-        startAgainAt(FormatLevel.TWO);
+    void aPointOfLevelTwoUsesTheOrderOfItsCommits() {
+        startWithoutCheckpoints();
         publish("q", "4", "3", "2", "1");
         List<Delivery> open = take("q", 4);
         Stream.of(3, 2).map(open::get).forEach(this::acknowledge);
         BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
         broker.vpn().prepare(branch, WorkUnit.acknowledging(open.get(1))).orThrow();
-        assertThatThrownBy(() -> recoveries().list()).hasMessageContaining("reprise upgrade finalize");
-
-        broker.finalizeUpgrade();
-        soon().ignoreExceptions().until(() -> recoveries().list().isEmpty());
+        upgradeFrom(FormatLevel.TWO);
         broker.vpn().commitPrepared(branch).orThrow();
-        acknowledge(open.get(0));
+        acknowledge(take("q", 1).get(0));
         recover(RecoveryOptions.DEFAULT);
 
         assertThat(redo(4)).containsExactly("1", "2", "3", "4");

@@ -2,14 +2,12 @@ package io.reprise.broker.engine.replay.recovery;
 
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -202,14 +200,6 @@ class RedoBatchTest extends RecoveryFixture {
         commit("q1 q2 q3");
 
         assertThat(recoveries().get(id).remainingTime()).isPresent();
-    }
-
-    @Test
-    void batchesAreRefusedUntilTheUpgradeIsFinalized() {
-        startAgainAt(FormatLevel.THREE);
-
-        assertThatThrownBy(() -> recoveries().begin(new RecoveryRequest("p", BOTH, BATCHES)))
-                .hasMessageContainingAll("in batches", "finalize");
     }
 
     private static Message output(String text) {

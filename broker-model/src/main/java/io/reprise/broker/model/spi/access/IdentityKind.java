@@ -16,11 +16,6 @@ public final class IdentityKind {
 
     private IdentityKind() {}
 
-    /** For a reader below format level 4, which has no closed VPNs, and would miss an inexact name beside a role. */
-    public static int withoutVpnRole(ClientIdentity identity) {
-        return of(identity) & ~VPN_ROLE;
-    }
-
     public static int of(ClientIdentity identity) {
         if (identity.administrator()) {
             return ADMINISTRATOR;

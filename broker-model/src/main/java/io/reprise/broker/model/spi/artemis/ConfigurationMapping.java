@@ -8,7 +8,6 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.object.DivertAttributes;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.settings.AttributeValues;
@@ -49,7 +48,6 @@ public final class ConfigurationMapping {
     private static final String DEAD = EndpointName.DEAD_MESSAGE_QUEUE.text();
 
     private final UnaryOperator<String> topicOfAddress;
-    private final FormatLevel level;
     private final Map<String, DeclaredEndpoint> queues = new TreeMap<>();
     private final Map<String, DeclaredEndpoint> topics = new TreeMap<>();
     private final Map<String, AttributeValues> diverts = new TreeMap<>();
@@ -61,13 +59,6 @@ public final class ConfigurationMapping {
      * @param topicOfAddress returns the Reprise topic for an address such as {@code jms.topic.news}
      */
     public ConfigurationMapping(List<ArtemisConfiguration> servers, UnaryOperator<String> topicOfAddress) {
-        this(servers, topicOfAddress, FormatLevel.LATEST);
-    }
-
-    /** Maps only what the nodes of a format level can read. */
-    public ConfigurationMapping(
-            List<ArtemisConfiguration> servers, UnaryOperator<String> topicOfAddress, FormatLevel level) {
-        this.level = level;
         this.topicOfAddress = topicOfAddress;
         servers.forEach(this::map);
         reportSharedAddresses(servers);
@@ -154,7 +145,7 @@ public final class ConfigurationMapping {
         } else if (!queues.containsKey(name.get())) {
             DeclaredEndpoint mapped = new EndpointMapping(
                             EndpointKind.QUEUE, address, settings, found -> report(address, found))
-                    .with(queue, level)
+                    .with(queue)
                     .map();
             queues.put(name.get(), name.get().equals(DEAD) ? forDeadMessageQueue(mapped) : mapped);
         }
@@ -227,7 +218,7 @@ public final class ConfigurationMapping {
                     .with(DivertAttributes.DECLARED, true)
                     .with(DivertAttributes.SOURCE_TOPIC, topicOf(divert.address()))
                     .with(DivertAttributes.TARGET_TOPIC, topicOf(divert.forwardingAddress()))
-                    .with(DivertAttributes.SELECTOR, CoreFilter.toSelector(divert.filter(), level))
+                    .with(DivertAttributes.SELECTOR, CoreFilter.toStorableSelector(divert.filter()))
                     .with(DivertAttributes.EXCLUSIVE, divert.exclusive());
             DivertAttributes.check(element, values);
             diverts.putIfAbsent(divert.name(), values);

@@ -2,7 +2,6 @@ package io.reprise.broker.model.spi.artemis;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.selector.SelectorParser;
 import java.util.Map;
 import java.util.Set;
@@ -50,10 +49,10 @@ public final class CoreFilter {
         return selector;
     }
 
-    /** Like {@link #toSelector(String)}, but throws {@code NOT_ALLOWED} if the selector cannot be stored at this level. */
-    static String toSelector(String filter, FormatLevel level) {
+    /** Like {@link #toSelector}, but also throws if the selector is too long to be stored. */
+    static String toStorableSelector(String filter) {
         String selector = toSelector(filter);
-        SelectorParser.requireStorable(selector, level);
+        SelectorParser.requireStorableLength(selector);
         return selector;
     }
 

@@ -23,7 +23,6 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.endpoint.RejectToSender;
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.settings.AttributeType;
 import io.reprise.broker.model.spi.artemis.AddressSettings.Value;
 import io.reprise.broker.model.spi.declaration.DeclaredEndpoint;
@@ -61,7 +60,7 @@ final class EndpointMapping {
     }
 
     /** Maps the attributes of the {@code jms-queue} itself. */
-    EndpointMapping with(ArtemisConfiguration.JmsQueue queue, FormatLevel level) {
+    EndpointMapping with(ArtemisConfiguration.JmsQueue queue) {
         String element = "jms-queue " + queue.name();
         if (queue.name().equals(ConfigurationMapping.EXPIRY_QUEUE)) {
             // Like #DEAD_MSG_QUEUE, it collects messages from destinations that a user may not read.
@@ -75,7 +74,7 @@ final class EndpointMapping {
                     "Make the queue durable, and give messages that must not outlast a restart a time to live."));
         }
         try {
-            String selector = CoreFilter.toSelector(queue.filter(), level);
+            String selector = CoreFilter.toStorableSelector(queue.filter());
             if (!selector.isEmpty()) {
                 set(SELECTOR, selector, element);
             }

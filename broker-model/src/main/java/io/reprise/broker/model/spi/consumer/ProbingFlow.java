@@ -9,9 +9,8 @@ public interface ProbingFlow {
      * Applies the policy from now on. If the bean was paused when it last unbound, that pause continues.
      *
      * @param onChange runs on a thread of the broker when {@link #pause} may have changed
-     * @return false, without effect, if another node owns the VPN and the format level is below 3
      */
-    boolean enableProbes(PausePolicy policy, Runnable onChange);
+    void enableProbes(PausePolicy policy, Runnable onChange);
 
     /** Returns the current pause. Does not block. */
     Optional<ConsumerPause> pause();

@@ -57,8 +57,5 @@ public interface ServerCommits {
 
         /** Ends the wait for a server that will not return. Throws {@code NOT_ALLOWED} if it is this server or a member of its cluster, or if nothing waits for it. */
         void forget(String node);
-
-        /** Returns a sentence on the commits for which a pause or a recovery cannot wait, if there may be any. */
-        List<String> warnings();
     }
 }

@@ -8,10 +8,8 @@ import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.SpecialProperties;
-import io.reprise.broker.model.message.WellFormedMessages;
 import io.reprise.broker.model.spi.BodyUpload;
 import io.reprise.broker.model.spi.BrowsedMessage;
-import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.model.spi.transfer.ImportedMessage;
 import io.reprise.broker.model.topic.TopicName;
@@ -138,8 +136,7 @@ final class Conversion {
         }
         // The time to live is the sender's, from which JMSExpiration is computed.
         long sentMillis = headers.getTimestamp() > 0 ? headers.getTimestamp() : nowMillis;
-        Message message = WellFormedMessages.storableAt(
-                UpgradeSpi.of(vpn.broker()).level(), CoreDecoder.decode(headers, whole, topic, names, sentMillis));
+        Message message = CoreDecoder.decode(headers, whole, topic, names, sentMillis);
         KeyProperties.check(message);
 
         return message;

@@ -157,7 +157,7 @@ final class Counterparts {
                 ErrorCode.NOT_SUPPORTED,
                 "The exact text of its subscriber's topic and selector is not known, and Artemis would delete the messages if it differs. "
                         + ENABLE_VPN
-                        + "Finish any upgrade with 'reprise upgrade finalize', let the subscriber connect to Reprise once more, "
+                        + "Let the subscriber connect to Reprise once more, "
                         + "and repeat the move back");
     }
 

@@ -15,6 +15,7 @@ import io.reprise.broker.model.spi.transfer.ArtemisDrain;
 import io.reprise.broker.model.spi.transfer.ArtemisDrain.Mode;
 import io.reprise.broker.model.spi.transfer.ArtemisDrain.Progress;
 import io.reprise.broker.model.spi.transfer.ArtemisDrain.State;
+import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.ra.artemis.ArtemisQueue;
@@ -41,13 +42,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A move back of subscriptions whose subscriber's text is not recorded, as before the upgrade is finalized. */
+/** A move back of subscriptions whose subscriber's text is not recorded, as in a database of release 1.0. */
 @Tag("no-linked-rerun")
 class UnrecordedSubscriberTest {
     private static final String NAME = "shop.audit";
     private static final String[] UNKNOWN = {"is not known", "connect to Reprise once more"};
 
-    private final InMemoryBroker broker = InMemoryBroker.startAt(FormatLevel.TWO);
+    private final InMemoryBroker broker = InMemoryBroker.startAt(FormatLevel.PREVIOUS);
 
     @RegisterExtension
     private final ObservedBroker observed = new ObservedBroker(broker);
@@ -76,6 +77,7 @@ class UnrecordedSubscriberTest {
     void aSubscriptionFromArtemisStaysOnceASubscriberHasUsedIt(String address) throws Exception {
         adopt(address);
         useAndUndeploy();
+        forgetText();
         publish("news");
 
         assertStays(UNKNOWN);
@@ -85,13 +87,13 @@ class UnrecordedSubscriberTest {
     void anEmptySubscriptionThatArtemisHasNeedsNoMove() throws Exception {
         adopt("news");
         useAndUndeploy();
+        forgetText();
 
         assertMovesBack("news", "", 0);
     }
 
     @Test
     void aSubscriptionInTheServerStaysIfArtemisSpellsItsAddressDifferently() throws Exception {
-        broker.finalizeUpgrade();
         adopt("news");
         useAndUndeploy();
         publish("news");
@@ -110,11 +112,11 @@ class UnrecordedSubscriberTest {
     @Test
     void aSubscriptionThatStayedMovesAfterTheAdvisedSteps() {
         subscribe();
+        forgetText();
         publish("news");
         assertStays(UNKNOWN);
 
         drain.step(new ArtemisDrain.Request(Mode.FORWARD, Set.of(), false));
-        broker.finalizeUpgrade();
         subscribe();
 
         assertMovesBack("jms.topic.news", "", 1);
@@ -124,18 +126,16 @@ class UnrecordedSubscriberTest {
     void aDeployedBeanSuppliesItsAddressWhoeverOwnsTheSubscription() throws Exception {
         create("alice", "news");
         deploy();
+        forgetText();
 
         assertMovesBack("jms.topic.news", "", 0);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aDeployedBeanSuppliesItsSelector(boolean finalizedSince) throws Exception {
+    @Test
+    void aDeployedBeanSuppliesItsSelector() throws Exception {
         bean.setMessageSelector("JMSPriority > 3\n");
         deploy();
-        if (finalizedSince) {
-            broker.finalizeUpgrade();
-        }
+        forgetText();
 
         assertMovesBack("jms.topic.news", "JMSPriority > 3\n", 0);
     }
@@ -144,6 +144,7 @@ class UnrecordedSubscriberTest {
     void theSubscriptionOfADeployedBeanWithABlankSelectorStays() throws Exception {
         bean.setMessageSelector("");
         deploy();
+        forgetText();
 
         assertThat(run(Mode.BACK, false).reason()).contains("blank selector");
     }
@@ -183,6 +184,19 @@ class UnrecordedSubscriberTest {
             context.setAutoStart(false);
             context.createDurableConsumer(context.createTopic("news"), "audit");
         }
+    }
+
+    /** A text that is too long to store removes the recorded one. */
+    private void forgetText() {
+        String selector = broker.administration()
+                .endpoint(EndpointKind.TOPIC_ENDPOINT, NAME)
+                .orElseThrow()
+                .settings()
+                .selector();
+        broker.broker()
+                .routing()
+                .transfers("default")
+                .noteSubscriber(NAME, TopicFilter.of("news"), selector, SubscriberText.ofClient(" ".repeat(9_000), ""));
     }
 
     private void useAndUndeploy() throws Exception {

@@ -75,12 +75,6 @@ public final class MonitorEndpoints extends EngineResource {
         StatisticsAttributes.addTo(attributes, ConditionFields.of(view, vpn.endpointHealth(view.kind(), view.name())));
         ReplayStatus replayed = replay.status(call.managementCaller(), view.kind(), view.name());
         StatisticsAttributes.addTo(attributes, EndpointReplayStatistics.of(replayed));
-        // Below format level 3, another node's total lacks the messages behind a replay.
-        attributes.put(
-                "totalMsgCount",
-                Math.max(
-                        statistics.totalMsgCount(),
-                        replayed.heldBackMsgs() + Math.max(replayed.setAsideMsgs(), statistics.spooledMsgCount())));
         Map<Statistic, Long> traffic = vpnTraffic.ofEndpoint(view.kind(), view.name());
         StatisticsAttributes.addTo(attributes, traffic);
         if (call.semp().isAtRoot()) {

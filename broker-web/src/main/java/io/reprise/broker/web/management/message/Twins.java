@@ -1,7 +1,5 @@
 package io.reprise.broker.web.management.message;
 
-import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageView;
 import java.util.Map;
@@ -24,20 +22,8 @@ final class Twins {
             return 0;
         }
         if (byMsgId == null) {
-            byMsgId = find();
+            byMsgId = messages.deadLetterTwins();
         }
         return byMsgId.getOrDefault(message.msgId(), 0L);
-    }
-
-    /** Another node cannot be asked until an upgrade is finalized, which must not prevent the listing. */
-    private Map<Long, Long> find() {
-        try {
-            return messages.deadLetterTwins();
-        } catch (BrokerException e) {
-            if (e.code() != ErrorCode.NOT_ALLOWED) {
-                throw e;
-            }
-            return Map.of();
-        }
     }
 }

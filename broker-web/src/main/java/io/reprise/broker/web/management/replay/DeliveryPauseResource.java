@@ -3,7 +3,6 @@ package io.reprise.broker.web.management.replay;
 import io.reprise.broker.model.replay.DeliveryPause;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.RestorePoints;
-import io.reprise.broker.model.spi.management.ServerCommits;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
@@ -93,9 +92,7 @@ public final class DeliveryPauseResource extends EngineResource {
 
     private Response respond(VpnCall call, Function<RestorePoints, DeliveryPause> operation) {
         return ObjectQuery.read(call.semp(), COLUMNS)
-                .respond(
-                        row(call, operation.apply(points(call))),
-                        ServerCommits.Registry.of(broker()).warnings())
+                .respond(row(call, operation.apply(points(call))))
                 .build();
     }
 

@@ -11,7 +11,6 @@ import io.reprise.broker.model.replay.RecoveryRequest;
 import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.replay.ReplayRequest;
-import io.reprise.broker.model.spi.management.ServerCommits;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
@@ -43,7 +42,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** Begins, shows and steers the recoveries of applications' databases. */
 @Path("SEMP/v2")
@@ -103,10 +101,7 @@ public final class RecoveryResource extends EngineResource {
                                 .map(RecoveryResource::counts)
                                 .toList(),
                         "warnings",
-                        Stream.concat(
-                                        preview.warnings().stream(),
-                                        ServerCommits.Registry.of(broker()).warnings().stream())
-                                .toList(),
+                        preview.warnings(),
                         "estimatedTime",
                         seconds(preview.estimatedTime()),
                         RISKS,

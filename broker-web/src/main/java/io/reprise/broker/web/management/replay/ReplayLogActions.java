@@ -82,18 +82,10 @@ public final class ReplayLogActions extends EngineResource {
         return SempResponses.done(call.semp(), Map.of("trimmedMsgCount", count), count == 0 ? List.of() : warnings);
     }
 
-    /** Another node cannot be asked until an upgrade is finalized, which must not prevent the trim. */
     private static List<String> brokenPoints(ReplayLog log, long throughMsgId) {
-        try {
-            return BrokenPoints.describe(log.restorePointsNeeding(throughMsgId))
-                    .map(broken -> List.of(broken + "."))
-                    .orElse(List.of());
-        } catch (BrokerException e) {
-            if (e.code() != ErrorCode.NOT_ALLOWED) {
-                throw e;
-            }
-            return List.of("The restore points that this breaks cannot be determined: " + e.getMessage());
-        }
+        return BrokenPoints.describe(log.restorePointsNeeding(throughMsgId))
+                .map(broken -> List.of(broken + "."))
+                .orElse(List.of());
     }
 
     private static long count(ReplayLog log, Optional<Instant> olderThan, Optional<ReplicationGroupMsgId> before) {

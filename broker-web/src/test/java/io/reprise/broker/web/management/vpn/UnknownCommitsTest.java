@@ -11,23 +11,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class UnknownCommitsTest {
-    private final InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.THREE, 2);
+    private final InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2);
 
     @RegisterExtension
     final HttpServer server = new HttpServer(new TestEngine(cluster, 1));
 
     @Test
-    void aPauseWarnsUntilTheUpgradeIsFinalized() {
-        assertThat(pause()).contains("\"paused\"", "warnings", "runs the previous release");
-
-        cluster.finalizeUpgrade();
-
-        assertThat(pause()).contains("\"paused\"").doesNotContain("warnings");
-    }
-
-    @Test
     void anyNodeCanForgetAnAbsentOne() {
-        cluster.finalizeUpgrade();
         cluster.catalog().xaServers().put(new XaServerTable.Row("7", "default", "gone"));
         assertThat(pause()).contains("\"draining\"", "identifier '7'");
 

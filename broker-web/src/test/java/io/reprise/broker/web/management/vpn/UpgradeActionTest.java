@@ -15,27 +15,27 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class UpgradeActionTest {
 
-    private final InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.ONE, 1);
+    private final InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 1);
 
     @RegisterExtension
     final HttpServer server = new HttpServer(new TestEngine(cluster, 0));
 
     @Test
     void showsEachNodesVersionAndFinalizesOnceTheOlderNodeHasLeft() {
-        InMemoryCluster.Node old = cluster.add("old", "old", new UpgradeSpi.Release(new BuildInfo("0.9", "abcd"), 1));
+        InMemoryCluster.Node old = cluster.add("old", "old", new UpgradeSpi.Release(new BuildInfo("0.9", "abcd"), 4));
         cluster.awaitReady();
 
         assertThat(nodes("version")).containsExactly(BuildInfo.current().version(), "0.9");
-        assertThat(nodes("maxFormatLevel")).containsExactly("4", "1");
-        assertThat(nodes("formatLevel")).containsOnly("1");
+        assertThat(nodes("maxFormatLevel")).containsExactly("5", "4");
+        assertThat(nodes("formatLevel")).containsOnly("4");
         assertThat(finalizeAs("admin").text()).contains("node 'old' runs version 0.9");
 
         old.stop();
         cluster.awaitReady();
 
         assertThat(finalizeAs("operator").status()).isEqualTo(403);
-        assertThat(finalizeAs("admin").text()).contains("{\"previousFormatLevel\":1,\"formatLevel\":4}");
-        assertThat(nodes("formatLevel")).containsExactly("4");
+        assertThat(finalizeAs("admin").text()).contains("{\"previousFormatLevel\":4,\"formatLevel\":5}");
+        assertThat(nodes("formatLevel")).containsExactly("5");
     }
 
     private TestResponse finalizeAs(String user) {

@@ -8,7 +8,6 @@ import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.OnConflict;
 import io.reprise.broker.model.definition.VpnDefinition;
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.management.ReplayLogAdministration;
@@ -18,7 +17,6 @@ import io.reprise.broker.model.replay.Recoveries;
 import io.reprise.broker.model.replay.RestorePoints;
 import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
-import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.declaration.DeclarationRefresh;
 import io.reprise.broker.model.spi.testing.TestControl;
 import io.reprise.broker.model.topic.TopicName;
@@ -122,12 +120,10 @@ final class CleanStart {
 
     private void empty(String vpnName) {
         Caller caller = Caller.management(vpnName);
-        if (UpgradeSpi.of(broker).level().allows(FormatLevel.THREE)) {
-            Recoveries recoveries = broker.replay().recoveries(caller);
-            recoveries.list().stream()
-                    .filter(recovery -> !recovery.state().hasEnded())
-                    .forEach(recovery -> recoveries.cancel(recovery.id()));
-        }
+        Recoveries recoveries = broker.replay().recoveries(caller);
+        recoveries.list().stream()
+                .filter(recovery -> !recovery.state().hasEnded())
+                .forEach(recovery -> recoveries.cancel(recovery.id()));
         if (!Polling.until(CONSUMER_TIMEOUT, () -> deleteMessages(caller))) {
             restart.run();
             if (!Polling.until(TIMEOUT, () -> deleteMessages(caller))) {
