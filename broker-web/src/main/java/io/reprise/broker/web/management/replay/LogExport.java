@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A range of the replay log to export. It is read one message at a time.
+ * A range of the replay log to export. It holds the {@link ExportHeadStart} in memory, and then one message at a time.
  *
  * @param afterMsgId the exclusive start
  * @param throughMsgId the inclusive end
@@ -79,17 +79,18 @@ record LogExport(ReplayLog log, long afterMsgId, long throughMsgId, List<TopicFi
                 ReplayTime.parse("parameter " + name, text).resolve(clock).plusMillis(endsWithWholeSecond ? 999 : 0));
     }
 
-    /** Throws if trimming overtakes the export and would leave a gap. Before the first message, it only moves the start. */
+    /** Throws if trimming overtakes the export and would leave a gap. Within the head start, it only moves the start. */
     void writeTo(MessageLineWriter out) throws IOException {
-        boolean started = false;
+        ExportHeadStart lines = new ExportHeadStart(out);
         List<LoggedMessage> page = log.after(afterMsgId, PAGE_SIZE);
         for (int index = 0; index < page.size() && page.get(index).msgId() <= throughMsgId; index++) {
             LoggedMessage logged = page.get(index);
             if (index == PAGE_SIZE - 1) {
                 // The pages overlap by one message, which proves that none was trimmed between them.
                 page = log.after(logged.msgId() - 1, PAGE_SIZE);
-                if (started && (page.isEmpty() || page.get(0).msgId() != logged.msgId())) {
-                    throw trimmed(logged);
+                if (page.isEmpty() || page.get(0).msgId() != logged.msgId()) {
+                    requireTrimmed(logged);
+                    lines.restart(logged);
                 }
                 index = -1;
             } else if (matches(TopicName.of(logged.topic()))) {
@@ -101,12 +102,22 @@ record LogExport(ReplayLog log, long afterMsgId, long throughMsgId, List<TopicFi
                     message = log.message(logged.msgId()); // Trimming also forgets that a message was withdrawn.
                 }
                 if (message.isPresent()) {
-                    out.write(message.get(), logged.id().format(), logged.spooledTimeMillis());
-                    started = true;
-                } else if (started) {
-                    throw trimmed(logged);
+                    lines.add(logged, message.get());
+                } else {
+                    requireTrimmed(logged);
+                    lines.restart(logged);
                 }
             }
+        }
+        lines.release();
+    }
+
+    /** The start must not move past older messages that are still in the log. */
+    private void requireTrimmed(LoggedMessage missing) {
+        if (!log.before(missing.msgId(), 1).isEmpty()) {
+            throw new BrokerException(
+                    ErrorCode.NOT_FOUND,
+                    "message " + missing.msgId() + " was erased or lost before it could be exported");
         }
     }
 
@@ -114,10 +125,5 @@ record LogExport(ReplayLog log, long afterMsgId, long throughMsgId, List<TopicFi
         return filters.stream().noneMatch(filter -> filter.isException() && filter.matches(topic))
                 && (filters.stream().allMatch(TopicFilter::isException)
                         || filters.stream().anyMatch(filter -> filter.matches(topic)));
-    }
-
-    private static BrokerException trimmed(LoggedMessage message) {
-        return new BrokerException(
-                ErrorCode.NOT_FOUND, "message " + message.msgId() + " was trimmed before it could be exported");
     }
 }

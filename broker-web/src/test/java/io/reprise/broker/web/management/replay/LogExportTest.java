@@ -92,14 +92,31 @@ class LogExportTest {
     }
 
     @Test
-    void exportThatWouldHaveAGapBreaksTheConnection() {
+    void trimmingWithinTheHeadStartOnlyMovesTheStart() {
         server.engine()
                 .beforeNext(
                         ReplayLogSpi.class,
                         "message",
                         () -> server.engine().beforeNext(ReplayLogSpi.class, "message", this::trimAllButTheLast));
 
+        assertThat(bodies("")).containsExactly("c");
+    }
+
+    @Test
+    void exportThatWouldHaveAGapBreaksTheConnection() {
+        server.engine()
+                .publish(
+                        IntStream.range(0, 1_100).mapToObj(n -> message("" + n)).toArray(Message[]::new));
+        beforeMessage(
+                1_050, () -> server.vpn().replayLog().trimBefore(server.engine().id(1_100)));
+
         assertThatThrownBy(() -> bodies("")).hasStackTraceContaining("IOException");
+    }
+
+    private void beforeMessage(int number, Runnable action) {
+        server.engine()
+                .beforeNext(
+                        ReplayLogSpi.class, "message", number == 1 ? action : () -> beforeMessage(number - 1, action));
     }
 
     private void trimAllButTheLast() {
