@@ -72,7 +72,7 @@ class RunRepriseIT {
         assertThat(priceLines).hasSize(5).contains("/Stocks/NYSE/IBM Mar 1 2010: 125.55");
         assertThat(second.outputLines()).anyMatch(line -> line.matches("  AMQP +amqp://127.0.0.1:[1-9]\\d*"));
         assertThat(second.outputLines())
-                .contains("messages from earlier runs replayed to the late joiner: 1708")
+                .contains("messages from earlier runs replayed to the late joiner: 1768")
                 .anyMatch(line -> line.startsWith("Reprise is running. User admin, password "));
     }
 
@@ -116,7 +116,7 @@ class RunRepriseIT {
         assertThat(output)
                 .hasSizeLessThan(60)
                 .contains("  received 1746 of 1746", "Demonstration: every count matches", "Stopped; the data is kept.")
-                .anyMatch(line -> line.matches("replayed to the late joiner +1707 +1707"));
+                .anyMatch(line -> line.matches("late joiner: replayed or sent meanwhile +1767 +1767"));
         String hint = output.get(output.size() - 1);
         assertThat(Path.of(hint.replaceFirst(".*PATH=\"\\$PATH:(.*)\"", "$1"), "reprise"))
                 .isExecutable();
@@ -192,9 +192,9 @@ class RunRepriseIT {
                 .hasSize(6)
                 .last()
                 .asString()
-                .startsWith("earthquakes-late   1708 ");
+                .startsWith("earthquakes-late   1768 ");
         assertThat(output)
-                .anyMatch(line -> line.matches("replayed to the late joiner +1707 +1707"))
+                .anyMatch(line -> line.matches("late joiner: replayed or sent meanwhile +1767 +1767"))
                 .anyMatch(line -> line.matches("replayed to the corrected queue +39 +39"))
                 .anyMatch(line -> line.matches("rows in the recovered table +1707 +1707"))
                 .anyMatch(line -> line.matches("posted after the outage +39 +39"))

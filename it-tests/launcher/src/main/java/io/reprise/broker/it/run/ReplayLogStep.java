@@ -10,10 +10,12 @@ record ReplayLogStep(RepriseClient client, PrintStream out) {
 
     private static final String NAME = "demonstration";
 
-    /** Enough for about ten runs, after which the oldest messages are trimmed. */
+    /** Enough for about ten runs. */
     private static final int QUOTA_MB = 20;
 
-    /** Creates the log, or enables the VPN's existing one, for all topics. */
+    private static final int FILLER_BYTES = 20_000;
+
+    /** Creates a full log, or enables the VPN's existing one, for all topics. Filling that one would trim the user's messages. */
     void enable() {
         Optional<String> existing = client.replayLog();
         if (existing.isPresent()) {
@@ -23,7 +25,16 @@ record ReplayLogStep(RepriseClient client, PrintStream out) {
                     "Replay log: '" + existing.get() + "' is enabled; messages from earlier runs will be replayed too");
         } else {
             client.createReplayLog(NAME, Map.of("maxSpoolUsage", QUOTA_MB));
-            out.println("Replay log: '" + NAME + "' created with a quota of " + QUOTA_MB + " MB");
+            for (int bytes = 0; bytes < QUOTA_MB * 1_000_000; bytes += FILLER_BYTES) {
+                publishFiller(client);
+            }
+            out.println("Replay log: '" + NAME + "' created with a quota of " + QUOTA_MB
+                    + " MB, and filled, so new messages now trim the oldest");
         }
+    }
+
+    /** Publishes a message that no queue takes, and that trims a full log. */
+    static void publishFiller(RepriseClient client) {
+        client.publish("filler", "x".repeat(FILLER_BYTES));
     }
 }
