@@ -31,7 +31,7 @@ record ReplayLogChangePlanner(String vpn, EndpointDirectory directory) {
         if (after == null || !after.name().equals(before.name())) {
             return ReplayLogTrim.everything(state);
         }
-        return after.settings().equals(before.settings())
+        return after.settings().maxSpoolBytes() >= before.settings().maxSpoolBytes()
                 ? List.of()
                 : ReplayLogTrim.toQuota(state, after.settings().maxSpoolBytes());
     }

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.commit;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.endpoint.LogFilter;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
+import io.reprise.broker.engine.state.LoggedIndex;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.topic.TopicName;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ public final class ReplayLogQuota {
     private final VpnState state;
     private final EndpointDirectory directory;
     private final LogFilter filter = new LogFilter();
+    private final LogHolds holds = new LogHolds();
     private volatile @Nullable Trim lastTrim;
 
     /** A trim by the quota, with the log's configuration then and the time of the first message that it removed. */
@@ -74,7 +76,11 @@ public final class ReplayLogQuota {
         return directory.replayLog() != null && draft.loggedBytes() + sizeBytes <= quotaBytes();
     }
 
-    /** Trims the oldest entries if the draft entry would take the log over its trim threshold. */
+    public LogHolds holds() {
+        return holds;
+    }
+
+    /** Trims the oldest entries if the draft entry would take the log over its threshold, and held ones only for the whole quota. */
     void trimFor(Draft draft) {
         if (draft.loggedBytes() == 0 && draft.reservedLogBytes() <= 0) {
             return;
@@ -83,10 +89,16 @@ public final class ReplayLogQuota {
                 state.log().sizeBytes() + state.reservedLogBytes() + draft.loggedBytes() + draft.reservedLogBytes();
         long excessBytes = usedBytes - ReplayLogTrim.thresholdBytes(quotaBytes());
         ReplayLogConfig log = directory.replayLog();
-        if (log != null
-                && excessBytes > 0
-                && draft.trim(state.entries().logged().oldest(excessBytes)) > 0) {
-            lastTrim = new Trim(log, state.entries().logged().oldestTimeMillis());
+        if (log == null || excessBytes <= 0) {
+            return;
+        }
+        LoggedIndex index = state.entries().logged();
+        long trimmed = draft.trim(index.oldest(excessBytes, holds.unneededThroughMsgId(state)));
+        if (usedBytes > quotaBytes()) {
+            trimmed += draft.trim(index.oldest(usedBytes - quotaBytes()));
+        }
+        if (trimmed > 0) {
+            lastTrim = new Trim(log, index.oldestTimeMillis());
         }
     }
 

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param consumed the commits whose acknowledgements select the messages, in place of subscriptions and routes; or null [LOG.md L38]
  * @param rollForward null unless those commits follow a restore point
  * @param redo null if it follows the order of publication
+ * @param movableStart whether a trim before the first batch moves the start, instead of failing the replay [LOG.md L52]
  */
 public record ReplayScope(
         String selector,
@@ -23,7 +24,8 @@ public record ReplayScope(
         @SinceLevel(2) @Nullable ReplayRoutes routes,
         @SinceLevel(2) @Nullable CommitRange consumed,
         @SinceLevel(2) @Nullable RollForward rollForward,
-        @SinceLevel(3) @Nullable Redo redo) {
+        @SinceLevel(3) @Nullable Redo redo,
+        @SinceLevel(5) boolean movableStart) {
     /** Replaces the backlog with all messages of the range. */
     public static final ReplayScope REPLACE = new ReplayScope("", false);
 
@@ -32,25 +34,31 @@ public record ReplayScope(
     private static final int BY_CONSUMPTION = 1 << 2;
     private static final int ROLLS_FORWARD = 1 << 3;
     private static final int REDOES = 1 << 4;
+    private static final int MOVABLE_START = 1 << 5;
 
     public ReplayScope(String selector, boolean keepsBacklog) {
-        this(selector, keepsBacklog, null, null, null, null);
+        this(selector, keepsBacklog, null, null, null, null, false);
     }
 
     public ReplayScope with(ReplayRoutes fixed) {
-        return new ReplayScope(selector, keepsBacklog, fixed, consumed, rollForward, redo);
+        return new ReplayScope(selector, keepsBacklog, fixed, consumed, rollForward, redo, movableStart);
     }
 
     public ReplayScope consumedIn(CommitRange commits) {
-        return new ReplayScope(selector, keepsBacklog, new ReplayRoutes("", List.of()), commits, rollForward, redo);
+        return new ReplayScope(
+                selector, keepsBacklog, new ReplayRoutes("", List.of()), commits, rollForward, redo, movableStart);
     }
 
     public ReplayScope rollingForward(@Nullable RollForward recovery) {
-        return new ReplayScope(selector, keepsBacklog, routes, consumed, recovery, redo);
+        return new ReplayScope(selector, keepsBacklog, routes, consumed, recovery, redo, movableStart);
     }
 
     public ReplayScope redoing(@Nullable Redo how) {
-        return new ReplayScope(selector, keepsBacklog, routes, consumed, rollForward, how);
+        return new ReplayScope(selector, keepsBacklog, routes, consumed, rollForward, how, movableStart);
+    }
+
+    public ReplayScope withMovableStart() {
+        return new ReplayScope(selector, keepsBacklog, routes, consumed, rollForward, redo, true);
     }
 
     /** Whether the replay belongs to a stored recovery. */
@@ -73,7 +81,8 @@ public record ReplayScope(
                 | (routes == null ? 0 : HAS_ROUTES)
                 | (consumed == null ? 0 : BY_CONSUMPTION)
                 | (rollForward == null ? 0 : ROLLS_FORWARD)
-                | (redo == null ? 0 : REDOES);
+                | (redo == null ? 0 : REDOES)
+                | (movableStart ? MOVABLE_START : 0);
         out.writeString(selector).writeByte(flags);
         writeSelection(out);
         if (redo != null) {
@@ -98,7 +107,7 @@ public record ReplayScope(
     public static ReplayScope read(WireReader in) {
         String selector = in.readString();
         int flags = in.readByte();
-        if ((flags & ~(KEEPS_BACKLOG | HAS_ROUTES | BY_CONSUMPTION | ROLLS_FORWARD | REDOES)) != 0) {
+        if ((flags & ~(KEEPS_BACKLOG | HAS_ROUTES | BY_CONSUMPTION | ROLLS_FORWARD | REDOES | MOVABLE_START)) != 0) {
             throw new MalformedWireException("flags " + flags + " of a replay are unknown");
         }
         return new ReplayScope(
@@ -107,6 +116,7 @@ public record ReplayScope(
                 (flags & HAS_ROUTES) == 0 ? null : ReplayRoutes.read(in),
                 (flags & BY_CONSUMPTION) == 0 ? null : new CommitRange(in.readVarLong(), in.readVarLong()),
                 (flags & ROLLS_FORWARD) == 0 ? null : RollForward.read(in),
-                (flags & REDOES) == 0 ? null : Redo.read(in));
+                (flags & REDOES) == 0 ? null : Redo.read(in),
+                (flags & MOVABLE_START) != 0);
     }
 }

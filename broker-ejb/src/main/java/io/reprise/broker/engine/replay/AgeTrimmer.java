@@ -4,7 +4,6 @@ import io.reprise.broker.engine.commit.ReplayLogTrim;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
-import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.LoggedIndex;
 import io.reprise.broker.engine.state.ReplayLogSummary;
 import io.reprise.broker.engine.state.VpnState;
@@ -27,14 +26,9 @@ record AgeTrimmer(VpnCore core) implements BackgroundTask {
     private LoggedIndex.Cut cut(VpnState state) {
         LoggedIndex index = state.entries().logged();
         LoggedIndex.Cut due = index.olderThan(cutoffMillis());
-        return isReplayBefore(due.throughMsgId(), state) ? index.olderThan(cutoffMillis() - REPLAY_GRACE_MILLIS) : due;
-    }
-
-    private boolean isReplayBefore(long msgId, VpnState state) {
-        return core.summary().runningReplays() > 0
-                && state.endpoints().stream()
-                        .map(EndpointState::replay)
-                        .anyMatch(replay -> replay.state().holdsBack() && replay.cursorMsgId() < msgId);
+        return core.replayLogQuota().holds().unneededThroughMsgId(state) < due.throughMsgId()
+                ? index.olderThan(cutoffMillis() - REPLAY_GRACE_MILLIS)
+                : due;
     }
 
     private long cutoffMillis() {

@@ -5,6 +5,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.engine.replay.feed.LogReader;
+import io.reprise.broker.engine.replay.feed.ReplayBatch;
 import io.reprise.broker.engine.replay.feed.ReplayDecider;
 import io.reprise.broker.engine.replay.feed.ReplayLocator;
 import io.reprise.broker.engine.replay.feed.ReplayPlan;
@@ -16,6 +17,7 @@ import io.reprise.broker.engine.replay.point.StoredPoint;
 import io.reprise.broker.engine.replay.recovery.LossRecorder;
 import io.reprise.broker.engine.replay.recovery.RecoveryCatalog;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRange;
@@ -23,10 +25,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
-/** Computes the preview of a replay from the metadata of the whole replay log. Not thread-safe. */
+/** Computes the preview of a replay from the metadata of its range. Not thread-safe. */
 public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator, RecoveryCatalog recoveries) {
+
+    /** The committer lists at most this many ids of a backlog at a time. */
+    private static final int IDS_PER_TASK = 1 << 16;
 
     /** The endpoint's messages, without the copies of a running replay, which a new one would cancel. */
     private record Backlog(long messages, Map<Long, Integer> aliasesByRoot) {}
@@ -47,27 +53,28 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
         Roaring64Bitmap matching = new Roaring64Bitmap();
         long logged = 0;
         long replayed = 0;
-        long from = 0;
-        boolean hasMore = true;
-        while (hasMore) {
-            LogReader.Page page = log.after(from, lastMsgId);
+        long from = plan.fromMsgId();
+        while (from < throughMsgId) {
+            LogReader.Page page = log.after(from, throughMsgId);
             Set<Long> waiting = backlog.messages() == 0 ? Set.of() : selection.inBacklog(page.slots());
             for (MessageSlot slot : replayable(page.slots())) {
                 int own = waiting.contains(slot.msgId()) ? 1 : 0;
                 // A retried message has a new id, but a replay can deliver its logged original.
                 int retried = backlog.aliasesByRoot().getOrDefault(slot.msgId(), 0);
-                boolean inRange = slot.msgId() > plan.fromMsgId() && slot.msgId() <= throughMsgId;
-                boolean selected = (inRange || retried > 0) && selection.selects(slot, waiting, retried > 0);
+                boolean selected = selection.selects(slot, waiting, retried > 0);
                 logged += own + (selected ? retried : 0);
-                if (inRange && selected) {
+                if (selected) {
                     matching.addLong(slot.msgId());
                     replayed += own + retried;
                 }
             }
             from = page.scannedThroughMsgId();
-            hasMore = !page.isLast();
         }
         long removed = plan.scope().keepsBacklog() ? 0 : backlog.messages();
+        if (removed > logged) {
+            LongPredicate outside = msgId -> msgId <= plan.fromMsgId() || msgId > throughMsgId;
+            logged += countLogged(endpoint, lastMsgId, outside) + countRetried(backlog, selection, outside);
+        }
         return new ReplayPreview(
                 range,
                 matching.getLongCardinality(),
@@ -80,6 +87,48 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 0,
                 "",
                 brokenPoints(endpoint, plan, matching));
+    }
+
+    /** Counts the chosen messages of the backlog that another replay could bring back. */
+    private long countLogged(EndpointConfig endpoint, long lastMsgId, LongPredicate chosen) {
+        long count = 0;
+        for (long next = log.index().logged().trimmedThroughMsgId() + 1; next <= lastMsgId; ) {
+            long from = next;
+            Roaring64Bitmap waiting = new Roaring64Bitmap();
+            next = core.callOnCommitter(state -> {
+                EndpointState found = state.endpoint(endpoint.id());
+                return found == null
+                        ? Long.MAX_VALUE
+                        : found.forEachPublished(from, Math.min(lastMsgId, from + IDS_PER_TASK - 1), msgId -> {
+                            if (chosen.test(msgId) && isReplayable(msgId, state)) {
+                                waiting.addLong(msgId);
+                            }
+                        });
+            });
+            count += log.loggedAmong(waiting).getLongCardinality();
+        }
+        return count;
+    }
+
+    /** Counts the retried messages whose chosen originals another replay could bring back. */
+    private long countRetried(Backlog backlog, ReplaySelection selection, LongPredicate chosen) {
+        List<Long> roots = backlog.aliasesByRoot().keySet().stream()
+                .filter(chosen::test)
+                .sorted()
+                .toList();
+        long count = 0;
+        for (int from = 0; from < roots.size(); from += ReplayBatch.MAX_MESSAGES) {
+            Set<Long> page = Set.copyOf(roots.subList(from, Math.min(roots.size(), from + ReplayBatch.MAX_MESSAGES)));
+            count += replayable(List.copyOf(log.slots(page, lost -> {}).values())).stream()
+                    .filter(slot -> selection.selects(slot, Set.of(), true))
+                    .mapToLong(slot -> backlog.aliasesByRoot().getOrDefault(slot.msgId(), 0))
+                    .sum();
+        }
+        return count;
+    }
+
+    private static boolean isReplayable(long msgId, VpnState state) {
+        return !state.keys().isWithdrawn(msgId) && !state.keys().isErased(msgId);
     }
 
     /** Names the covered restore points that the replay would break. Clients may not list points, and get no names. */
@@ -145,9 +194,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
     }
 
     private List<MessageSlot> replayable(List<MessageSlot> slots) {
-        return core.callOnCommitter(state -> slots.stream()
-                .filter(slot ->
-                        !state.keys().isWithdrawn(slot.msgId()) && !state.keys().isErased(slot.msgId()))
-                .toList());
+        return core.callOnCommitter(state ->
+                slots.stream().filter(slot -> isReplayable(slot.msgId(), state)).toList());
     }
 }

@@ -77,6 +77,9 @@ public class ReplayService extends Feature<Replay> implements Replay {
         return List.of(
                 epoch.schedule("replays", feeders),
                 epoch.schedule("recoveries", recoveries),
+                epoch.schedule(
+                        "holds of recoveries",
+                        epoch.state(RecoveryCatalog.class).holds()),
                 epoch.schedule("age limit of the replay log", new AgeTrimmer(epoch.core())),
                 epoch.schedule("scrubbing by age", new AgeScrubber(epoch.core(), epoch.state(Scrubber.class))),
                 epoch.schedule("record of acknowledgements", new AckTrimmer(epoch.core(), coverage)),
@@ -132,7 +135,17 @@ public class ReplayService extends Feature<Replay> implements Replay {
                 .orElseThrow();
     }
 
+    /** The hold keeps the oldest messages from the choice of the range until it has been described. */
     private Optional<ReplayRange> start(
+            ReplayAccess replayAccess, EndpointConfig endpoint, String replayId, ReplayRequest request) {
+        return replayAccess
+                .core()
+                .replayLogQuota()
+                .holds()
+                .during(() -> locateAndStart(replayAccess, endpoint, replayId, request));
+    }
+
+    private Optional<ReplayRange> locateAndStart(
             ReplayAccess replayAccess, EndpointConfig endpoint, String replayId, ReplayRequest request) {
         VpnCore core = replayAccess.core();
         try {

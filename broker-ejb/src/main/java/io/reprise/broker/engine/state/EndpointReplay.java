@@ -85,6 +85,18 @@ public record EndpointReplay(
         return backlog == generation ? scope : ReplayScope.REPLACE;
     }
 
+    /** Returns whether the replay has yet to add some of its range. */
+    public boolean readsLog() {
+        return state.holdsBack() && cursorMsgId < throughMsgId;
+    }
+
+    /** Returns whether a trim through this id fails the replay. Before the first batch, it may only move the start [LOG.md L52]. */
+    public boolean isOvertakenBy(long trimmedThroughMsgId) {
+        boolean startMoves =
+                state == ReplayState.INITIALIZING && scope.movableStart() && trimmedThroughMsgId < throughMsgId;
+        return readsLog() && trimmedThroughMsgId > cursorMsgId && !startMoves;
+    }
+
     EndpointReplay started(ReplayStarted start) {
         List<String> used = new ArrayList<>(usedReplayIds);
         if (!start.replayId().isEmpty() && !used.contains(start.replayId())) {

@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -280,6 +281,23 @@ public final class EndpointState {
 
     public void forEach(int generation, LaneVisitor visitor) {
         backlogs.forEach(generation, visitor);
+    }
+
+    /** Visits the ids in a range that {@link #holdsPublished}. Returns the lowest one above it, or {@link Long#MAX_VALUE}. */
+    public long forEachPublished(long fromMsgId, long throughMsgId, LongConsumer visitor) {
+        long[] next = {Long.MAX_VALUE};
+        for (int number : backlogs.published()) {
+            Backlog backlog = backlogs.getOrCreate(number);
+            backlog.forEachLane(lane -> backlog.forEachInLane(lane, fromMsgId, msgId -> {
+                if (msgId > throughMsgId) {
+                    next[0] = Math.min(next[0], msgId);
+                    return false;
+                }
+                visitor.accept(msgId);
+                return true;
+            }));
+        }
+        return next[0];
     }
 
     /** Returns the generations of all backlogs except that of a replay's copies, whatever their role. */
@@ -614,6 +632,7 @@ public final class EndpointState {
         markChanged();
         totals.moveReplay(replay.state(), next.state());
         replay = next;
+        totals.trackReader(this);
     }
 
     private boolean isReplayed(int generation) {

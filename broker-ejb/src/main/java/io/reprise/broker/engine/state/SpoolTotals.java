@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A VPN's totals of the messages on all endpoints, except backlogs that a replay has set aside, and its counts of
@@ -18,6 +20,7 @@ final class SpoolTotals {
     private long bytes;
     private long reservedBytes;
     private Map<ReplayState, Integer> replays = Map.of();
+    private final Set<EndpointState> readingLog = new HashSet<>();
     /** The endpoints that changed since {@link #takeChanged}, without duplicates. */
     private List<EndpointState> changed = new ArrayList<>();
 
@@ -59,6 +62,19 @@ final class SpoolTotals {
         }
     }
 
+    /** Records whether an endpoint's replay still reads the log. */
+    void trackReader(EndpointState endpoint) {
+        if (endpoint.replay().readsLog()) {
+            readingLog.add(endpoint);
+        } else {
+            readingLog.remove(endpoint);
+        }
+    }
+
+    Collection<EndpointState> readingLog() {
+        return readingLog;
+    }
+
     private static void count(Map<ReplayState, Integer> counts, ReplayState state, int change) {
         if (state != ReplayState.NONE) {
             counts.merge(state, change, (before, delta) -> before + delta == 0 ? null : before + delta);
@@ -66,6 +82,7 @@ final class SpoolTotals {
     }
 
     void subtract(EndpointState deleted) {
+        readingLog.remove(deleted);
         messages -= deleted.spooledMessages();
         bytes -= deleted.sizeBytes() + deleted.postponedBytes();
         reservedBytes -= deleted.reservedBytes();
@@ -77,7 +94,9 @@ final class SpoolTotals {
         bytes = 0;
         reservedBytes = 0;
         replays = Map.of();
+        readingLog.clear();
         for (EndpointState endpoint : endpoints) {
+            trackReader(endpoint);
             messages += endpoint.spooledMessages();
             bytes += endpoint.sizeBytes() + endpoint.postponedBytes();
             reservedBytes += endpoint.reservedBytes();

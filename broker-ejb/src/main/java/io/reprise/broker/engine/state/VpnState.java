@@ -323,6 +323,11 @@ public final class VpnState {
         return result;
     }
 
+    /** Returns the endpoints whose replay {@linkplain EndpointReplay#readsLog reads the log}. */
+    public Iterable<EndpointState> endpointsReadingLog() {
+        return totals.readingLog();
+    }
+
     /** Returns the endpoints that hold copies from a replay. */
     public List<EndpointState> endpointsWithCopies() {
         return endpoints().stream()

@@ -161,10 +161,12 @@ final class SettingLosses {
     }
 
     private void countLog(ReplayLogDefinition log) {
-        Cut excess = core.callOnCommitter(
-                state -> ReplayLogTrim.beyondQuota(state, log.settings().maxSpoolBytes()));
-        addTrim("the quota of " + ReplayLogConfig.label(log.name()), excess.messages(), excess);
         ReplayLogConfig current = core.directory().replayLog();
+        long quotaBytes = log.settings().maxSpoolBytes();
+        Cut excess = current != null && quotaBytes < current.settings().maxSpoolBytes()
+                ? core.callOnCommitter(state -> ReplayLogTrim.beyondQuota(state, quotaBytes))
+                : Cut.NOTHING;
+        addTrim("the quota of " + ReplayLogConfig.label(log.name()), excess.messages(), excess);
         if (current != null
                 && isShorter(log.settings().maxMsgAge(), current.settings().maxMsgAge())) {
             Cut tooOld = core.entries().logged().olderThan(ReplayLogTrim.ageCutoffMillis(log.settings(), nowMillis));

@@ -103,6 +103,14 @@ final class VpnAlarmMonitor implements BackgroundTask {
         setAlarm(AlarmCode.RECOVERY_FAILED, !failedRecoveries.isEmpty(), failedRecoveries);
         if (ownedVpn != null) {
             spools.check(ownedVpn.core());
+            alarms.set(
+                    AlarmCode.REPLAY_FALLING_BEHIND,
+                    supervisor.vpn(),
+                    new LaggingReplays(
+                                    ownedVpn.core(),
+                                    ownedVpn.state(RecoveryCatalog.class).holds())
+                            .describe(),
+                    clock.instant());
         }
     }
 

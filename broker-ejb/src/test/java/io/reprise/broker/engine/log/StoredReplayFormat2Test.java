@@ -92,6 +92,11 @@ class StoredReplayFormat2Test {
                 start(new ReplayScope("", true).redoing(new Redo(Redo.Kind.SERIAL_RECOVERY, true, 9))));
     }
 
+    @Test
+    void aMovableStartKeepsItsFormat() throws IOException {
+        assertStoredAs("replay-movable-start-format-5.hex", start(ReplayScope.REPLACE.withMovableStart()));
+    }
+
     private static Effect start(ReplayScope scope) {
         return new Effect.ReplayStarted(300, 2, 3, 901, List.of(), "", 7, 900, 0, List.of("b"), TIME, scope);
     }

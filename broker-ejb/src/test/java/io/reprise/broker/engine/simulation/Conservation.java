@@ -48,7 +48,7 @@ final class Conservation {
 
     private void followReplay(EndpointLedger endpoint, ReplayState state) {
         if (state == ReplayState.FAILED) {
-            Violation.check(endpoint.replay.trimmed, "replay failed", "on %s", endpoint.name);
+            endpoint.replay.checkFailure(world.monitor().replays().status(endpoint.kind(), endpoint.name));
             endpoint.copies.stream()
                     .filter(this::wasDeadLetteredBeforeFailure)
                     .toList()

@@ -127,8 +127,13 @@ final class Ledger {
 
     void trimThrough(ConfirmedMessage last) {
         trimmedThroughMsgId = last.msgId();
+    }
+
+    /** Records a trim that the broker could not postpone for a replay. */
+    void forceTrimThrough(ConfirmedMessage last) {
+        trimThrough(last);
         endpoints().stream()
                 .filter(endpoint -> endpoint.replay != null)
-                .forEach(endpoint -> endpoint.replay.trimmed = true);
+                .forEach(endpoint -> endpoint.replay.forcedTrimMsgId = last.msgId());
     }
 }

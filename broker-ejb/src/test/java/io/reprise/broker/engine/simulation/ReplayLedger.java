@@ -2,6 +2,7 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.replay.ReplayPreview;
+import io.reprise.broker.model.replay.ReplayStatus;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,8 +20,8 @@ final class ReplayLedger {
     /** Whether the broker still holds live messages back. */
     boolean holdsBack = true;
 
-    /** Whether the log was trimmed since the start, which may fail the replay. */
-    boolean trimmed;
+    /** The last message that an operator or the whole quota has trimmed since the start, or -1. */
+    long forcedTrimMsgId = -1;
 
     /** The order of a replay of consumed messages; otherwise empty. */
     private List<ConfirmedMessage> consumedOrder = List.of();
@@ -88,6 +89,16 @@ final class ReplayLedger {
                 dryRun,
                 replayed,
                 discarded);
+    }
+
+    /** A replay must complete, unless the trace has forced a trim that reached its position. */
+    void checkFailure(ReplayStatus status) {
+        Violation.check(
+                forcedTrimMsgId >= status.cursorMsgId(),
+                "replay failed without need",
+                "%s, but trimming was forced only through %d",
+                status,
+                forcedTrimMsgId);
     }
 
     /** Expects a copy of each kept message that has left, and that the broker lists nevertheless. */

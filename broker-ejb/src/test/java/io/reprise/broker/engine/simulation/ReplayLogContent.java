@@ -2,6 +2,7 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.replay.ReplayLogStatus;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Checks that the replay log holds exactly the logged messages, stays within its quota, and is trimmed by the broker
@@ -24,7 +25,14 @@ final class ReplayLogContent {
             long neededBytes = Send.totalBytes(logged.stream().map(ConfirmedMessage::send)) + world.preparedBytes();
             Violation.check(
                     neededBytes > World.REPLAY_LOG_BYTES * 0.9, "replay log", "trimmed at %d bytes", neededBytes);
-            world.ledger.trimThrough(logged.get(trimmed - 1));
+            for (ConfirmedMessage oldest : logged.subList(0, trimmed)) {
+                if (neededBytes > World.REPLAY_LOG_BYTES) {
+                    world.ledger.forceTrimThrough(oldest);
+                } else {
+                    world.ledger.trimThrough(oldest);
+                }
+                neededBytes -= Send.totalBytes(Stream.of(oldest.send()));
+            }
         }
     }
 }

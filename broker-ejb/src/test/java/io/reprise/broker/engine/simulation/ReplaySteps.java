@@ -12,6 +12,7 @@ import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Replays and the replay log. Positions in the log are given in percent of its length. */
 final class ReplaySteps {
@@ -103,6 +104,31 @@ final class ReplaySteps {
         }
     }
 
+    /** Fills the log with single commits, starts a slow replay of all of it, and sends less than the rest of the quota. */
+    record ReplayFullLog(String name, List<Integer> numbers) implements Step {
+        static final int SENDS = 33;
+        private static final int SENDS_AFTER_START = 3;
+        private static final int BODY_BYTES = 62_000;
+
+        static ReplayFullLog draw(RandomChoices choices) {
+            return new ReplayFullLog(
+                    choices.endpoint(),
+                    Stream.generate(choices::nextNumber).limit(SENDS).toList());
+        }
+
+        @Override
+        public void apply(World world) {
+            for (int i = 0; i < SENDS; i++) {
+                if (i == SENDS - SENDS_AFTER_START) {
+                    new StartReplay(name, 0, 100, 1, Selection.ALL, false).apply(world);
+                    world.checkWithinStep.run();
+                }
+                new SendSteps.Publish(0, false, List.of(Send.plain(numbers.get(i), BODY_BYTES))).apply(world);
+                world.checkWithinStep.run();
+            }
+        }
+    }
+
     record CancelReplay(String name) implements Step {
         static CancelReplay draw(RandomChoices choices) {
             return new CancelReplay(choices.endpoint());
@@ -168,7 +194,7 @@ final class ReplaySteps {
             }
             long trimmed = world.administration().replayLog().trimBefore(id(world, log.get(count)));
             Violation.check(trimmed == count, "replay log", "trimmed %d messages instead of %d", trimmed, count);
-            world.ledger.trimThrough(log.get(count - 1));
+            world.ledger.forceTrimThrough(log.get(count - 1));
         }
     }
 }

@@ -107,8 +107,21 @@ record Send(
     }
 
     static Send plain(int number) {
+        return plain(number, 8);
+    }
+
+    static Send plain(int number, int bodyBytes) {
         return new Send(
-                number, "t/0", 0, Message.DEFAULT_PRIORITY, 0, 0, 8, false, DeliveryMode.PERSISTENT, KeyUse.NONE);
+                number,
+                "t/0",
+                0,
+                Message.DEFAULT_PRIORITY,
+                0,
+                0,
+                bodyBytes,
+                false,
+                DeliveryMode.PERSISTENT,
+                KeyUse.NONE);
     }
 
     /** Returns an upper bound on what quotas count for the messages, which includes properties and topics. */

@@ -243,7 +243,12 @@ public enum AlarmCode {
     RECOVERY_FAILED(
             "VPN",
             "The recovery of an application's database has failed. Its endpoints deliver nothing.",
-            "Fix the cause that the detail names, and repeat `reprise recover` with its restore. To resume delivery without the work, run `reprise recovery cancel`.");
+            "Fix the cause that the detail names, and repeat `reprise recover` with its restore. To resume delivery without the work, run `reprise recovery cancel`."),
+    @SinceLevel(5)
+    REPLAY_FALLING_BEHIND(
+            "endpoint or recovery",
+            "A replay or recovery needs the oldest messages of a replay log that is over 95 % full. It fails if they are trimmed, at 100 %.",
+            "Raise the log's `maxSpoolUsage`, or let the replay run faster than the senders.");
 
     private final String scope;
     private final String text;

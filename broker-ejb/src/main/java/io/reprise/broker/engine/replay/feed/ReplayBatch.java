@@ -31,6 +31,22 @@ public record ReplayBatch(
     /** The replay's old and new position, and the ids of the unreadable messages in between. */
     public record Redone(long afterOrder, long fedOrder, List<Long> lostMsgIds) {}
 
+    /** Returns the batch without the messages up to an id. */
+    ReplayBatch after(long msgId) {
+        return msgId <= fromMsgId
+                ? this
+                : new ReplayBatch(
+                        endpointId,
+                        generation,
+                        msgId,
+                        throughMsgId,
+                        messages.stream()
+                                .filter(message -> message.msgId() > msgId)
+                                .toList(),
+                        lost.stream().filter(entry -> entry.lastMsgId() > msgId).toList(),
+                        redone);
+    }
+
     /** Whether the batch begins where the replay stands. */
     boolean continues(EndpointReplay replay) {
         Redo redo = replay.scope().redo();

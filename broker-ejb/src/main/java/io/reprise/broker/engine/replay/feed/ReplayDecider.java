@@ -22,11 +22,13 @@ import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.log.Redo;
+import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -97,6 +99,10 @@ public final class ReplayDecider {
         long fromMsgId = Math.min(
                 state.lastMsgId(), Math.max(plan.fromMsgId(), state.log().trimmedThroughMsgId()));
         int generation = endpointState.lastGeneration() + 1;
+        ReplayScope scope = new StartingRoutes(core).fix(plan, endpoint);
+        boolean movable = plan.startMsgId().isEmpty()
+                && scope.consumed() == null
+                && draft.formatLevel().allows(FormatLevel.FIVE);
         draft.addEffect(new ReplayStarted(
                 endpointState.id(),
                 generation,
@@ -109,7 +115,7 @@ public final class ReplayDecider {
                 plan.ratePerSecond(),
                 endpoint.routingFilters().stream().map(TopicFilter::text).toList(),
                 draft.timeMillis(),
-                new StartingRoutes(core).fix(plan, endpoint)));
+                movable ? scope.withMovableStart() : scope));
         draft.include(start, new Stored(0, 1));
         alsoStored.plan(endpointState, state.lastCommitNo() + 1).ifPresentOrElse(draft::sealWith, draft::seal);
         return true;
@@ -151,7 +157,7 @@ public final class ReplayDecider {
         return Optional.empty();
     }
 
-    /** Submits the next batch of copies. The outcome has the number that were added or skipped as withdrawn or erased. */
+    /** Submits the next batch of copies. The outcome has the number that were added or skipped as withdrawn, erased or trimmed. */
     PendingOutcome feed(ReplayBatch feed) {
         long delayed = feed.messages().stream()
                 .filter(message -> message.deliveryTimeMillis() != 0)
@@ -184,7 +190,8 @@ public final class ReplayDecider {
             }
             draft.seal();
         }
-        if (state.log().trimmedThroughMsgId() > feed.fromMsgId() && !ReplayJoin.isPending(replay)) {
+        long trimmedThroughMsgId = state.log().trimmedThroughMsgId();
+        if (replay.isOvertakenBy(trimmedThroughMsgId)) {
             end(endpointState, ReplayFailure.MESSAGE_UNAVAILABLE, draft);
             draft.include(operation, Outcomes.DONE);
             return true;
@@ -194,6 +201,20 @@ public final class ReplayDecider {
             draft.include(operation, Outcomes.DONE);
             return true;
         }
+        ReplayBatch remaining = feed.after(trimmedThroughMsgId);
+        int trimmed = feed.messages().size() - remaining.messages().size();
+        if (replay.readsLog() && trimmedThroughMsgId >= feed.throughMsgId()) {
+            operation.settle(
+                    new Rejected(ErrorCode.REPLAY_START_MESSAGE_UNAVAILABLE, "the first batch has been trimmed"));
+        } else {
+            draft.include(operation, new Stored(0, trimmed + copy(remaining, endpoint, endpointState, draft)));
+        }
+        return true;
+    }
+
+    /** Adds as much of a batch as fits, and returns how many messages it has added or skipped. */
+    private int copy(ReplayBatch feed, EndpointConfig endpoint, EndpointState endpointState, Draft draft) {
+        EndpointReplay replay = endpointState.replay();
         Copies copies = new Copies(endpoint, endpointState, draft);
         for (MessageSlot message : feed.messages()) {
             if (!copies.add(message)) {
@@ -216,8 +237,7 @@ public final class ReplayDecider {
             copies.countErased(cursorMsgId);
             addCopies(endpointState, cursorMsgId, copies, draft);
         }
-        draft.include(operation, new Stored(0, copies.count() + copies.withdrawn + copies.erased.size()));
-        return true;
+        return copies.count() + copies.withdrawn + copies.erased.size();
     }
 
     /** Adds a batch of a replay in the order of consumption, or joins when its feeder asks for that. */

@@ -47,6 +47,7 @@ public final class RecoveryCatalog implements RecoveryHistory {
     private final Map<Long, AwaitedCommits> awaitedById = new ConcurrentHashMap<>();
     private final Map<Long, RedoPace> paceById = new ConcurrentHashMap<>();
     private final RestorePointCatalog points;
+    private final RecoveryHolds holds;
     private final NavigableMap<Long, StoredRecovery> rows = new ConcurrentSkipListMap<>();
     private final NavigableMap<Long, StoredRecovery> recoveries = rows.tailMap(0L, true);
     private final NavigableMap<Long, StoredRecovery> singleReplays = rows.headMap(0L, false);
@@ -55,9 +56,15 @@ public final class RecoveryCatalog implements RecoveryHistory {
     public RecoveryCatalog(VpnCore core, NodeCommits commits) {
         this.commits = commits;
         this.core = core;
+        this.holds = new RecoveryHolds(core, this);
         this.points = new RestorePointCatalog(core, this);
         core.store().acks().recoveries().forEach(row -> rows.put(row.recoveryId(), StoredRecovery.of(row)));
         unfinished().forEach(this::setGates);
+        unfinished().forEach(holds::update);
+    }
+
+    public RecoveryHolds holds() {
+        return holds;
     }
 
     public RestorePointCatalog points() {
@@ -221,6 +228,7 @@ public final class RecoveryCatalog implements RecoveryHistory {
 
     private void stored(StoredRecovery recovery) {
         setGates(recovery);
+        holds.update(recovery);
         StoredRecovery before = rows.put(recovery.id(), recovery);
         if (recovery.isSingleReplay() || (before != null && before.state() == recovery.state())) {
             return;

@@ -1,0 +1,57 @@
+package io.reprise.broker.engine.replay;
+
+import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.fixture.ScalingBroker;
+import io.reprise.broker.engine.fixture.SteadyState;
+import io.reprise.broker.engine.fixture.TestBroker;
+import io.reprise.broker.engine.store.MariaDbServer;
+import io.reprise.broker.model.compat.BrokerAdapter;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.vpn.Broker;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SteadyStateReplayTest {
+    @ParameterizedTest
+    @CsvSource({"FOUR, 1", "FIVE, 1", "FIVE, 10"})
+    void eachUseCaseCompletes(FormatLevel level, int quotaMegabytes) {
+        try (InMemoryBroker broker = InMemoryBroker.startAt(level)) {
+            runAll(broker.broker(), quotaMegabytes);
+        }
+    }
+
+    @Test
+    void eachUseCaseCompletesOnMariaDb() {
+        try (TestBroker broker = TestBroker.onNewDatabase()) {
+            runAll(broker.broker, 1);
+        }
+    }
+
+    @Tag("bench")
+    @ParameterizedTest
+    @ValueSource(ints = {5, 50})
+    void eachUseCaseCompletesOnALargeLog(int quotaMegabytes) {
+        try (MariaDbServer server = MariaDbServer.startDedicated("--debug-no-sync", "--innodb-buffer-pool-size=512M");
+                TestBroker broker =
+                        TestBroker.onDatabase(server.url(server.newDatabase()), server.user(), server.password())) {
+            runAll(broker.broker, quotaMegabytes);
+        }
+    }
+
+    private static void runAll(BrokerSpi broker, int quotaMegabytes) {
+        Broker api = new BrokerAdapter(broker);
+        try (SteadyState week = SteadyState.of(broker, quotaMegabytes)) {
+            ReplayUseCases cases =
+                    new ReplayUseCases(api.vpn(Broker.DEFAULT_VPN), api.administration(Broker.DEFAULT_VPN), week);
+            Stream.<Runnable>of(
+                            cases::repairCorruption, cases::correctSubscription, cases::joinLate, cases::rebuildModel)
+                    .forEach(useCase -> ScalingBroker.report(
+                            quotaMegabytes + " MB, one use case, s", ScalingBroker.seconds(useCase)));
+        }
+    }
+}
