@@ -10,11 +10,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,30 @@ public final class NodeApplications implements ApplicationServer.Registry {
     public record Answers(Map<String, List<DeployedApplication>> byNode, List<String> silentNodes) {
         public Stream<DeployedApplication> all() {
             return byNode.values().stream().flatMap(List::stream);
+        }
+
+        /** Returns an application's deployment on each node that has it. */
+        public List<DeployedApplication> named(String name) {
+            return all().filter(application -> application.name().equals(name)).toList();
+        }
+
+        /** Whether an application has beans, and all are known to be in this VPN. It is enough that one node has activated a bean. */
+        public boolean belongsTo(String name, String vpnName) {
+            List<DeployedApplication.Bean> beans = named(name).stream()
+                    .flatMap(application -> application.beans().stream())
+                    .toList();
+            Set<String> inVpn = beans.stream()
+                    .filter(bean -> bean.vpnName().equals(vpnName))
+                    .map(DeployedApplication.Bean::className)
+                    .collect(Collectors.toSet());
+            return !beans.isEmpty()
+                    && named(name).stream()
+                            .noneMatch(application ->
+                                    application.running() && application.beans().isEmpty())
+                    && beans.stream()
+                            .allMatch(bean -> bean.vpnName().isEmpty()
+                                    ? inVpn.contains(bean.className())
+                                    : bean.vpnName().equals(vpnName));
         }
 
         /** Throws {@code NOT_ALLOWED} if a node is silent. */

@@ -2,6 +2,7 @@ package io.reprise.broker.web.management;
 
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.condition.Preconditions;
+import io.reprise.broker.web.security.RequestRoles;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.SempCall;
 import jakarta.ws.rs.PathParam;
@@ -73,5 +74,10 @@ public class VpnCall {
     /** Returns the {@link Caller} for engine calls, once the resource's roles have authorized the request. */
     public final Caller managementCaller() {
         return Caller.management(vpn);
+    }
+
+    /** Returns the {@link Caller} for calls that can involve other teams' applications, which takes one of these roles for the server. */
+    public final Caller applicationCaller(String... serverRoles) {
+        return RequestRoles.onServer(serverRoles) ? Caller.management(vpn) : Caller.vpnManagement(vpn);
     }
 }

@@ -16,6 +16,7 @@ import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.it.suite.TestSchema;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -39,6 +40,9 @@ final class Depot implements AutoCloseable {
 
     private static final List<String> INPUTS = List.of("parcels", "notes", "scans", "invoices", "payments");
     private static final ApplicationUser OWNER = SuiteUsers.SUITE;
+    static final ApplicationUser HR_ADMIN = ApplicationUser.withGeneratedPassword("hanna", "reprise-admin@hr");
+    static final ApplicationUser HR_ADMIN_AND_MONITOR =
+            ApplicationUser.withGeneratedPassword("mona", "reprise-admin@hr", "reprise-monitor");
     private static final String DATASOURCE = "java:jboss/datasources/Depot";
 
     private final PostgreSql database = PostgreSql.startTemporary();
@@ -59,6 +63,8 @@ final class Depot implements AutoCloseable {
                         .withDatabase(
                                 broker.jdbcUrl() + "?" + ServerSettings.JDBC_OPTIONS, broker.user(), broker.password())
                         .withUser(OWNER)
+                        .withUser(HR_ADMIN)
+                        .withUser(HR_ADMIN_AND_MONITOR)
                         .withProperty("jboss.https.port", "0"),
                 2);
     }
@@ -143,6 +149,13 @@ final class Depot implements AutoCloseable {
         server(node).call(Operations.createOperation("redeploy", Operations.createAddress("deployment", ARCHIVE)));
     }
 
+    /** Counts how often the first node has begun to deploy an archive. */
+    long startsOf(String name) throws IOException {
+        return Files.readAllLines(cluster.node(0).server().log()).stream()
+                .filter(line -> line.contains("Starting deployment of \"" + name + "\""))
+                .count();
+    }
+
     ServerManagement server(int node) {
         return cluster.node(node).server().management();
     }
@@ -153,7 +166,11 @@ final class Depot implements AutoCloseable {
 
     /** Returns the {@code reprise} command. It calls the second node, which does not own the VPN at first. */
     Cli command() {
-        return Cli.at(cluster.node(1).server().httpUri(), OWNER.name(), OWNER.password());
+        return command(OWNER);
+    }
+
+    Cli command(ApplicationUser user) {
+        return Cli.at(cluster.node(1).server().httpUri(), user.name(), user.password());
     }
 
     /** Sends messages with different texts, and waits until their rows are committed. */

@@ -3,6 +3,7 @@ package io.reprise.broker.it.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.cli.Cli;
+import io.reprise.broker.it.recovery.depot.HireBean;
 import io.reprise.broker.it.recovery.depot.InvoiceBean;
 import io.reprise.broker.it.recovery.depot.NoteBean;
 import io.reprise.broker.it.recovery.depot.ParcelBean;
@@ -179,6 +180,42 @@ class DepotRecoveryIT {
 
         assertThat(depot.events()).hasSize(30);
         assertInPlanAndResult(result, "'scans'", "order");
+    }
+
+    @Test
+    void theAdministratorOfOneVpnRecoversOnlyItsApplications() throws Exception {
+        Cli hr = depot.command(Depot.HR_ADMIN);
+        depot.command().run("vpn create hr").ok();
+        hr.run("queue create hires --vpn hr").ok();
+        depot.deploy(0, Depot.ARCHIVE, ParcelBean.class);
+        depot.deploy(0, "hr.war", HireBean.class);
+        depot.process("parcels", 1);
+        long starts = depot.startsOf(Depot.ARCHIVE);
+        String create = "restore-point create x --replace --vpn hr --queue hires --exec true --application";
+        String recover = "recover x --vpn hr --exec true --yes";
+
+        for (String other : List.of(Depot.ARCHIVE, "postgresql.jar", "typo.war")) {
+            assertThat(hr.run(create, other).failed(5))
+                    .contains("Running: hr.war")
+                    .doesNotContain("hr.war,");
+        }
+        depot.command().run(create, Depot.ARCHIVE).ok();
+        assertThat(hr.run(recover).failed(3)).contains("whole server").doesNotContain(Depot.ARCHIVE);
+        assertThat(hr.run("restore-point list --vpn hr").ok()).doesNotContain(Depot.ARCHIVE);
+        Cli monitor = depot.command(Depot.HR_ADMIN_AND_MONITOR);
+        assertThat(monitor.run("restore-point list --vpn hr").ok()).contains(Depot.ARCHIVE);
+        monitor.run(recover).failed(3);
+
+        hr.run(create, "hr.war").ok();
+        hr.run("publish --vpn hr -q hires --content-type text/plain ann").ok();
+        Awaitility.await().atMost(Depot.TIMEOUT).until(() -> depot.events().contains("ann"));
+        assertThat(hr.run(recover).ok()).contains("may lose its rows").doesNotContain(Depot.ARCHIVE, "ParcelBean");
+        assertThat(depot.events())
+                .filteredOn("ann"::equals)
+                .as("redone without a restore")
+                .hasSize(2);
+        assertThat(depot.startsOf("hr.war")).isEqualTo(2);
+        assertThat(depot.startsOf(Depot.ARCHIVE)).isEqualTo(starts);
     }
 
     private static void assertInPlanAndResult(String output, String... words) {

@@ -51,6 +51,11 @@ public record ApplicationBean(
         return className + " of " + application;
     }
 
+    /** Returns the application in a {@link #label}. */
+    public static String applicationIn(String label) {
+        return label.replaceFirst("^\\S* of ", "");
+    }
+
     public boolean consumes(EndpointConfig other) {
         return endpoint.filter(own -> own.id() == other.id()).isPresent();
     }

@@ -2,7 +2,6 @@ package io.reprise.broker.engine.replay.point;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.feature.NodeApplications;
-import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorText;
@@ -16,14 +15,13 @@ final class ApplicationEndpoints {
     private ApplicationEndpoints() {}
 
     /** @param others the endpoints of further consumers */
-    static RestorePointPreview find(VpnEpoch epoch, List<String> given, EndpointNames others) {
-        VpnCore core = epoch.core();
+    static RestorePointPreview find(VpnCore core, ApplicationAccess access, List<String> given, EndpointNames others) {
         if (given.isEmpty()) {
             return new RestorePointPreview(given, ChosenEndpoints.canonical(core, others), List.of());
         }
-        NodeApplications.Answers nodes = epoch.applications(List.of()).requireAll();
+        NodeApplications.Answers nodes = access.nodes().requireAll();
         List<String> names =
-                given.stream().map(name -> fullName(name, nodes)).distinct().toList();
+                given.stream().map(name -> fullName(name, access)).distinct().toList();
         List<ApplicationBean> beans = ApplicationBean.allOf(core, nodes).stream()
                 .filter(bean -> names.contains(bean.application()))
                 .toList();
@@ -46,13 +44,15 @@ final class ApplicationEndpoints {
                         .toList());
     }
 
-    /** Also accepts {@code shop} and {@code target/shop.war} for {@code shop.war}. */
-    private static String fullName(String given, NodeApplications.Answers nodes) {
+    /** Also accepts {@code shop} and {@code target/shop.war} for {@code shop.war}. Another team's application looks like a missing one. */
+    private static String fullName(String given, ApplicationAccess access) {
         String name = given.substring(given.lastIndexOf('/') + 1).strip();
-        List<String> running = nodes.all()
+        List<String> running = access.nodes()
+                .all()
                 .filter(DeployedApplication::running)
                 .map(DeployedApplication::name)
                 .distinct()
+                .filter(access::allows)
                 .sorted()
                 .toList();
         List<String> matches = running.contains(name)
@@ -67,12 +67,15 @@ final class ApplicationEndpoints {
                     "it is ambiguous",
                     String.join(", ", matches));
         }
-        return matches.stream()
-                .findAny()
-                .orElseThrow(() -> new BrokerException(
-                        ErrorCode.NOT_FOUND,
-                        "application '" + ErrorText.truncate(given)
-                                + "' does not run on any of the broker's servers. Running: "
-                                + (running.isEmpty() ? "none" : String.join(", ", running))));
+        if (!matches.isEmpty()) {
+            return matches.get(0);
+        }
+        String problem = access.isVpnOnly()
+                ? "is not among yours. " + access.rule()
+                : "does not run on any of the broker's servers";
+        throw new BrokerException(
+                ErrorCode.NOT_FOUND,
+                "application '" + ErrorText.truncate(given) + "' " + problem + ". Running: "
+                        + (running.isEmpty() ? "none" : String.join(", ", running)));
     }
 }

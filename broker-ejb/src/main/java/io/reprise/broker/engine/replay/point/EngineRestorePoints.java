@@ -52,7 +52,7 @@ public record EngineRestorePoints(CallScope scope) implements RestorePoints {
 
     @Override
     public RestorePointPreview preview(List<String> applications, EndpointNames others) {
-        return ApplicationEndpoints.find(scope.epoch(), applications, others);
+        return ApplicationEndpoints.find(scope.core(), ApplicationAccess.of(scope), applications, others);
     }
 
     /** Adds the endpoints of the applications' beans, and those that the pause names. */
@@ -95,7 +95,17 @@ public record EngineRestorePoints(CallScope scope) implements RestorePoints {
 
     @Override
     public List<RestorePoint> list() {
-        return LogReader.translatingReadFailures(catalog().coverage()::update);
+        ApplicationAccess access = ApplicationAccess.of(scope);
+        return LogReader.translatingReadFailures(catalog().coverage()::update).stream()
+                .map(point -> new RestorePoint(
+                        point.name(),
+                        point.time(),
+                        point.commitNo(),
+                        point.source(),
+                        point.endpoints(),
+                        point.covered(),
+                        point.applications().stream().map(access::nameOf).toList()))
+                .toList();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.NodeApplications;
 import io.reprise.broker.engine.log.CommitRange;
 import io.reprise.broker.engine.replay.feed.AckReader;
+import io.reprise.broker.engine.replay.point.ApplicationAccess;
 import io.reprise.broker.engine.replay.point.ApplicationBean;
 import io.reprise.broker.engine.replay.point.StoredPoint;
 import io.reprise.broker.model.replay.RecoveryRisk;
@@ -64,7 +65,7 @@ final class ApplicationRisks {
     }
 
     /** Tells the reader of a plan what will happen to the point's applications. */
-    List<String> announcements() {
+    List<String> announcements(ApplicationAccess reader) {
         List<String> sentences = new ArrayList<>();
         for (String name : freshStart.applications()) {
             Predicate<DeployedApplication> automatic =
@@ -76,7 +77,8 @@ final class ApplicationRisks {
                     .ifPresent(where -> sentences.add("The broker cannot redeploy " + name + " on " + where
                             + ". The redo will wait, and ask you to restart it."));
             if (nodes.all().noneMatch(freshStart::restarts)) {
-                sentences.add(name + " is not deployed. Deploy it after the restore.");
+                sentences.add((reader.allows(name) ? name : "The application")
+                        + " is not deployed. Deploy it after the restore.");
             }
         }
         return sentences;

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.redelivery.EngineMessages;
 import io.reprise.broker.engine.replay.feed.LogReader;
+import io.reprise.broker.engine.replay.point.ApplicationAccess;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
@@ -30,18 +31,18 @@ public record EngineRecoveries(CallScope scope) implements Recoveries {
 
     @Override
     public RecoveryPreview preview(RecoveryRequest request) {
-        return LogReader.translatingReadFailures(() -> new RecoveryPlanner(scope.epoch(), request).preview());
+        return LogReader.translatingReadFailures(() -> new RecoveryPlanner(scope.epoch(), request, access()).preview());
     }
 
     @Override
     public RecoveryStatus begin(RecoveryRequest request) {
-        return get(LogReader.translatingReadFailures(() -> new RecoverySteps(scope.epoch()).begin(request)));
+        return get(LogReader.translatingReadFailures(() -> new RecoverySteps(scope.epoch()).begin(request, access())));
     }
 
     @Override
     public RecoveryStatus redo(long id, RecoveryOptions options) {
         return LogReader.translatingReadFailures(() -> {
-            new RecoverySteps(scope.epoch()).redo(id, options);
+            new RecoverySteps(scope.epoch()).redo(id, options, access());
             return get(id);
         });
     }
@@ -67,19 +68,26 @@ public record EngineRecoveries(CallScope scope) implements Recoveries {
 
     @Override
     public RecoveryStatus cancel(long id) {
-        new RecoverySteps(scope.epoch()).cancel(id);
+        new RecoverySteps(scope.epoch()).cancel(id, access());
         return get(id);
     }
 
     @Override
     public RecoveryStatus get(long id) {
         new RecoverySteps(scope.epoch()).runOnce();
-        return catalog().statusOf(catalog().require(id));
+        return catalog().statusOf(catalog().require(id), access());
     }
 
     @Override
     public List<RecoveryStatus> list() {
-        return catalog().all().stream().map(catalog()::statusOf).toList();
+        ApplicationAccess access = access();
+        return catalog().all().stream()
+                .map(recovery -> catalog().statusOf(recovery, access))
+                .toList();
+    }
+
+    private ApplicationAccess access() {
+        return ApplicationAccess.of(scope);
     }
 
     private RecoveryCatalog catalog() {

@@ -59,7 +59,11 @@ record FreshStart(List<String> applications, List<String> staleIds, String obsta
                         .filter(application ->
                                 restarts(application) && (isStale(application) || !application.running()))
                         .forEach(application -> obstacles.add(describeWait(application, node))));
-        return new FreshStart(applications, staleIds, String.join(" ", obstacles));
+        return waitingFor(String.join(" ", obstacles));
+    }
+
+    FreshStart waitingFor(String next) {
+        return new FreshStart(applications, staleIds, next);
     }
 
     private static String describeWait(DeployedApplication application, String node) {

@@ -20,8 +20,10 @@ final class LoadedBackups {
     /**
      * Throws {@code NOT_ALLOWED} if another file was loaded last. Returns a risk for each schema of which no file has reported. A report counts
      * for one redo only, because the next one needs another restore.
+     *
+     * @param vpnOnly whether to leave out the other file's id, because the schema can be another team's
      */
-    static List<RecoveryRisk> check(VpnCore core, StoredPoint point) {
+    static List<RecoveryRisk> check(VpnCore core, StoredPoint point, boolean vpnOnly) {
         List<RecoveryRisk> risks = new ArrayList<>();
         new TreeMap<>(point.backupIds()).forEach((schema, expected) -> {
             Optional<String> loaded = core.store().acks().loadedBackupId(schema);
@@ -35,7 +37,8 @@ final class LoadedBackups {
             } else if (!loaded.get().equals(expected)) {
                 throw new BrokerException(
                         ErrorCode.NOT_ALLOWED,
-                        "Schema '" + schema + "' was last loaded from the file of " + loaded.get()
+                        "Schema '" + schema + "' was last loaded from "
+                                + (vpnOnly ? "another file" : "the file of " + loaded.get())
                                 + ". Load the file of " + expected
                                 + ". If you have, it could not report itself: delete the schema's row from the broker's table loaded_backup");
             }

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.deliver.EndpointRedo;
 import io.reprise.broker.engine.deliver.RecoveryGate;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.NodeCommits;
+import io.reprise.broker.engine.replay.point.ApplicationAccess;
 import io.reprise.broker.engine.replay.point.AwaitedCommits;
 import io.reprise.broker.engine.replay.point.RecoveryHistory;
 import io.reprise.broker.engine.replay.point.RestorePointCatalog;
@@ -266,15 +267,23 @@ public final class RecoveryCatalog implements RecoveryHistory {
     }
 
     /** May block on the committer and on other nodes. */
-    RecoveryStatus statusOf(StoredRecovery recovery) {
-        awaitedById.keySet().retainAll(all().stream().map(StoredRecovery::id).toList());
+    RecoveryStatus statusOf(StoredRecovery recovery, ApplicationAccess reader) {
+        return new RecoveryCheck(core, new Redaction(reader).of(recovery))
+                .status(awaitedBy(recovery), measurePace(recovery));
+    }
+
+    /** Blocks like {@link #statusOf}. */
+    boolean isDrained(StoredRecovery recovery) {
         return new RecoveryCheck(core, recovery)
-                .status(
-                        awaitedById.computeIfAbsent(
-                                recovery.id(),
-                                id -> new AwaitedCommits(
-                                        core, commits, recovery.generations().keySet())),
-                        measurePace(recovery));
+                .describeOpenWork(awaitedBy(recovery))
+                .isEmpty();
+    }
+
+    private AwaitedCommits awaitedBy(StoredRecovery recovery) {
+        awaitedById.keySet().retainAll(recoveries.keySet());
+        return awaitedById.computeIfAbsent(
+                recovery.id(),
+                id -> new AwaitedCommits(core, commits, recovery.generations().keySet()));
     }
 
     /** Returns the remaining time of a redo, if that is known. Call it periodically. */

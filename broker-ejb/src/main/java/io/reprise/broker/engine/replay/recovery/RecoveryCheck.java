@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * </ol>
  *
  * <p>For example, 57 of 201 orders are redone, and the bean throws on the next. There is no outcome yet, and the status names that order.
- * If an operator skips it, the outcome will be {@code INCOMPLETE}, with 200 redone. Only {@link #status} can block.
+ * If an operator skips it, the outcome will be {@code INCOMPLETE}, with 200 redone. Only {@link #status} and {@link #describeOpenWork} can block.
  */
 record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
 
@@ -113,11 +113,7 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
         // Skipping a message would not end a pause, so none is named.
         Optional<Consumption> head = pause.isPresent() ? Optional.empty() : gate().flatMap(RecoveryGate::head);
         if (progress.state() == RecoveryState.STOPPED) {
-            long open = core.callOnCommitter(state -> endpoints().stream()
-                    .mapToLong(endpoint -> endpoint.pauseGate().openDeliveries(core.dispatch(), state))
-                    .sum());
-            String awaited =
-                    open == 0 ? AwaitedCommits.summarize(commits.check(true)) : "Deliveries still open: " + open + ".";
+            String awaited = describeOpenWork(commits);
             progress = awaited.isEmpty() ? progress : progress.become(RecoveryState.STOPPING, awaited);
         } else if (progress.state() == RecoveryState.REDOING) {
             progress = progress.become(
@@ -141,6 +137,14 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
                 progress.differing().firstMsgId(),
                 progress.risks(),
                 remainingTime.filter(time -> !isWaiting));
+    }
+
+    /** Returns an empty text once all deliveries and their commits have ended. */
+    String describeOpenWork(AwaitedCommits commits) {
+        long open = core.callOnCommitter(state -> endpoints().stream()
+                .mapToLong(endpoint -> endpoint.pauseGate().openDeliveries(core.dispatch(), state))
+                .sum());
+        return open == 0 ? AwaitedCommits.summarize(commits.check(true)) : "Deliveries still open: " + open + ".";
     }
 
     /** The failure of a paused bean's probe is recorded, although it does not count as an attempt. */

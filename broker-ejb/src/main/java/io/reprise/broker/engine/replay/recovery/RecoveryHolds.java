@@ -49,7 +49,7 @@ public final class RecoveryHolds implements BackgroundTask {
     @Override
     public void runOnce() {
         for (StoredRecovery recovery : catalog.unfinished()) {
-            if (holdsWholeLog(recovery) && catalog.statusOf(recovery).state() != RecoveryState.STOPPING) {
+            if (holdsWholeLog(recovery) && (recovery.state() != RecoveryState.STOPPED || catalog.isDrained(recovery))) {
                 narrow(recovery, findPosition(recovery));
             }
         }

@@ -11,6 +11,7 @@ import io.reprise.broker.engine.replay.feed.AckReader;
 import io.reprise.broker.engine.replay.feed.ReplayJoin;
 import io.reprise.broker.engine.replay.feed.ReplayLocator;
 import io.reprise.broker.engine.replay.feed.ReplayPlan;
+import io.reprise.broker.engine.replay.point.ApplicationAccess;
 import io.reprise.broker.engine.replay.point.ApplicationBean;
 import io.reprise.broker.engine.replay.point.ChosenEndpoints;
 import io.reprise.broker.engine.replay.point.ConsumedMessages;
@@ -49,6 +50,7 @@ final class RecoveryPlanner {
     private final StoredPoint point;
     private final RecoveryCatalog recoveries;
     private final NodeApplications.Answers nodes;
+    private final ApplicationAccess access;
     private final List<Part> parts = new ArrayList<>();
 
     /** @param erased how many of the consumed messages in the log are erased */
@@ -63,12 +65,14 @@ final class RecoveryPlanner {
         }
     }
 
-    RecoveryPlanner(VpnEpoch epoch, RecoveryRequest given) {
+    /** Throws {@code ACCESS_DENIED} if the caller may not restart one of the {@link #applications}. */
+    RecoveryPlanner(VpnEpoch epoch, RecoveryRequest given, ApplicationAccess access) {
+        this.access = access;
         core = epoch.core();
         RestorePointCatalog points = epoch.state(RestorePointCatalog.class);
         recoveries = epoch.state(RecoveryCatalog.class);
         point = points.require(given.restorePoint());
-        nodes = epoch.applications(List.of());
+        nodes = access.nodes();
         RecoveryOptions options = optionsFor(point, given.options());
         request = new RecoveryRequest(point.name(), ChosenEndpoints.canonical(core, namesIn(given, point)), options);
         ConsumedPeriod period =
@@ -93,6 +97,7 @@ final class RecoveryPlanner {
                     consumed.narrow(whole, redo),
                     erased.stream().filter(consumed.logged()::contains).count()));
         }
+        access.requireControl(applications());
     }
 
     /** An application's beans can send to each other, so keeping their sends would repeat work. */
@@ -200,7 +205,7 @@ final class RecoveryPlanner {
         return new RecoveryPreview(
                 parts.stream().map(this::preview).toList(),
                 warnings(),
-                risks(),
+                new Redaction(access).of(risks(), applications()),
                 new RedoEstimate(core, request.options()).of(parts));
     }
 
@@ -250,7 +255,7 @@ final class RecoveryPlanner {
                     .forEach(named ->
                             warnings.add("The point also names " + named.label() + ", which is not recovered."));
         }
-        warnings.addAll(applicationRisks().announcements());
+        warnings.addAll(applicationRisks().announcements(access));
         if (request.options().batchSize() > 0) {
             warnings.add("Beans with container-managed transactions on the VPN's owner redo up to "
                     + request.options().batchSize()

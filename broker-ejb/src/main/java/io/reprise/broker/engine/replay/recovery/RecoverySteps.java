@@ -11,6 +11,7 @@ import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.CommitRange;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.replay.feed.ReplayDecider;
+import io.reprise.broker.engine.replay.point.ApplicationAccess;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.error.BrokerException;
@@ -46,8 +47,8 @@ public final class RecoverySteps implements BackgroundTask {
     }
 
     /** Returns the new recovery's id. */
-    long begin(RecoveryRequest request) {
-        RecoveryPlanner plan = new RecoveryPlanner(epoch, request).requireNoGap();
+    long begin(RecoveryRequest request, ApplicationAccess access) {
+        RecoveryPlanner plan = new RecoveryPlanner(epoch, request, access).requireNoGap();
         synchronized (catalog) {
             runOnce();
             long id = catalog.nextId();
@@ -89,20 +90,21 @@ public final class RecoverySteps implements BackgroundTask {
         return changed;
     }
 
-    void redo(long id, RecoveryOptions options) {
+    void redo(long id, RecoveryOptions options, ApplicationAccess access) {
         synchronized (catalog) {
             runOnce();
-            StoredRecovery recovery =
-                    require(id, state -> state == RecoveryState.STOPPED, "Only a stopped recovery can redo its work");
+            StoredRecovery recovery = require(
+                    id, access, state -> state == RecoveryState.STOPPED, "Only a stopped recovery can redo its work");
             RecoveryPlanner plan = new RecoveryPlanner(
                             epoch,
                             new RecoveryRequest(
                                     recovery.request().restorePoint(),
                                     recovery.request().endpoints(),
-                                    options))
+                                    options),
+                            access)
                     .requireNoGap();
             FreshStart freshStart = recovery.freshStart().restored(plan.applications(), plan.nodes());
-            List<RecoveryRisk> unverified = LoadedBackups.check(core, plan.point());
+            List<RecoveryRisk> unverified = LoadedBackups.check(core, plan.point(), access.isVpnOnly());
             cancelReplays(recovery);
             plan.parts()
                     .forEach(part -> new EarlierAttempts(
@@ -134,9 +136,9 @@ public final class RecoverySteps implements BackgroundTask {
         }
     }
 
-    void cancel(long id) {
+    void cancel(long id, ApplicationAccess access) {
         synchronized (catalog) {
-            StoredRecovery recovery = require(id, state -> !state.hasEnded(), "It has ended already");
+            StoredRecovery recovery = require(id, access, state -> !state.hasEnded(), "It has ended already");
             StoredRecovery.Progress counts = new RecoveryCheck(core, recovery).counted();
             cancelReplays(recovery);
             setEgress(recovery, true);
@@ -186,9 +188,9 @@ public final class RecoverySteps implements BackgroundTask {
         }
     }
 
-    private StoredRecovery require(long id, Predicate<RecoveryState> allowed, String rule) {
+    private StoredRecovery require(long id, ApplicationAccess access, Predicate<RecoveryState> allowed, String rule) {
         StoredRecovery recovery = catalog.require(id);
-        RecoveryStatus status = catalog.statusOf(recovery);
+        RecoveryStatus status = catalog.statusOf(recovery, access);
         if (!allowed.test(status.state())) {
             throw new BrokerException(
                     ErrorCode.NOT_ALLOWED,

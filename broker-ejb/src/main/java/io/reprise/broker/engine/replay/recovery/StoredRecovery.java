@@ -71,8 +71,11 @@ record StoredRecovery(
 
         /** Adds risks. */
         Progress withRisks(List<RecoveryRisk> more) {
-            return new Progress(
-                    state, total, redone, skipped, missing, reason, differing, RecoveryRisk.merge(risks, more));
+            return replacingRisks(RecoveryRisk.merge(risks, more));
+        }
+
+        Progress replacingRisks(List<RecoveryRisk> all) {
+            return new Progress(state, total, redone, skipped, missing, reason, differing, all);
         }
 
         /** Differing sends are no success. They leave no {@link LostWork}, however, so the stored state can be {@code COMPLETE}. */

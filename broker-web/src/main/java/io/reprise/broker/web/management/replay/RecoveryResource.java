@@ -40,7 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Begins, shows and steers the recoveries of applications' databases. */
@@ -92,7 +92,7 @@ public final class RecoveryResource extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response preview(@BeanParam VpnCall call, InputStream json) {
         RecoveryRequest request = request(call, json);
-        RecoveryPreview preview = recoveries(call).preview(request);
+        RecoveryPreview preview = visible(call).preview(request);
         return SempResponses.done(
                 call.semp(),
                 Map.of(
@@ -114,21 +114,21 @@ public final class RecoveryResource extends EngineResource {
     @RolesAllowed(Roles.ADMIN)
     public Response begin(@BeanParam VpnCall call, InputStream json) {
         RecoveryRequest request = request(call, json);
-        return respond(call, recoveries -> recoveries.begin(request));
+        return respond(call, () -> controlled(call).begin(request));
     }
 
     @GET
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam VpnCall call) {
-        return RowListing.respond(call.semp(), COLUMNS, () -> recoveries(call).list(), status -> row(call, status));
+        return RowListing.respond(call.semp(), COLUMNS, () -> visible(call).list(), status -> row(call, status));
     }
 
     @GET
     @Path(COLLECTION + "/{id}")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam VpnCall call, @PathParam("id") String id) {
-        return respond(call, recoveries -> recoveries.get(parse(id)));
+        return respond(call, () -> visible(call).get(parse(id)));
     }
 
     @PUT
@@ -140,7 +140,8 @@ public final class RecoveryResource extends EngineResource {
                 JsonFields.ofBody(call.semp().uri(), json, Set.of(DROP_SENDS, PARALLEL, ACCEPT_GAP, RATE, BATCH_SIZE));
         UnaryOperator<RecoveryOptions> change = options(fields);
         fields.problems().throwIfAny();
-        return respond(call, recoveries -> {
+        return respond(call, () -> {
+            Recoveries recoveries = controlled(call);
             RecoveryStatus stored = recoveries.get(parse(id));
             return recoveries.redo(stored.id(), change.apply(stored.request().options()));
         });
@@ -155,7 +156,7 @@ public final class RecoveryResource extends EngineResource {
         fields.require(MSG_ID, "the recovery's blockingMsgId");
         long msgId = fields.number(MSG_ID, 1, Long.MAX_VALUE).orElse(0L);
         fields.problems().throwIfAny();
-        return respond(call, recoveries -> recoveries.skip(parse(id), msgId));
+        return respond(call, () -> visible(call).skip(parse(id), msgId));
     }
 
     @PUT
@@ -164,7 +165,7 @@ public final class RecoveryResource extends EngineResource {
     @RolesAllowed(Roles.ADMIN)
     public Response cancel(@BeanParam VpnCall call, @PathParam("id") String id, InputStream json) {
         JsonFields.requireEmptyBody(call.semp().uri(), json);
-        return respond(call, recoveries -> recoveries.cancel(parse(id)));
+        return respond(call, () -> controlled(call).cancel(parse(id)));
     }
 
     private static RecoveryRequest request(VpnCall call, InputStream json) {
@@ -239,14 +240,19 @@ public final class RecoveryResource extends EngineResource {
                 .toList();
     }
 
-    private Response respond(VpnCall call, Function<Recoveries, RecoveryStatus> operation) {
+    private Response respond(VpnCall call, Supplier<RecoveryStatus> operation) {
         return ObjectQuery.read(call.semp(), COLUMNS)
-                .respond(row(call, operation.apply(recoveries(call))))
+                .respond(row(call, operation.get()))
                 .build();
     }
 
-    private Recoveries recoveries(VpnCall call) {
-        return replay.recoveries(call.managementCaller());
+    private Recoveries visible(VpnCall call) {
+        return replay.recoveries(call.applicationCaller(Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR));
+    }
+
+    /** For the steps that can stop or start an application. */
+    private Recoveries controlled(VpnCall call) {
+        return replay.recoveries(call.applicationCaller(Roles.ADMIN));
     }
 
     /** Rows are listed by their key as text. */

@@ -192,17 +192,21 @@ public final class RestorePointResource extends EngineResource {
     }
 
     private Response respondAll(VpnCall call, String api) {
-        return RowListing.respond(call.semp(), COLUMNS, () -> points(call).list(), point -> row(call, api, point));
+        return RowListing.respond(call.semp(), COLUMNS, () -> visible(call).list(), point -> row(call, api, point));
     }
 
     private Response respondOne(VpnCall call, String api, String name) {
         return ObjectQuery.read(call.semp(), COLUMNS)
-                .respond(row(call, api, points(call).get(name)))
+                .respond(row(call, api, visible(call).get(name)))
                 .build();
     }
 
     private RestorePoints points(VpnCall call) {
-        return replay.restorePoints(call.managementCaller());
+        return replay.restorePoints(call.applicationCaller(Roles.ADMIN));
+    }
+
+    private RestorePoints visible(VpnCall call) {
+        return replay.restorePoints(call.applicationCaller(Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR));
     }
 
     private Row row(VpnCall call, String api, RestorePoint point) {
