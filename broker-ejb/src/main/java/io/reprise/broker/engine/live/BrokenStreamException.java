@@ -4,7 +4,7 @@ import io.reprise.broker.model.logging.RepeatedFailures;
 import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;
 
-/** Ends a {@link LiveStream} because a message is unavailable. The subscriber sees this exception's text. */
+/** Reports that a message is unavailable. If that ends a {@link LiveStream}, the subscriber sees this exception's text. */
 final class BrokenStreamException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -12,8 +12,12 @@ final class BrokenStreamException extends RuntimeException {
         super(reason, cause);
     }
 
-    /** Returns the log level. Without a cause, the subscriber was only too slow, which needs no attention. */
+    /** Returns whether the message was deleted because the subscriber was slow, which needs no attention. */
+    boolean isDeleted() {
+        return getCause() == null;
+    }
+
     Level level() {
-        return getCause() == null ? Level.DEBUG : RepeatedFailures.level(Level.WARNING, this);
+        return isDeleted() ? Level.DEBUG : RepeatedFailures.level(Level.WARNING, this);
     }
 }

@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.live;
 
-import io.reprise.broker.engine.live.InitialMessages.InitialMessage;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 
 /**
@@ -12,11 +11,11 @@ final class BufferMemoryUsage {
     private static final int BLOCK_MESSAGES = 128;
 
     private static final int BLOCK_BYTES = 8 * BLOCK_MESSAGES;
-    private static final int INITIAL_MESSAGE_BYTES = 64;
+    private static final int SELECTED_BYTES = 64;
 
     private final MemoryAccount account;
     private int updates;
-    private long initialMessages;
+    private long selected;
 
     BufferMemoryUsage(MemoryAccount account) {
         this.account = account;
@@ -37,35 +36,26 @@ final class BufferMemoryUsage {
         account.drop(update.content().charge(), taken);
     }
 
-    /** Counts the retained or past messages selected for a subscription, until {@link #remove(InitialMessages)}. */
-    void add(InitialMessages initial) {
-        initialMessages += initial.messages().size();
+    void add(Selected message) {
+        selected++;
         chargeReferences();
-        for (InitialMessage chosen : initial.messages()) {
-            if (chosen instanceof InitialMessages.Snapshot snapshot && snapshot.unwrittenContent() != null) {
-                account.hold(snapshot.unwrittenContent().charge());
-            }
+        if (message instanceof Selected.Snapshot snapshot && snapshot.unwrittenContent() != null) {
+            account.hold(snapshot.unwrittenContent().charge());
         }
     }
 
-    /** Records the subscriber's progress after it has received a retained or past message. */
-    void initialTaken() {
+    /** Stops counting a selected message, and records the subscriber's progress. */
+    void remove(Selected message) {
+        selected--;
+        chargeReferences();
+        if (message instanceof Selected.Snapshot snapshot && snapshot.unwrittenContent() != null) {
+            account.drop(snapshot.unwrittenContent().charge(), true);
+        }
         account.progressed(MemoryAccount.PROGRESS_BYTES);
     }
 
-    void remove(InitialMessages initial) {
-        initialMessages -= initial.messages().size();
-        chargeReferences();
-        for (InitialMessage chosen : initial.messages()) {
-            if (chosen instanceof InitialMessages.Snapshot snapshot && snapshot.unwrittenContent() != null) {
-                account.drop(snapshot.unwrittenContent().charge(), true);
-            }
-        }
-        account.progressed(0);
-    }
-
     private void chargeReferences() {
-        account.set((long) (updates / BLOCK_MESSAGES) * BLOCK_BYTES + initialMessages * INITIAL_MESSAGE_BYTES);
+        account.set((long) (updates / BLOCK_MESSAGES) * BLOCK_BYTES + selected * SELECTED_BYTES);
     }
 
     /** Closes the memory account. All messages must have been removed first. */

@@ -98,6 +98,19 @@ final class Content {
         return stored == null ? null : stored(stored.slot(), stored.content());
     }
 
+    static Content of(Selected.Snapshot snapshot, StoredSnapshot stored, byte[] encoded) {
+        return new Content(
+                stored.msgId(),
+                !stored.direct(),
+                stored.position(),
+                snapshot.receivedMillis(),
+                snapshot.expirationMillis(),
+                encoded.length,
+                encoded.length,
+                encoded,
+                null);
+    }
+
     boolean isGuaranteed() {
         return guaranteed;
     }

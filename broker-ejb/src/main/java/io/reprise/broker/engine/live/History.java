@@ -1,9 +1,12 @@
 package io.reprise.broker.engine.live;
 
+import static java.util.Objects.requireNonNull;
+
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.HistoryChanges;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +25,9 @@ final class History {
 
     private final LiveCounters counters;
 
+    /** Called when a subject's {@code evictedThroughMsgId} has risen. */
+    private final Consumer<Subject> onEvicted;
+
     /** Called when a subject's last message is evicted. */
     private final Consumer<Subject> onEmptied;
 
@@ -38,7 +44,8 @@ final class History {
     /** No subject has more messages than this. */
     private int longest;
 
-    History(LiveCounters counters, Consumer<Subject> onEmptied) {
+    History(LiveCounters counters, Consumer<Subject> onEvicted, Consumer<Subject> onEmptied) {
+        this.onEvicted = onEvicted;
         this.counters = counters;
         this.onEmptied = onEmptied;
     }
@@ -90,15 +97,46 @@ final class History {
         clear(subject);
         subject.evictedThroughMsgId = slot.msgId();
         changes.raiseFloor(slot.msgId());
+        onEvicted.accept(subject);
     }
 
-    /** Evicts messages that are too old, or that exceed limits that have been lowered. */
-    void evictExpired(LiveLimits limits, long nowMillis) {
+    /**
+     * Passes on up to {@code limit} ids of a range with their subjects, in order. Some may have been evicted. Returns whether more follow.
+     */
+    boolean forEachAfter(long afterMsgId, long throughMsgId, int limit, ObjLongConsumer<Subject> action) {
+        int from = indexAfter(afterMsgId);
+        int end = indexAfter(throughMsgId);
+        for (int i = from; i < Math.min(end, from + limit); i++) {
+            int position = (first + i) % ids.length;
+            action.accept(requireNonNull(subjects[position]), ids[position]);
+        }
+        return from + limit < end;
+    }
+
+    private int indexAfter(long msgId) {
+        int low = 0;
+        int high = size;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (ids[(first + middle) % ids.length] <= msgId) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    /** Evicts a batch of the messages that are too old, and those that exceed lowered limits. Returns whether there may be more. */
+    boolean evictExpired(LiveLimits limits, long nowMillis) {
+        int evicted = 0;
         Subject oldest = oldest();
         while (oldest != null
+                && evicted < Subjects.EVICTION_BATCH
                 && (limits.isHistoryDisabled()
                         || limits.isTooOldToKeep(bufferOf(oldest).receivedMillis(0), nowMillis))) {
             removeFirst(oldest);
+            evicted++;
             oldest = oldest();
         }
         if (longest > limits.maxPerSubject()) {
@@ -111,10 +149,11 @@ final class History {
             }
         }
         enforceLimits(limits);
+        return evicted == Subjects.EVICTION_BATCH;
     }
 
     /** Enforces the per-subject limit, which may have been lowered. */
-    void enforceLimits(Subject subject, LiveLimits limits) {
+    private void enforceLimits(Subject subject, LiveLimits limits) {
         while (subject.historySize() > limits.maxPerSubject()) {
             removeFirst(subject);
             counters.evicted.increment();
@@ -171,6 +210,7 @@ final class History {
             changes.raiseFloor(subject.evictedThroughMsgId);
             subject.history = null;
         }
+        onEvicted.accept(subject);
     }
 
     private static HistoryBuffer bufferOf(Subject subject) {

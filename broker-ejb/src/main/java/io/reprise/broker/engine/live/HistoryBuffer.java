@@ -62,17 +62,23 @@ final class HistoryBuffer {
 
     /** Returns -1 if the message is not here. */
     int indexOf(long msgId) {
+        int index = indexAfter(msgId - 1);
+        return index < size && msgId(index) == msgId ? index : -1;
+    }
+
+    /** Returns the index of the first message with a higher id, or the size if there is none. */
+    int indexAfter(long msgId) {
         int low = 0;
         int high = size;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (msgId(middle) < msgId) {
+            if (msgId(middle) <= msgId) {
                 low = middle + 1;
             } else {
                 high = middle;
             }
         }
-        return low < size && msgId(low) == msgId ? low : -1;
+        return low;
     }
 
     void removeFirst() {

@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.client.ClientCounters;
-import io.reprise.broker.engine.live.InitialMessages.InitialMessage;
 import io.reprise.broker.engine.live.LiveStore.DirectSnapshot;
 import io.reprise.broker.engine.log.DelayedSlots;
 import io.reprise.broker.engine.log.Effect;
@@ -13,7 +12,6 @@ import io.reprise.broker.engine.traffic.Meter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.Expiry;
-import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
@@ -35,7 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +46,9 @@ public final class LiveEngine implements LiveFeed {
     /** The maximum number of attempts to read a snapshot that keeps being replaced during the read. */
     private static final int SNAPSHOT_ATTEMPTS = 10;
 
+    /** The number of subjects or messages that a subscriber examines while it holds the loop. */
+    static final int PAGE_SIZE = 256;
+
     private static final int EXPIRY_BATCH = 1_000;
 
     private final LiveContext context;
@@ -58,7 +59,7 @@ public final class LiveEngine implements LiveFeed {
     private final LiveEventReader eventReader;
     private final DelayedMessages delayed;
     private final LiveMemoryUsage charge;
-    private final StreamHost host = new Host();
+    private final StreamHost host;
     private volatile LiveGauges gauges = LiveGauges.EMPTY;
     private volatile @Nullable String endReason;
     /** The outcome of the last batch of direct snapshots. */
@@ -66,15 +67,15 @@ public final class LiveEngine implements LiveFeed {
             CompletableFuture.completedFuture(new CommitOutcome.Stored(0, 0));
 
     public LiveEngine(LiveContext context) {
-        this(context, Inbox.Bounds.DEFAULT);
+        this(context, Inbox.Bounds.DEFAULT, PAGE_SIZE);
     }
 
-    LiveEngine(LiveContext context, Inbox.Bounds bounds) {
+    LiveEngine(LiveContext context, Inbox.Bounds bounds, int pageSize) {
         CurrentLimits limits = new CurrentLimits(context.settings());
         this.context = context;
         this.inbox = new Inbox(bounds, counters);
-        this.eventReader = new LiveEventReader(context, counters, limits);
-        this.state = new LiveState(counters, limits, context.clock(), this::signal);
+        this.eventReader = new LiveEventReader(context, counters, limits, this::relocate);
+        this.state = new LiveState(counters, limits, context.clock(), this::signal, pageSize);
         this.loop = new LiveLoop(
                 inbox,
                 context.executor(),
@@ -82,6 +83,7 @@ public final class LiveEngine implements LiveFeed {
                 this::updateGauges,
                 context.memory()::relieve,
                 this::onLoopError);
+        this.host = new StreamHost(loop, state, eventReader, counters, context.timer());
         this.delayed = new DelayedMessages(context, this::enqueueDelayed);
         this.charge =
                 new LiveMemoryUsage(context.memory(), state, () -> inbox.sizeBytes() + delayed.directBytes(), loop);
@@ -94,6 +96,10 @@ public final class LiveEngine implements LiveFeed {
 
     private void signal(Subscriber stream) {
         loop.signal(stream);
+    }
+
+    private void relocate(List<MessageSlot> slots) {
+        loop.runBetweenEvents(() -> state.subjects().snapshots().relocate(slots));
     }
 
     private void updateGauges() {
@@ -301,6 +307,7 @@ public final class LiveEngine implements LiveFeed {
             endReason = reason;
             delayed.end();
             loop.call(() -> {
+                state.advanceIdlePositions();
                 state.end(reason);
                 charge.close();
                 return true;
@@ -313,12 +320,11 @@ public final class LiveEngine implements LiveFeed {
     public Optional<LiveMessage> snapshot(TopicName subject) {
         requireServed();
         for (int attempt = 0; attempt < SNAPSHOT_ATTEMPTS; attempt++) {
-            Optional<InitialMessages.Snapshot> found =
-                    loop.call(() -> Optional.ofNullable(state.snapshot(subject.text())));
+            Optional<Selected.Snapshot> found = loop.call(() -> Optional.ofNullable(state.snapshot(subject.text())));
             if (found.isEmpty()) {
                 break;
             }
-            LiveMessage message = eventReader.readSnapshot(found.get());
+            LiveMessage message = eventReader.readSnapshot(found.get(), List::of);
             if (message != null) {
                 if (!eventReader.isDeliverable(message)) {
                     break;
@@ -393,20 +399,18 @@ public final class LiveEngine implements LiveFeed {
 
     /** Forgets the recent messages of all topics and those that wait for their delivery time, between two tests. */
     public void discardHistoryAndDelayed() {
-        loop.call(() -> {
-            state.evictAll();
-            return true;
-        });
+        inBatches(state::evictAll);
         delayed.clear();
     }
 
     /**
-     * Evicts old and expired messages, which are already hidden from subscribers, and retries delayed messages. Blocks
-     * on the database.
+     * Evicts old and expired messages, which are already hidden from subscribers, advances idle streams, and retries
+     * delayed messages. Blocks on the database.
      */
     public void evictExpired() {
+        inBatches(state::evictExpired);
         loop.call(() -> {
-            state.evictExpired();
+            state.advanceIdlePositionsIfDue();
             return true;
         });
         delayed.releaseDue();
@@ -424,6 +428,14 @@ public final class LiveEngine implements LiveFeed {
         }
     }
 
+    /** Repeats a step while it returns true, and lets other events in between. */
+    private void inBatches(Supplier<Boolean> step) {
+        boolean hasMore = true;
+        while (hasMore) {
+            hasMore = loop.call(step);
+        }
+    }
+
     public LiveEraser eraser() {
         return new LiveEraser(loop, state, delayed);
     }
@@ -432,46 +444,9 @@ public final class LiveEngine implements LiveFeed {
         return gauges.toStatistics(counters, context.store());
     }
 
-    private final class Host implements StreamHost {
-        @Override
-        public LiveEvent.@Nullable Received read(InitialMessage initial, Predicate<String> hasLaterUpdate) {
-            return eventReader.read(initial, hasLaterUpdate);
-        }
-
-        @Override
-        public LiveEvent.Received read(Update update, long discardedBefore) {
-            return eventReader.read(update, discardedBefore);
-        }
-
-        @Override
-        public boolean isExpired(Update update) {
-            return eventReader.isExpired(update);
-        }
-
-        @Override
-        public void countRecovery(boolean isComplete) {
-            (isComplete ? counters.completeRecoveries : counters.incompleteRecoveries).increment();
-        }
-
-        @Override
-        public void countDiscarded(long directMessages) {
-            counters.directDiscards.add(directMessages);
-        }
-
-        @Override
-        public void unsubscribe(LiveStream stream) {
-            loop.submit(() -> state.unsubscribe(stream));
-        }
-
-        @Override
-        public void scheduleConflationEnd(LiveStream stream, long intervalMillis) {
-            context.timer().schedule(intervalMillis, stream::endConflationInterval);
-        }
-    }
-
     /** Opens a best-effort subscriber. {@code check} throws if the client may not subscribe to a filter. */
     public Tap openTap(Runnable onReady, ClientCounters client, Consumer<TopicFilter> check) {
         requireServed();
-        return new Tap(loop, state, host, onReady, client, check, context.memory());
+        return new Tap(host, onReady, client, check, context.memory());
     }
 }

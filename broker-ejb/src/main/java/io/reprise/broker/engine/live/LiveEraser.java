@@ -27,8 +27,7 @@ public final class LiveEraser {
     }
 
     private boolean isInHistory(MessageSlot slot) {
-        Subject subject = state.subjects().find(slot.topic());
-        return subject != null && subject.history != null && subject.history.indexOf(slot.msgId()) >= 0;
+        return state.subjects().isInHistory(slot.topic(), slot.msgId());
     }
 
     /** Makes subscribers skip stored messages, as they skip expired ones. Snapshots are removed through the log instead. */

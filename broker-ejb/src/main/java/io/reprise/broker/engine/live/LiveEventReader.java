@@ -1,9 +1,10 @@
 package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.deliver.read.MessageReader;
-import io.reprise.broker.engine.live.InitialMessages.HistoryMessage;
-import io.reprise.broker.engine.live.InitialMessages.InitialMessage;
-import io.reprise.broker.engine.live.InitialMessages.Snapshot;
+import io.reprise.broker.engine.deliver.read.StoredContent;
+import io.reprise.broker.engine.live.Selected.HistoryMessage;
+import io.reprise.broker.engine.live.Selected.Snapshot;
+import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.live.Expiry;
@@ -13,26 +14,35 @@ import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.Message;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Turns a {@link LiveStream}'s buffered items into events for its subscriber, and reads any content that is not in
  * memory. Safe to call from any thread. May block on the database.
+ *
+ * @param relocate receives the messages of a log entry in which a snapshot has moved
  */
-record LiveEventReader(LiveContext context, LiveCounters counters, Supplier<LiveLimits> limits) {
+record LiveEventReader(
+        LiveContext context, LiveCounters counters, Supplier<LiveLimits> limits, Consumer<List<MessageSlot>> relocate) {
     private static final System.Logger LOG = SafeLogger.of(LiveEventReader.class);
 
+    /**
+     * Returns null if the snapshot must be skipped.
+     *
+     * @param upcoming the snapshots that the subscriber will read next, which are fetched with the same statement
+     * @throws BrokenStreamException if it is unavailable
+     */
     @Nullable
-    Received read(InitialMessage initial, Predicate<String> hasLaterUpdate) {
-        if (initial instanceof HistoryMessage historyMessage) {
-            return toEvent(historyMessage);
-        }
-        Snapshot snapshot = (Snapshot) initial;
+    Received read(Snapshot snapshot, Supplier<List<Snapshot>> upcoming) {
         try {
-            LiveMessage message = readSnapshot(snapshot);
+            LiveMessage message = readSnapshot(snapshot, upcoming);
             if (message != null && !isDeliverable(message)) {
                 return null;
             }
@@ -46,7 +56,7 @@ record LiveEventReader(LiveContext context, LiveCounters counters, Supplier<Live
         } catch (RuntimeException e) {
             throw new BrokenStreamException("a snapshot can't be read: " + e.getMessage(), e);
         }
-        if (!hasLaterUpdate.test(snapshot.subject().topic) && !isExpired(snapshot)) {
+        if (!isExpired(snapshot)) {
             throw new BrokenStreamException(
                     "the snapshot of '" + snapshot.subject().topic + "' was replaced before it was read", null);
         }
@@ -55,16 +65,38 @@ record LiveEventReader(LiveContext context, LiveCounters counters, Supplier<Live
 
     /** Returns a retained message; null if it has expired or is deleted. Throws if it is unreadable. */
     @Nullable
-    LiveMessage readSnapshot(Snapshot snapshot) {
+    LiveMessage readSnapshot(Snapshot snapshot, Supplier<List<Snapshot>> upcoming) {
         Content inMemory = snapshot.inMemory();
-        Content content = inMemory == null ? readStored(snapshot) : inMemory;
+        Content content = inMemory == null ? readStored(snapshot, upcoming) : inMemory;
         Message message = content == null || isExpired(snapshot) ? null : content.message(context.reader());
         return content == null || message == null ? null : content.toLiveMessage(message, snapshot.head());
     }
 
-    private @Nullable Content readStored(Snapshot snapshot) {
+    private @Nullable Content readStored(Snapshot snapshot, Supplier<List<Snapshot>> upcoming) {
         MessageReader reader = context.reader();
-        return Content.of(snapshot.single() ? reader.readSingle(snapshot.msgId()) : reader.read(snapshot.msgId()));
+        StoredSnapshot stored = snapshot.stored();
+        byte[] located = stored == null
+                ? null
+                : reader.scattered().readAt(stored.msgId(), stored.body(), () -> locations(upcoming.get()));
+        if (stored != null && located != null) {
+            return Content.of(snapshot, stored, located);
+        }
+        StoredContent found = reader.readSingle(snapshot.msgId());
+        if (stored != null && found != null && !stored.equals(StoredSnapshot.of(found.slot()))) {
+            relocate.accept(reader.slotsBeside(snapshot.msgId()));
+        }
+        return Content.of(found);
+    }
+
+    private static Map<Long, BodyLocation> locations(List<Snapshot> snapshots) {
+        Map<Long, BodyLocation> locations = new LinkedHashMap<>();
+        for (Snapshot snapshot : snapshots) {
+            StoredSnapshot stored = snapshot.stored();
+            if (stored != null && snapshot.inMemory() == null) {
+                locations.put(stored.msgId(), stored.body());
+            }
+        }
+        return locations;
     }
 
     private boolean isExpired(Snapshot snapshot) {
@@ -89,7 +121,10 @@ record LiveEventReader(LiveContext context, LiveCounters counters, Supplier<Live
                 && Expiry.hasPassed(expirationMillis, context.clock().millis());
     }
 
-    private @Nullable Received toEvent(HistoryMessage historyMessage) {
+    /** Returns null if the message must be skipped, and throws {@link BrokenStreamException} if it is unavailable. */
+    @Nullable
+    Received read(HistoryMessage historyMessage, LongSupplier discardedBefore) {
+        boolean isUpdate = historyMessage.type() == LiveMessageType.UPDATE;
         LiveMessage message;
         try {
             Content content = Content.of(context.reader().read(historyMessage.msgId()));
@@ -97,7 +132,9 @@ record LiveEventReader(LiveContext context, LiveCounters counters, Supplier<Live
                 return null;
             }
             Message decoded = content == null ? null : content.message(context.reader());
-            message = content == null || decoded == null ? null : content.toLiveMessage(decoded, historyMessage.head());
+            message = content == null || decoded == null
+                    ? null
+                    : content.toLiveMessage(decoded, isUpdate ? content.position() : historyMessage.head());
         } catch (RuntimeException e) {
             throw new BrokenStreamException(
                     "message " + historyMessage.msgId() + " can't be read: " + e.getMessage(), e);
@@ -110,12 +147,12 @@ record LiveEventReader(LiveContext context, LiveCounters counters, Supplier<Live
             return null;
         }
         counters.historyHits.increment();
-        boolean isRecovered = historyMessage.type() == LiveMessageType.RECOVERED;
+        boolean hasPosition = historyMessage.type() != LiveMessageType.HISTORICAL;
         return toEvent(
                 historyMessage.type(),
                 message,
-                0,
-                isRecovered ? OptionalLong.of(historyMessage.msgId()) : OptionalLong.empty());
+                isUpdate ? discardedBefore.getAsLong() : 0,
+                hasPosition ? OptionalLong.of(historyMessage.msgId()) : OptionalLong.empty());
     }
 
     private boolean isErased(long msgId) {

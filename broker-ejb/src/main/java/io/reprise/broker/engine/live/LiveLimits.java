@@ -20,6 +20,8 @@ record LiveLimits(
         long cacheMillis,
         int maxPerSubject,
         long maxCacheBytes) {
+    private static final long MAX_IDLE_POSITION_MILLIS = 15_000;
+
     static LiveLimits of(VpnSettings settings) {
         return new LiveLimits(
                 settings.snapshotExpireTime().toMillis(),
@@ -42,5 +44,10 @@ record LiveLimits(
 
     boolean isHistoryDisabled() {
         return cacheMillis == 0 || maxPerSubject == 0;
+    }
+
+    /** Returns how often idle streams get a new position: every 15 s, or more often if the history is short. */
+    long idlePositionMillis() {
+        return isHistoryDisabled() ? MAX_IDLE_POSITION_MILLIS : Math.min(MAX_IDLE_POSITION_MILLIS, cacheMillis / 4);
     }
 }

@@ -28,7 +28,9 @@ final class LiveLoop {
     private final Runnable relieveMemory;
     private final Consumer<Error> onError;
     private final SerialWork worker;
-    private final ReentrantLock lock = new ReentrantLock();
+
+    /** Fair, so that subscribers that ask for one page after another cannot keep the loop waiting. */
+    private final ReentrantLock lock = new ReentrantLock(true);
 
     /** The current batch. Events from index {@link #next} on are not processed yet. */
     private List<LoopEvent> batch = List.of();
@@ -93,6 +95,16 @@ final class LiveLoop {
         }
         signalled.forEach(Subscriber::signal);
         return result;
+    }
+
+    /** Runs a short action under the loop's lock, on the calling thread. Unlike {@link #call}, it does no work for others. */
+    void runBetweenEvents(Runnable action) {
+        lock.lock();
+        try {
+            action.run();
+        } finally {
+            lock.unlock();
+        }
     }
 
     private void run() {

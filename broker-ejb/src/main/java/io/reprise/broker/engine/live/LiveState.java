@@ -9,11 +9,9 @@ import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.match.EndpointIds;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.live.Expiry;
-import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.InstantSource;
 import java.util.List;
@@ -37,28 +35,34 @@ final class LiveState {
 
     private final Subjects subjects;
     private final Subscriptions subscriptions;
-    private final InitialMessageSelector initialSelector;
+
     private final WriteBehind unwritten = new WriteBehind();
     private long lastMsgId;
     private long lastOrder;
+    private long idlePositionsMillis;
     private @Nullable String endReason;
 
     LiveState(
             LiveCounters counters,
             Supplier<LiveLimits> currentLimits,
             InstantSource clock,
-            Consumer<Subscriber> signals) {
+            Consumer<Subscriber> signals,
+            int pageSize) {
         this.counters = counters;
         this.currentLimits = currentLimits;
         this.clock = clock;
+        this.idlePositionsMillis = clock.millis();
         this.signals = signals;
-        this.subjects = new Subjects(counters);
+        this.subjects = new Subjects(counters, pageSize);
         this.subscriptions = new Subscriptions(subjects);
-        this.initialSelector = new InitialMessageSelector(subjects);
     }
 
     Subjects subjects() {
         return subjects;
+    }
+
+    long lastMsgId() {
+        return lastMsgId;
     }
 
     int subscribers() {
@@ -131,7 +135,9 @@ final class LiveState {
         }
         Content inMemory = content != null && isSnapshot && content.isInMemory() ? content : null;
         // Any client may send to a temporary topic, so its messages must not evict the history.
-        if (!TopicName.isTemporary(slot.topic())) {
+        if (TopicName.isTemporary(slot.topic())) {
+            subjects.scans().evicted(slot.topic(), slot.msgId(), true);
+        } else {
             subjects.committed(slot, isSnapshot, inMemory, limits, now);
         }
         lastMsgId = slot.msgId();
@@ -154,7 +160,7 @@ final class LiveState {
         Subject subject = subjects.find(slot.topic());
         Content written = subject == null ? null : unwritten.contentInBatch(subject);
         if (subject != null && written != null && subject.content == written) {
-            subjects.snapshots().markStored(subject, written, slot.msgId(), limits);
+            subjects.snapshots().markStored(subject, written, StoredSnapshot.of(slot), limits);
         }
     }
 
@@ -174,7 +180,7 @@ final class LiveState {
         Content content = Content.direct(message, head, receivedMillis, Expiry.of(arrivalMillis, message.ttlMillis()));
         EndpointIds receivers = receivers(topic, existingSubject);
         if (message.becomesSnapshot()) {
-            Subject subject = subjects.putDirectSnapshot(topic, content, currentLimits.get());
+            Subject subject = subjects.putDirectSnapshot(topic, content, currentLimits.get(), receivedMillis);
             unwritten.add(subject, content, message, lastMsgId);
         }
         if (!receivers.isEmpty()) {
@@ -230,25 +236,41 @@ final class LiveState {
     }
 
     private void begin(LiveStream stream) {
-        LiveLimits limits = currentLimits.get();
-        long now = clock.millis();
-        subjects.evictExpired(limits, now);
+        evictExpired();
         subscriptions.add(stream);
-        if (stream.begin(initialSelector.select(stream.filters(), stream.start(), lastMsgId, limits, now))) {
+        if (stream.begin()) {
             signals.accept(stream);
         }
     }
 
-    /** Changes a {@link Tap}'s filters and selects retained messages atomically, so that no message falls in between. */
-    InitialMessages changeFilters(Tap tap, Runnable setFilters, List<TopicFilter> snapshotFilters) {
+    void selectPage(Scan scan) {
+        subjects.scans().selectPage(scan, currentLimits.get(), clock.millis());
+    }
+
+    void changeFilters(Tap tap, Runnable setFilters) {
         subscriptions.remove(tap);
         setFilters.run();
         subscriptions.add(tap);
         if (endReason != null) {
             end(tap, endReason);
         }
-        return initialSelector.select(
-                snapshotFilters, new LiveStart.Snapshot(), lastMsgId, currentLimits.get(), clock.millis());
+    }
+
+    void advanceIdlePositionsIfDue() {
+        long now = clock.millis();
+        if (Math.abs(now - idlePositionsMillis) >= currentLimits.get().idlePositionMillis()) {
+            idlePositionsMillis = now;
+            advanceIdlePositions();
+        }
+    }
+
+    /** Tells the streams that have read everything that they are complete through the VPN's newest message. */
+    void advanceIdlePositions() {
+        for (Subscriber subscriber : subscriptions.all()) {
+            if (subscriber instanceof LiveStream stream && stream.advanceIfIdle(lastMsgId)) {
+                signals.accept(stream);
+            }
+        }
     }
 
     void eraseBuffered(Predicate<Content> erased) {
@@ -256,6 +278,7 @@ final class LiveState {
     }
 
     void unsubscribe(Subscriber stream) {
+        stream.stopScans();
         subscriptions.remove(stream);
     }
 
@@ -270,7 +293,7 @@ final class LiveState {
     }
 
     private void end(Subscriber stream, String reason) {
-        subscriptions.remove(stream);
+        unsubscribe(stream);
         if (stream.end(reason)) {
             signals.accept(stream);
         }
@@ -298,14 +321,8 @@ final class LiveState {
     }
 
     private void offer(Subscriber stream, Update update) {
-        switch (stream.offer(update)) {
-            case QUIETLY -> {}
-            case SIGNAL -> signals.accept(stream);
-            case ENDED -> {
-                counters.slowSubscribersEnded.increment();
-                subscriptions.remove(stream);
-                signals.accept(stream);
-            }
+        if (stream.offer(update) == Subscriber.OfferResult.SIGNAL) {
+            signals.accept(stream);
         }
     }
 
@@ -325,14 +342,15 @@ final class LiveState {
     }
 
     private static SnapshotView view(Subject subject) {
-        return new SnapshotView(subject.topic, subject.snapshotMsgId, subject.snapshotMillis, subject.content != null);
+        return new SnapshotView(
+                subject.topic, subject.snapshotMsgId(), subject.snapshotMillis, subject.content != null);
     }
 
     /** Returns a subject's snapshot, or null if it has none. */
-    InitialMessages.@Nullable Snapshot snapshot(String topic) {
+    Selected.@Nullable Snapshot snapshot(String topic) {
         Subject subject = subjects.find(topic);
         return subject != null && subject.servesSnapshot(currentLimits.get(), clock.millis())
-                ? InitialMessages.Snapshot.of(subject, true)
+                ? Selected.Snapshot.of(subject)
                 : null;
     }
 
@@ -345,19 +363,20 @@ final class LiveState {
     boolean removeUnwritten(String topic) {
         boolean exists = snapshot(topic) != null;
         Subject subject = subjects.find(topic);
-        if (subject != null && subject.content != null && subject.snapshotMsgId == 0) {
+        if (subject != null && subject.content != null && subject.stored == null) {
             unwritten.remove(subject);
             subjects.removeSnapshot(subject);
         }
         return exists;
     }
 
-    void evictExpired() {
-        subjects.evictExpired(currentLimits.get(), clock.millis());
+    /** Evicts a batch, and returns whether there may be more. */
+    boolean evictExpired() {
+        return subjects.evictExpired(currentLimits.get(), clock.millis());
     }
 
-    /** Evicts everything that can expire. */
-    void evictAll() {
-        subjects.evictExpired(currentLimits.get(), Long.MAX_VALUE);
+    /** Like {@link #evictExpired}, for everything that can expire. */
+    boolean evictAll() {
+        return subjects.evictExpired(currentLimits.get(), Long.MAX_VALUE);
     }
 }

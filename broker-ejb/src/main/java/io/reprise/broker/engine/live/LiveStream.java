@@ -2,7 +2,6 @@ package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.access.Revocable;
 import io.reprise.broker.engine.client.ClientCounters;
-import io.reprise.broker.engine.live.InitialMessages.InitialMessage;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
@@ -13,16 +12,21 @@ import io.reprise.broker.model.spi.memory.MemoryHolder;
 import io.reprise.broker.model.spi.memory.MemoryUse;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topic subscription without a queue. The {@link LiveLoop} fills its buffer, and the subscriber's thread empties it
- * and reads the content. Thread-safe; the monitor is never held during a read or the subscriber's callback.
+ * A topic subscription without a queue. The {@link LiveLoop} fills its buffer, and the subscriber's thread empties it, asks the
+ * {@link StreamCursor} for earlier messages, and reads the content. Thread-safe. The monitor is taken after the loop's lock, and is never
+ * held during a read or the subscriber's callback.
  */
 final class LiveStream extends Subscriber implements LiveSubscription, Revocable, MemoryHolder {
 
     private static final System.Logger LOG = SafeLogger.of(LiveStream.class);
+
+    /** The pages that one poll may search without finding a message, before it yields its thread. */
+    private static final int MAX_PAGES_PER_POLL = 64;
 
     private enum State {
         /** New messages can arrive. */
@@ -39,12 +43,14 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
     private final ClientCounters client;
     private final BufferMemoryUsage charge;
     private final StreamBuffer buffer;
+    private final StreamQueue queue;
+    private final StreamCursor cursor;
     private final boolean isConflated;
 
     private State state = State.ALIVE;
     private String endReason = "";
-    private @Nullable InitialMessages initial;
-    private int next;
+    private boolean hasBegun;
+    private OptionalLong idlePosition = OptionalLong.empty();
     private boolean needsSignal = true;
     private boolean isIntervalRunning;
 
@@ -55,6 +61,8 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         this.client = client;
         this.charge = new BufferMemoryUsage(memory.open(MemoryUse.LIVE, this));
         this.buffer = new StreamBuffer(request.bufferMessages(), request.bufferBytes(), charge);
+        this.queue = new StreamQueue(buffer, charge);
+        this.cursor = new StreamCursor(this, host.state());
         this.isConflated = !request.conflation().isZero();
         client.subscribed();
     }
@@ -64,14 +72,14 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         return request.filters();
     }
 
-    LiveStart start() {
-        return request.start();
+    boolean isConflated() {
+        return isConflated;
     }
 
     /** With conflation, a retransmission would replace a newer message of its subject. */
     @Override
     boolean wantsRetransmissions() {
-        return start() instanceof LiveStart.Nothing && !isConflated;
+        return request.start() instanceof LiveStart.Nothing && !isConflated;
     }
 
     synchronized boolean isAlive() {
@@ -80,22 +88,47 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
 
     // ---- called by the live loop ----
 
-    /** Sets the initial messages, and returns whether the caller must call {@link #signal}. */
-    synchronized boolean begin(InitialMessages selected) {
-        if (state != State.OVER) {
-            replaceInitial(selected);
-        }
+    /** Selects the first page, and returns whether the caller must call {@link #signal}. */
+    synchronized boolean begin() {
+        cursor.start(request.start());
+        hasBegun = true;
         return state == State.ALIVE && claimSignal();
     }
 
-    private void replaceInitial(@Nullable InitialMessages replacement) {
-        if (initial != null) {
-            charge.remove(initial);
+    synchronized void add(Selected message) {
+        if (state == State.ALIVE) {
+            queue.add(message);
         }
-        initial = replacement;
-        if (replacement != null) {
-            charge.add(replacement);
+    }
+
+    synchronized void started(List<LiveEvent> status) {
+        if (state == State.ALIVE) {
+            queue.started(status);
         }
+    }
+
+    synchronized void caughtUp() {
+        queue.setBehind(false);
+    }
+
+    synchronized void restart() {
+        dropDirect();
+        queue.clear();
+        idlePosition = OptionalLong.empty();
+    }
+
+    /** Returns whether the caller must call {@link #signal}. */
+    synchronized boolean advanceIfIdle(long lastMsgId) {
+        if (state != State.ALIVE || !queue.isIdle() || idlePosition.orElse(-1) == lastMsgId) {
+            return false;
+        }
+        idlePosition = OptionalLong.of(lastMsgId);
+        return claimSignal();
+    }
+
+    @Override
+    void stopScans() {
+        cursor.close();
     }
 
     @Override
@@ -107,19 +140,19 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
                 return OfferResult.QUIETLY;
             }
             long discardedBefore = buffer.discarded();
-            boolean hadRoom = isConflated ? buffer.conflate(update) : buffer.add(update);
-            countDiscarded(buffer.discarded() - discardedBefore);
-            if (!hadRoom) {
-                end("did not keep up: its buffer of " + request.bufferMessages() + " messages or "
-                        + request.bufferBytes() + " B is full of guaranteed messages");
-                return OfferResult.ENDED;
+            if (queue.isBehind()) {
+                buffer.pass(update);
+            } else if (!(isConflated ? buffer.conflate(update) : buffer.add(update))) {
+                queue.setBehind(true);
+                cursor.fallBehind(update);
             }
+            countDiscarded(buffer.discarded() - discardedBefore);
             startsInterval = isConflated && !isIntervalRunning;
             isIntervalRunning |= startsInterval;
             result = !buffer.isEmpty() && claimSignal() ? OfferResult.SIGNAL : OfferResult.QUIETLY;
         }
         if (startsInterval) {
-            host.scheduleConflationEnd(this, request.conflation().toMillis());
+            host.timer().schedule(request.conflation().toMillis(), this::endConflationInterval);
         }
         return result;
     }
@@ -132,7 +165,8 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
 
     private void countDiscarded(long directMessages) {
         if (directMessages > 0) {
-            host.countDiscarded(directMessages);
+            queue.directDropped();
+            host.counters().directDiscards.add(directMessages);
             client.directDiscarded(directMessages);
         }
     }
@@ -151,6 +185,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
 
     @Override
     public void shed(String reason) {
+        host.counters().slowSubscribersEnded.increment();
         abort("did not keep up: " + reason);
     }
 
@@ -159,7 +194,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         boolean isReady;
         synchronized (this) {
             isIntervalRunning = false;
-            isReady = state != State.OVER && buffer.flushConflated() && claimSignal();
+            isReady = state != State.OVER && (buffer.flushConflated() || queue.isBehind()) && claimSignal();
         }
         if (isReady) {
             signal();
@@ -182,6 +217,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
     /** Closes the memory account of a drained stream, because its subscriber need not close it. */
     private void closeChargeIfDrained() {
         if (state == State.ENDED && isEnded()) {
+            queue.clear();
             charge.close();
         }
     }
@@ -222,21 +258,11 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
     @Override
     public @Nullable LiveEvent poll() {
         try {
-            Object item = take();
-            while (item != null) {
-                LiveEvent event = read(item);
-                if (event != null) {
-                    if (event instanceof LiveEvent.Received received) {
-                        client.deliveredLive(received.message().guaranteed());
-                    }
-                    return event;
-                }
-                item = take();
-            }
+            return nextEvent();
         } catch (BrokenStreamException e) {
             LOG.log(e.level(), "closing live subscriber '" + request.clientName() + "'", e);
             abort(String.valueOf(e.getMessage()));
-        } catch (Error e) {
+        } catch (RuntimeException | Error e) {
             // The message that was being read is gone from the buffer.
             abort("a message could not be read");
             throw e;
@@ -244,53 +270,101 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         return null;
     }
 
-    /** Returns the next event or unread message, or null if there is none. */
+    private @Nullable LiveEvent nextEvent() {
+        int pages = 0;
+        for (Object item = take(); item != null; item = take()) {
+            if (item instanceof StreamQueue.Need need) {
+                if (pages++ == MAX_PAGES_PER_POLL) {
+                    signal();
+                    return null;
+                }
+                inLoop(need == StreamQueue.Need.PAGE ? cursor::selectPage : cursor::resyncFromStart);
+                continue;
+            }
+            LiveEvent event = read(item);
+            if (event instanceof LiveEvent.Received received) {
+                client.deliveredLive(received.message().guaranteed());
+            }
+            if (event != null) {
+                return event;
+            }
+        }
+        return null;
+    }
+
+    /** See {@link StreamQueue#take}. */
     private synchronized @Nullable Object take() {
-        Object item = state == State.OVER ? null : takeNext();
+        Object item = hasBegun && !isEnded() ? queue.take() : null;
         needsSignal = item == null;
         closeChargeIfDrained();
         return item;
     }
 
-    private @Nullable Object takeNext() {
-        InitialMessages current = initial;
-        if (current == null) {
-            return null;
-        }
-        int size = current.messages().size();
-        if (next < size) {
-            charge.initialTaken();
-            return current.messages().get(next++);
-        }
-        if (next == size) {
-            next++;
-            if (current.recoveryComplete() != null) {
-                return new LiveEvent.Recovered(current.recoveryComplete());
+    private void inLoop(Runnable action) {
+        host.loop().runBetweenEvents(() -> {
+            if (isAlive()) {
+                action.run();
             }
-        }
-        if (next == size + 1) {
-            replaceInitial(new InitialMessages(List.of(), null, 0));
-            next = 2;
-            return new LiveEvent.Begun(current.throughMsgId());
-        }
-        return buffer.poll();
+        });
     }
 
     private @Nullable LiveEvent read(Object item) {
-        if (item instanceof InitialMessage selected) {
-            return host.read(selected, this::hasLaterUpdate);
-        }
-        if (item instanceof Update update) {
-            return host.isExpired(update) ? null : host.read(update, takeDiscarded());
+        LiveEventReader reader = host.reader();
+        try {
+            if (item instanceof Update update) {
+                return reader.isExpired(update) ? null : reader.read(update, takeDiscarded());
+            }
+            if (item instanceof Selected.Snapshot snapshot) {
+                return reader.read(snapshot, this::upcomingSnapshots);
+            }
+            if (item instanceof Selected.HistoryMessage message) {
+                return reader.read(message, this::takeDiscarded);
+            }
+        } catch (BrokenStreamException e) {
+            continueWithout(item, e);
+            return null;
         }
         if (item instanceof LiveEvent.Recovered recovered) {
-            host.countRecovery(recovered.complete());
+            (recovered.complete() ? host.counters().completeRecoveries : host.counters().incompleteRecoveries)
+                    .increment();
         }
         return (LiveEvent) item;
     }
 
-    private synchronized boolean hasLaterUpdate(String topic) {
-        return buffer.hasLater(topic);
+    /** Makes up for a message that was deleted before it was read. Throws the failure if that is not possible. */
+    private void continueWithout(Object item, BrokenStreamException failure) {
+        host.loop().runBetweenEvents(() -> {
+            if (!failure.isDeleted() || !isAlive()) {
+                throw failure;
+            }
+            if (item instanceof Selected.Snapshot snapshot) {
+                awaitReplacement(snapshot.subject());
+            } else if (item instanceof Update update) {
+                cursor.resync(update.content().msgId() - 1);
+            } else if (item instanceof Selected.HistoryMessage message) {
+                switch (message.type()) {
+                    case UPDATE -> cursor.resync(message.msgId() - 1);
+                    case RECOVERED -> cursor.resync(0);
+                    default -> throw failure;
+                }
+            }
+        });
+    }
+
+    /** The newer snapshot follows as an update, which is certain to arrive only if it is guaranteed. */
+    private synchronized void awaitReplacement(Subject subject) {
+        if (subject.hasDirectSnapshot()) {
+            queue.relyOnDirect();
+        }
+    }
+
+    private synchronized List<Selected.Snapshot> upcomingSnapshots() {
+        return queue.upcomingSnapshots();
+    }
+
+    @Override
+    public synchronized OptionalLong idlePosition() {
+        return idlePosition;
     }
 
     private synchronized long takeDiscarded() {
@@ -314,17 +388,14 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
     private void terminate() {
         client.unsubscribed();
         state = State.OVER;
-        replaceInitial(null);
-        buffer.clear();
+        idlePosition = OptionalLong.empty();
+        queue.clear();
         charge.close();
     }
 
     @Override
     public synchronized boolean isEnded() {
-        return state == State.OVER
-                || (state == State.ENDED
-                        && buffer.isEmpty()
-                        && (initial == null || next >= initial.messages().size() + 2));
+        return state == State.OVER || (state == State.ENDED && !queue.hasEvents());
     }
 
     @Override

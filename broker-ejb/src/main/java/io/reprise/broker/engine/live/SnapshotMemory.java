@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.live;
 
+import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.live.Expiry;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -65,8 +66,19 @@ final class SnapshotMemory {
                 .toList();
     }
 
-    void forEach(WildcardSearch search, Consumer<Subject> action) {
-        search.forEach(byTopic, action);
+    /** Returns the subjects that have a snapshot. The caller must not change the map. */
+    NavigableMap<String, Subject> byTopic() {
+        return byTopic;
+    }
+
+    /** Records where the snapshots among these messages are stored now. */
+    void relocate(List<MessageSlot> slots) {
+        for (MessageSlot slot : slots) {
+            Subject subject = ids.get(slot.msgId());
+            if (subject != null) {
+                subject.stored = StoredSnapshot.of(slot);
+            }
+        }
     }
 
     /** Returns the subject whose stored snapshot has this id, or null. */
@@ -75,10 +87,10 @@ final class SnapshotMemory {
         return ids.get(msgId);
     }
 
-    /** Sets a subject's snapshot. The id is 0 if it is not stored, and the content null if not in memory. */
+    /** Sets a subject's snapshot. It may be stored, in memory, or both. */
     void put(
             Subject subject,
-            long msgId,
+            @Nullable StoredSnapshot stored,
             long receivedMillis,
             long expirationMillis,
             @Nullable Content content,
@@ -87,7 +99,7 @@ final class SnapshotMemory {
             byTopic.put(subject.topic, subject);
         }
         unlink(subject);
-        subject.snapshotMsgId = msgId;
+        subject.stored = stored;
         subject.snapshotMillis = receivedMillis;
         subject.snapshotExpirationMillis = expirationMillis;
         if (expirationMillis != 0) {
@@ -98,20 +110,20 @@ final class SnapshotMemory {
             inMemoryCount++;
             bytes += content.sizeBytes();
             chargedBytes += content.charge().bytes();
-            unwrittenBytes += msgId == 0 ? content.charge().bytes() : 0;
+            unwrittenBytes += stored == null ? content.charge().bytes() : 0;
         }
-        if (msgId != 0) {
-            ids.put(msgId, subject);
+        if (stored != null) {
+            ids.put(stored.msgId(), subject);
         }
         link(subject);
         enforceLimits(limits);
     }
 
-    void markStored(Subject subject, Content content, long msgId, LiveLimits limits) {
-        unwrittenBytes -= subject.snapshotMsgId == 0 ? content.charge().bytes() : 0;
-        content.markStored(msgId);
-        subject.snapshotMsgId = msgId;
-        ids.put(msgId, subject);
+    void markStored(Subject subject, Content content, StoredSnapshot stored, LiveLimits limits) {
+        unwrittenBytes -= subject.stored == null ? content.charge().bytes() : 0;
+        content.markStored(stored.msgId());
+        subject.stored = stored;
+        ids.put(stored.msgId(), subject);
         if (exceedsLimits(limits)) {
             evictContent(subject, content);
         }
@@ -122,15 +134,17 @@ final class SnapshotMemory {
         unlink(subject);
     }
 
-    /** Removes the snapshots that are older than the VPN's snapshot lifetime, and reports their subjects. */
-    void expire(LiveLimits limits, long nowMillis, Consumer<Subject> onRemoved) {
-        Subject next = oldest;
-        while (next != null && limits.isSnapshotExpired(next.snapshotMillis, nowMillis)) {
-            Subject newer = next.newerSnapshot;
+    /** Removes a batch of the snapshots that are older than the VPN's snapshot lifetime. Returns whether there may be more. */
+    boolean expire(LiveLimits limits, long nowMillis, Consumer<Subject> onRemoved) {
+        for (int i = 0; i < Subjects.EVICTION_BATCH; i++) {
+            Subject next = oldest;
+            if (next == null || !limits.isSnapshotExpired(next.snapshotMillis, nowMillis)) {
+                return false;
+            }
             remove(next);
             onRemoved.accept(next);
-            next = newer;
         }
+        return true;
     }
 
     /** Returns the ids of stored snapshots whose time to live has ended, by subject. They stay until the log has removed them. */
@@ -140,8 +154,8 @@ final class SnapshotMemory {
             if (!Expiry.hasPassed(subject.snapshotExpirationMillis, nowMillis) || expired.size() == limit) {
                 break;
             }
-            if (subject.snapshotMsgId != 0) {
-                expired.put(subject.topic, subject.snapshotMsgId);
+            if (subject.stored != null) {
+                expired.put(subject.topic, subject.snapshotMsgId());
             }
         }
         return expired;
@@ -150,7 +164,7 @@ final class SnapshotMemory {
     void enforceLimits(LiveLimits limits) {
         while (exceedsLimits(limits) && nextToEvict != null) {
             Content content = nextToEvict.content;
-            if (content != null && nextToEvict.snapshotMsgId != 0) {
+            if (content != null && nextToEvict.stored != null) {
                 evictContent(nextToEvict, content);
             }
             nextToEvict = nextToEvict.newerSnapshot;
@@ -165,7 +179,7 @@ final class SnapshotMemory {
         long targetBytes = (chargedBytes + unwrittenBytes) / 2;
         for (Subject next = oldest; next != null && chargedBytes > targetBytes; next = next.newerSnapshot) {
             Content content = next.content;
-            if (content != null && next.snapshotMsgId != 0) {
+            if (content != null && next.stored != null) {
                 evictContent(next, content);
             }
         }
@@ -180,7 +194,7 @@ final class SnapshotMemory {
         inMemoryCount--;
         bytes -= content.sizeBytes();
         chargedBytes -= content.charge().bytes();
-        unwrittenBytes -= subject.snapshotMsgId == 0 ? content.charge().bytes() : 0;
+        unwrittenBytes -= subject.stored == null ? content.charge().bytes() : 0;
     }
 
     private void link(Subject subject) {
@@ -227,9 +241,9 @@ final class SnapshotMemory {
         if (content != null) {
             evictContent(subject, content);
         }
-        if (subject.snapshotMsgId != 0) {
-            ids.remove(subject.snapshotMsgId);
-            subject.snapshotMsgId = 0;
+        if (subject.stored != null) {
+            ids.remove(subject.snapshotMsgId());
+            subject.stored = null;
         }
     }
 }

@@ -26,7 +26,6 @@ final class StreamBuffer {
     private int messages;
     private long bytes;
     private long discarded;
-    private boolean everDiscarded;
 
     StreamBuffer(int maxMessages, long maxBytes, BufferMemoryUsage charge) {
         this.charge = charge;
@@ -48,10 +47,7 @@ final class StreamBuffer {
 
     /** Like {@link #add}, but holds the update until the interval ends, replacing its topic's previous one. */
     boolean conflate(Update update) {
-        Update replaced = conflated.remove(update.topic());
-        if (replaced != null) {
-            onRemoved(replaced, false);
-        }
+        removeConflated(update.topic());
         if (!makeRoom(update)) {
             return false;
         }
@@ -60,6 +56,13 @@ final class StreamBuffer {
             onAdded(update);
         }
         return true;
+    }
+
+    private void removeConflated(String topic) {
+        Update replaced = conflated.remove(topic);
+        if (replaced != null) {
+            onRemoved(replaced, false);
+        }
     }
 
     /** Makes the conflated updates available to {@link #poll}, and returns whether there were any. */
@@ -101,12 +104,18 @@ final class StreamBuffer {
         return result;
     }
 
-    /** Returns whether the subscriber cannot miss a later message on the topic: nothing was ever dropped, or one is buffered. */
-    boolean hasLater(String topic) {
-        return !everDiscarded
-                || conflated.containsKey(topic)
-                || guaranteed.stream().anyMatch(update -> update.topic().equals(topic))
-                || direct.stream().anyMatch(update -> update.topic().equals(topic));
+    /** Returns whether updates are held until the interval ends. */
+    boolean isConflating() {
+        return !conflated.isEmpty();
+    }
+
+    /** Takes note of an update that arrives while the subscriber reads from the history, which has no direct messages. */
+    void pass(Update update) {
+        if (update.isGuaranteed()) {
+            removeConflated(update.topic());
+        } else {
+            discarded++;
+        }
     }
 
     /** Drops all direct messages, and returns their number. */
@@ -116,7 +125,7 @@ final class StreamBuffer {
         conflated.values().removeIf(update -> !update.isGuaranteed() && dropped.add(update));
         dropped.forEach(update -> onRemoved(update, false));
         discarded += dropped.size();
-        everDiscarded |= !dropped.isEmpty();
+
         return dropped.size();
     }
 
@@ -142,7 +151,7 @@ final class StreamBuffer {
                 return false;
             }
             discarded++;
-            everDiscarded = true;
+
             if (oldest == null) {
                 return true;
             }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What subscribers without a queue need to know of one topic: its sequence position, snapshot (last retained message)
  * and history (recent messages). There may be millions of instances, so avoid adding fields. Used only by the
- * {@link LiveLoop}, except that any thread may read {@link #content}.
+ * {@link LiveLoop}, except that any thread may read {@link #content} and {@link #stored}.
  */
 final class Subject {
     final String topic;
@@ -31,8 +31,11 @@ final class Subject {
     @Nullable
     HistoryBuffer history;
 
-    /** The id of the stored snapshot; 0 if none is stored. */
-    long snapshotMsgId;
+    /** The number of the last change to its head, history or snapshot; see {@link Scans#beforeChange}. */
+    long changeNo;
+
+    /** Null if no snapshot is stored. */
+    volatile @Nullable StoredSnapshot stored;
 
     long snapshotMillis;
 
@@ -52,14 +55,25 @@ final class Subject {
         this.topic = topic;
     }
 
+    /** Returns the id of the stored snapshot; 0 if none is stored. */
+    long snapshotMsgId() {
+        StoredSnapshot current = stored;
+        return current == null ? 0 : current.msgId();
+    }
+
+    boolean hasDirectSnapshot() {
+        StoredSnapshot current = stored;
+        return hasVisibleSnapshot() && (current == null || current.direct());
+    }
+
     boolean hasSnapshot() {
-        return snapshotMsgId != 0 || content != null;
+        return stored != null || content != null;
     }
 
     /** A direct message that deletes the snapshot takes its place until it is written, but is never served. */
     boolean hasVisibleSnapshot() {
         Content current = content;
-        return current == null ? snapshotMsgId != 0 : !current.deletesSnapshot();
+        return current == null ? stored != null : !current.deletesSnapshot();
     }
 
     boolean servesSnapshot(LiveLimits limits, long nowMillis) {

@@ -3,12 +3,11 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.HistoryChanges;
 import io.reprise.broker.model.live.SubjectPosition;
-import io.reprise.broker.model.topic.TopicFilter;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * Used only by the {@link LiveLoop}.
  */
 final class Subjects {
+    /** The number of old messages, and of old snapshots, that one step of the loop evicts. */
+    static final int EVICTION_BATCH = 512;
+
     private final Map<String, Subject> byTopic = new HashMap<>();
 
     /** The subjects in use that have no snapshot, sorted for wildcard searches. {@link #snapshots} sorts the others. */
@@ -35,8 +37,19 @@ final class Subjects {
 
     private final UnreadContent unread = new UnreadContent();
 
-    Subjects(LiveCounters counters) {
-        history = new History(counters, this::removeIfUnused);
+    private final EmptiedHistories emptied = new EmptiedHistories();
+    private final Scans scans = new Scans();
+    private final int pageSize;
+
+    /** The history has every message after this id. */
+    private long evictedThroughMsgId;
+
+    Subjects(LiveCounters counters, int pageSize) {
+        this.pageSize = pageSize;
+        history = new History(
+                counters,
+                subject -> evicted(subject.topic, subject.evictedThroughMsgId, subject.history == null),
+                this::removeIfUnused);
     }
 
     @Nullable
@@ -52,13 +65,31 @@ final class Subjects {
         return byTopic.size();
     }
 
-    /** Adds the subjects that match a wildcard filter. */
-    void addMatching(TopicFilter filter, boolean snapshotsOnly, Set<Subject> matching) {
-        WildcardSearch search = new WildcardSearch(filter);
-        snapshots.forEach(search, matching::add);
-        if (!snapshotsOnly) {
-            search.forEach(withoutSnapshot, matching::add);
-        }
+    /** Returns the sorted maps that hold the subjects, each in one of them. */
+    List<NavigableMap<String, Subject>> indexes(boolean snapshotsOnly) {
+        return snapshotsOnly ? List.of(snapshots.byTopic()) : List.of(snapshots.byTopic(), withoutSnapshot);
+    }
+
+    /** Returns the number of subjects or messages that a {@link Scan} examines at a time. */
+    int pageSize() {
+        return pageSize;
+    }
+
+    Scans scans() {
+        return scans;
+    }
+
+    EmptiedHistories emptied() {
+        return emptied;
+    }
+
+    long evictedThroughMsgId() {
+        return evictedThroughMsgId;
+    }
+
+    boolean isInHistory(String topic, long msgId) {
+        Subject subject = find(topic);
+        return subject != null && subject.history != null && subject.history.indexOf(msgId) >= 0;
     }
 
     SnapshotMemory snapshots() {
@@ -92,15 +123,20 @@ final class Subjects {
     void recovered(MessageSlot slot, boolean isSnapshot, boolean inHistory, LiveLimits limits, long nowMillis) {
         Subject subject = getOrCreate(slot.topic());
         if (isSnapshot) {
-            snapshots.put(subject, slot.msgId(), slot.spooledTimeMillis(), slot.senderExpirationMillis(), null, limits);
+            snapshots.put(
+                    subject,
+                    StoredSnapshot.of(slot),
+                    slot.spooledTimeMillis(),
+                    slot.senderExpirationMillis(),
+                    null,
+                    limits);
         }
         if (inHistory && isSequenced(slot)) {
             firstHistoryMsgId = Math.min(firstHistoryMsgId, slot.msgId());
             advance(subject, slot, limits, nowMillis);
             if (subject.historySize() == 1 && slot.subject().seq() > 1) {
                 // The topic's previous message may be among those that the log no longer has.
-                subject.evictedThroughMsgId =
-                        Math.max(subject.evictedThroughMsgId, Math.min(slot.msgId() - 1, missingThroughMsgId));
+                markMissing(subject, Math.min(slot.msgId() - 1, missingThroughMsgId));
             }
         } else if (!subject.isHeadKnown) {
             subject.head = slot.subject();
@@ -109,7 +145,7 @@ final class Subjects {
     }
 
     void recoveredThrough(long lastMsgId) {
-        forget(firstHistoryMsgId == Long.MAX_VALUE ? lastMsgId : firstHistoryMsgId - 1);
+        forgetAll(firstHistoryMsgId == Long.MAX_VALUE ? lastMsgId : firstHistoryMsgId - 1);
     }
 
     /** Adds the next guaranteed message. {@code content} is set if it is a snapshot that is in memory. */
@@ -118,13 +154,20 @@ final class Subjects {
         if (subject == null) {
             if (!isSnapshot && limits.isHistoryDisabled()) {
                 forget(slot.msgId());
+                evicted(slot.topic(), slot.msgId(), true);
                 return;
             }
             subject = getOrCreate(slot.topic());
         }
+        scans.beforeChange(subject, limits, nowMillis);
         if (isSnapshot) {
             snapshots.put(
-                    subject, slot.msgId(), slot.spooledTimeMillis(), slot.senderExpirationMillis(), content, limits);
+                    subject,
+                    StoredSnapshot.of(slot),
+                    slot.spooledTimeMillis(),
+                    slot.senderExpirationMillis(),
+                    content,
+                    limits);
         }
         advance(subject, slot, limits, nowMillis);
         removeIfUnused(subject);
@@ -137,7 +180,7 @@ final class Subjects {
             history.clear(subject);
         }
         if (next.epoch() == previous.epoch() && next.seq() != previous.seq() + 1) {
-            subject.evictedThroughMsgId = slot.msgId() - 1;
+            markMissing(subject, slot.msgId() - 1);
         }
         subject.head = next;
         subject.isHeadKnown = true;
@@ -152,9 +195,10 @@ final class Subjects {
     }
 
     /** Makes a retained direct message its subject's snapshot. */
-    Subject putDirectSnapshot(String topic, Content content, LiveLimits limits) {
+    Subject putDirectSnapshot(String topic, Content content, LiveLimits limits, long nowMillis) {
         Subject subject = getOrCreate(topic);
-        snapshots.put(subject, 0, content.receivedMillis(), content.expirationMillis(), content, limits);
+        scans.beforeChange(subject, limits, nowMillis);
+        snapshots.put(subject, null, content.receivedMillis(), content.expirationMillis(), content, limits);
         updateIndex(subject);
         return subject;
     }
@@ -172,12 +216,27 @@ final class Subjects {
         removeIfUnused(subject);
     }
 
-    /** Evicts snapshots and history that are too old, or that exceed limits that have been lowered. */
-    void evictExpired(LiveLimits limits, long nowMillis) {
-        history.evictExpired(limits, nowMillis);
+    /** Evicts snapshots and history that are too old, or that exceed lowered limits. Returns whether there may be more. */
+    boolean evictExpired(LiveLimits limits, long nowMillis) {
+        boolean hasMore = history.evictExpired(limits, nowMillis);
         unread.evictExpired(nowMillis);
-        snapshots.expire(limits, nowMillis, this::removeIfUnused);
+        hasMore |= snapshots.expire(limits, nowMillis, this::removeIfUnused);
         snapshots.enforceLimits(limits);
+        return hasMore;
+    }
+
+    private void evicted(String topic, long msgId, boolean isNewest) {
+        evictedThroughMsgId = Math.max(evictedThroughMsgId, msgId);
+        if (isNewest) {
+            emptied.add(topic, msgId);
+        }
+        scans.evicted(topic, msgId, isNewest);
+    }
+
+    /** Records that messages before the subject's newest one may be missing. */
+    private void markMissing(Subject subject, long throughMsgId) {
+        subject.evictedThroughMsgId = Math.max(subject.evictedThroughMsgId, throughMsgId);
+        evicted(subject.topic, throughMsgId, false);
     }
 
     private void updateIndex(Subject subject) {
@@ -198,13 +257,20 @@ final class Subjects {
         }
     }
 
+    /** Records that messages of any topic may be missing. */
+    private void forgetAll(long throughMsgId) {
+        forget(throughMsgId);
+        emptied.markUnknown(throughMsgId);
+        evictedThroughMsgId = Math.max(evictedThroughMsgId, throughMsgId);
+    }
+
     private void forget(long throughMsgId) {
         forgottenThroughMsgId = Math.max(forgottenThroughMsgId, throughMsgId);
     }
 
     /** Clears all history and marks all positions unknown, after a failure that may have skipped messages. */
     void invalidate(long throughMsgId) {
-        forget(throughMsgId);
+        forgetAll(throughMsgId);
         for (Subject subject : new ArrayList<>(byTopic.values())) {
             subject.isHeadKnown = false;
             history.clear(subject);

@@ -16,9 +16,7 @@ abstract class Subscriber {
         /** There is nothing to do. */
         QUIETLY,
         /** The subscriber must be signalled. */
-        SIGNAL,
-        /** There was no room for a message that may not be lost. The subscriber has ended and must be signalled. */
-        ENDED
+        SIGNAL
     }
 
     final int id() {
@@ -41,6 +39,9 @@ abstract class Subscriber {
 
     /** Ends the subscription. Returns true if it was alive, in which case it must be signalled. */
     abstract boolean end(String reason);
+
+    /** Ends its {@link Scan}s. Called by the loop. */
+    abstract void stopScans();
 
     /** Wakes the consumer. Must be called without holding a lock. */
     abstract void signal();

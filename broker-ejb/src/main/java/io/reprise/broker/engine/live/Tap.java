@@ -2,6 +2,7 @@ package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.access.Revocable;
 import io.reprise.broker.engine.client.ClientCounters;
+import io.reprise.broker.engine.deliver.read.ScatteredReader;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveEvent;
@@ -14,15 +15,12 @@ import io.reprise.broker.model.topic.FilterSet;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.Deque;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +32,6 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     private static final int MAX_MESSAGES = 20_000;
     private static final long MAX_BYTES = 16_000_000;
 
-    private final LiveLoop loop;
-    private final LiveState state;
     private final StreamHost host;
     private final Runnable onReady;
     private final ClientCounters client;
@@ -43,10 +39,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     private final BufferMemoryUsage charge;
     private Deque<Update> buffer = new ArrayDeque<>(2);
 
-    /** The retained messages that the consumer has not finished reading, which count against the memory budget. */
-    private final Set<InitialMessages> charged = Collections.newSetFromMap(new IdentityHashMap<>(1));
-
-    /** Used only by the consumer. */
+    /** The changes whose retained messages the consumer has not finished reading, oldest first. */
     private final Deque<Cursor> unread = new ArrayDeque<>(1);
 
     private volatile List<TopicFilter> filters = List.of();
@@ -56,20 +49,12 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
 
     private long bytes;
     private long lastOrder;
-    private long orderAtChange;
+    private boolean hasDropped;
     private @Nullable BrokerException endCause;
     private boolean closed;
 
-    Tap(
-            LiveLoop loop,
-            LiveState state,
-            StreamHost host,
-            Runnable onReady,
-            ClientCounters client,
-            Consumer<TopicFilter> check,
-            MemoryBudget memory) {
-        this.loop = loop;
-        this.state = state;
+    Tap(StreamHost host, Runnable onReady, ClientCounters client, Consumer<TopicFilter> check, MemoryBudget memory) {
+
         this.host = host;
         this.onReady = onReady;
         this.client = client;
@@ -91,33 +76,30 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
         combinedFilters.forEach(check);
         snapshots.forEach(check);
         FilterSet selection = directOnly.isEmpty() ? null : new FilterSet(all);
-        InitialMessages initial =
-                loop.call(() -> state.changeFilters(this, () -> setFilters(combinedFilters, selection), snapshots));
-        Cursor cursor = new Cursor(initial, orderAtChange);
+        // One step, so that no message falls between the retained messages and the new filters.
+        return host.loop().call(() -> {
+            host.state().changeFilters(this, () -> setFilters(combinedFilters, selection));
+            return startCursor(snapshots);
+        });
+    }
+
+    private synchronized Cursor startCursor(List<TopicFilter> snapshots) {
+        Cursor cursor = new Cursor(snapshots);
+        cursor.selectPage();
         if (!cursor.isFinished()) {
             unread.add(cursor);
-            charge(initial);
         }
         return cursor;
     }
 
-    private synchronized void charge(InitialMessages snapshots) {
-        if (!hasEnded() && charged.add(snapshots)) {
-            charge.add(snapshots);
-        }
-    }
-
-    private synchronized void advanced(InitialMessages snapshots, boolean finished) {
-        charge.initialTaken();
-        if (finished && charged.remove(snapshots)) {
-            charge.remove(snapshots);
-        }
+    @Override
+    synchronized void stopScans() {
+        unread.forEach(Cursor::stopScan);
     }
 
     private synchronized void setFilters(List<TopicFilter> combinedFilters, @Nullable FilterSet selection) {
         filters = combinedFilters;
         guaranteed = selection;
-        orderAtChange = lastOrder;
     }
 
     @Override
@@ -132,8 +114,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
 
     @Override
     synchronized OfferResult offer(Update update) {
-        if (hasEnded()
-                || (update.isGuaranteed() && guaranteed != null && !guaranteed.matches(TopicName.of(update.topic())))) {
+        if (hasEnded() || (update.isGuaranteed() && !wantsGuaranteed(update.topic()))) {
             return OfferResult.QUIETLY;
         }
         boolean wasEmpty = buffer.isEmpty();
@@ -148,6 +129,10 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
         return wasEmpty ? OfferResult.SIGNAL : OfferResult.QUIETLY;
     }
 
+    private boolean wantsGuaranteed(String topic) {
+        return guaranteed == null || guaranteed.matches(TopicName.of(topic));
+    }
+
     @Override
     synchronized void erase(Predicate<Update> erased) {
         buffer.stream().filter(erased).forEach(update -> {
@@ -159,6 +144,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
 
     private Update removeOldest(boolean taken) {
         Update oldest = buffer.remove();
+        hasDropped |= !taken;
         bytes -= oldest.sizeBytes();
         charge.remove(oldest, taken);
         return oldest;
@@ -175,8 +161,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
 
     private void releaseMemory() {
         clearBuffer();
-        charged.forEach(charge::remove);
-        charged.clear();
+        unread.forEach(Cursor::clear);
         charge.close();
     }
 
@@ -184,7 +169,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     @Override
     public synchronized int dropDirect() {
         int dropped = clearBuffer();
-        host.countDiscarded(dropped);
+        host.counters().directDiscards.add(dropped);
         client.directDiscarded(dropped);
         return dropped;
     }
@@ -202,20 +187,18 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     }
 
     private void countDropped() {
-        host.countDiscarded(1);
+        host.counters().directDiscards.add(1);
         client.directDiscarded(1);
     }
 
     @Override
     public LiveEvent.@Nullable Received poll() {
-        unread.removeIf(Cursor::isFinished);
-        long throughOrder = unread.isEmpty() ? Long.MAX_VALUE : unread.element().order;
-        for (Update next = take(throughOrder); next != null; next = take(throughOrder)) {
-            if (host.isExpired(next)) {
+        for (Update next = take(); next != null; next = take()) {
+            if (host.reader().isExpired(next)) {
                 continue;
             }
             try {
-                LiveEvent.Received received = host.read(next, 0);
+                LiveEvent.Received received = host.reader().read(next, 0);
                 client.deliveredLive(next.isGuaranteed());
                 return received;
             } catch (BrokenStreamException unreadable) {
@@ -225,10 +208,11 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
         return null;
     }
 
-    private synchronized @Nullable Update take(long throughOrder) {
+    private synchronized @Nullable Update take() {
         requireAlive();
+        unread.removeIf(Cursor::isFinished);
         Update next = buffer.peek();
-        if (next == null || next.order() > throughOrder) {
+        if (next == null || (!unread.isEmpty() && next.order() > unread.element().order)) {
             return null;
         }
         return removeOldest(true);
@@ -281,56 +265,135 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
             releaseMemory();
         }
         client.unsubscribed();
-        loop.submit(() -> state.unsubscribe(this));
+        host.unsubscribe(this);
     }
 
+    /** Holds a page of snapshots, and those of later subjects that have changed. Guarded by the tap's monitor. */
     private final class Cursor implements Snapshots {
-        private final Deque<InitialMessages.Snapshot> remaining;
-        private final InitialMessages initial;
-        private final long order;
+        private final NavigableMap<String, Selected.Snapshot> selected = new TreeMap<>();
+        private final long order = lastOrder;
+        private final long throughMsgId = host.state().lastMsgId();
+        private final SubjectScan scan;
+        private boolean isDiscarded;
 
-        Cursor(InitialMessages initial, long order) {
-            this.initial = initial;
-            this.order = order;
-            this.remaining = initial.messages().stream()
-                    .map(InitialMessages.Snapshot.class::cast)
-                    .sorted(Comparator.comparing(snapshot -> snapshot.subject().topic))
-                    .collect(Collectors.toCollection(ArrayDeque::new));
+        Cursor(List<TopicFilter> snapshots) {
+            Subjects subjects = host.state().subjects();
+            scan = new SubjectScan(
+                    subjects,
+                    new SubjectSearch(subjects, snapshots),
+                    0,
+                    0,
+                    message -> add((Selected.Snapshot) message));
+        }
+
+        private void add(Selected.Snapshot snapshot) {
+            synchronized (Tap.this) {
+                if (!hasEnded()) {
+                    selected.put(snapshot.subject().topic, snapshot);
+                    charge.add(snapshot);
+                }
+            }
+        }
+
+        void selectPage() {
+            if (!hasEnded()) {
+                host.state().selectPage(scan);
+            }
+        }
+
+        void stopScan() {
+            host.state().subjects().scans().remove(scan);
+        }
+
+        void clear() {
+            selected.values().forEach(charge::remove);
+            selected.clear();
         }
 
         @Override
         public long throughMsgId() {
-            return initial.throughMsgId();
+            return throughMsgId;
         }
 
         @Override
         public boolean isFinished() {
-            return remaining.isEmpty();
+            synchronized (Tap.this) {
+                // After the broker has ended the tap, the next read reports why.
+                return isDiscarded || closed || (endCause == null && scan.isFinished() && selected.isEmpty());
+            }
         }
 
         @Override
         public @Nullable LiveMessage next() {
-            requireAlive();
-            try {
-                while (!remaining.isEmpty()) {
-                    LiveEvent.Received received = host.read(remaining.remove(), topic -> true);
-                    if (received != null) {
-                        client.deliveredLive(received.message().guaranteed());
-                        return received.message();
-                    }
+            while (!isFinished()) {
+                Selected.Snapshot snapshot = takeFirst();
+                if (snapshot == null) {
+                    host.loop().runBetweenEvents(this::selectPage);
+                    continue;
                 }
-                return null;
+                LiveEvent.Received received = read(snapshot);
+                if (received != null) {
+                    client.deliveredLive(received.message().guaranteed());
+                    return received.message();
+                }
+            }
+            return null;
+        }
+
+        private Selected.@Nullable Snapshot takeFirst() {
+            synchronized (Tap.this) {
+                requireAlive();
+                if (selected.isEmpty() || !scan.hasPassed(selected.firstKey())) {
+                    return null;
+                }
+                Selected.Snapshot first = selected.pollFirstEntry().getValue();
+                charge.remove(first);
+                return first;
+            }
+        }
+
+        private List<Selected.Snapshot> upcoming() {
+            synchronized (Tap.this) {
+                return selected.values().stream()
+                        .limit(ScatteredReader.MAX_MESSAGES)
+                        .toList();
+            }
+        }
+
+        private LiveEvent.@Nullable Received read(Selected.Snapshot snapshot) {
+            try {
+                return host.reader().read(snapshot, this::upcoming);
             } catch (BrokenStreamException e) {
-                throw new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, String.valueOf(e.getMessage()), e);
-            } finally {
-                advanced(initial, isFinished());
+                if (!e.isDeleted()) {
+                    throw new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, String.valueOf(e.getMessage()), e);
+                }
+                host.loop().runBetweenEvents(() -> selectReplacement(snapshot));
+                return null;
+            }
+        }
+
+        /** The newer snapshot follows as an update. A tap that drops updates gets it now instead, or it might never see the subject. */
+        private void selectReplacement(Selected.Snapshot deleted) {
+            String topic = deleted.subject().topic;
+            Selected.Snapshot current = host.state().snapshot(topic);
+            synchronized (Tap.this) {
+                if (hasDropped
+                        && current != null
+                        && current.msgId() != deleted.msgId()
+                        && (current.subject().hasDirectSnapshot() || wantsGuaranteed(topic))) {
+                    erase(update -> update.topic().equals(topic));
+                    add(current);
+                }
             }
         }
 
         @Override
         public void discard() {
-            remaining.clear();
-            advanced(initial, true);
+            host.loop().runBetweenEvents(this::stopScan);
+            synchronized (Tap.this) {
+                isDiscarded = true;
+                clear();
+            }
         }
     }
 }

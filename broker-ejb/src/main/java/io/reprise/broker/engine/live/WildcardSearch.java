@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the topics of a sorted map that match a filter, and skips the ranges that cannot match. */
 final class WildcardSearch {
@@ -26,18 +27,26 @@ final class WildcardSearch {
         literals = pattern.substring(0, pattern.length() - (open ? 1 : 0)).split("\\*/", -1);
     }
 
-    /** Passes on the values of the matching topics in order, and returns how many topics it examined. */
-    <V> int forEach(NavigableMap<String, V> byTopic, Consumer<V> action) {
+    /**
+     * Passes on the values of the matching topics in order, starting at {@code fromTopic}.
+     *
+     * @param limit the number of topics to examine at most
+     * @return the topic to continue with, or null if no later one matches
+     */
+    <V> @Nullable String forEach(NavigableMap<String, V> byTopic, String fromTopic, int limit, Consumer<V> action) {
         int examined = 0;
         int misses = 0;
-        Iterator<Map.Entry<String, V>> rest = from(byTopic, literals[0]);
+        Iterator<Map.Entry<String, V>> rest =
+                from(byTopic, fromTopic.compareTo(literals[0]) > 0 ? fromTopic : literals[0]);
         while (rest.hasNext()) {
             Map.Entry<String, V> next = rest.next();
             String topic = next.getKey();
             if (!topic.startsWith(literals[0])) {
                 break;
             }
-            examined++;
+            if (examined++ == limit) {
+                return topic;
+            }
             if (!matcher.matchInclusions(topic).isEmpty()) {
                 action.accept(next.getValue());
                 misses = 0;
@@ -46,7 +55,7 @@ final class WildcardSearch {
                 misses = 0;
             }
         }
-        return examined;
+        return null;
     }
 
     private static <V> Iterator<Map.Entry<String, V>> from(NavigableMap<String, V> byTopic, String first) {

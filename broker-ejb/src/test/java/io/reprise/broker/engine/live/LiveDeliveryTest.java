@@ -238,7 +238,7 @@ class LiveDeliveryTest {
     }
 
     @Test
-    void guaranteedMessageDisplacesDirectOnesOrEndsTheSubscription() {
+    void guaranteedMessageDisplacesDirectOnesOrComesFromTheHistory() {
         LiveSubscription subscription = fixture.subscribe(
                 LiveEngineFixture.bounded(LiveEngineFixture.request(NOTHING, "a"), 3, 1_000), () -> {});
         fixture.publishDirect("a", "d1", false);
@@ -250,12 +250,12 @@ class LiveDeliveryTest {
         fixture.publish("a", "g4", false);
         fixture.publish("a", "g5", false);
 
-        assertThat(fixture.eventTexts(subscription)).containsExactly("BEGUN", "UPDATE g1", "UPDATE g2", "UPDATE g3");
-        assertThat(subscription.isEnded()).isTrue();
-        assertThat(subscription.endReason()).contains("did not keep up");
-        assertThat(fixture.statistics().slowSubscribersEnded()).isEqualTo(1);
+        assertThat(fixture.eventTexts(subscription))
+                .containsExactly("BEGUN", "UPDATE g1", "UPDATE g2", "UPDATE g3", "UPDATE g4", "UPDATE g5");
+        fixture.publishDirect("a", "d4", false);
+        assertThat(fixture.eventTexts(subscription)).containsExactly("UPDATE d4");
+        assertThat(fixture.statistics().slowSubscribersEnded()).isZero();
         assertThat(fixture.statistics().directDiscards()).isEqualTo(3);
-        assertThat(fixture.statistics().subscribers()).isZero();
     }
 
     @Test
@@ -403,9 +403,7 @@ class LiveDeliveryTest {
             }
         }
 
-        assertThat(fixture.eventTexts(stalled)).hasSize(1 + LiveRequest.DEFAULT_BUFFER_MESSAGES);
-        assertThat(stalled.isEnded()).isTrue();
-        assertThat(fixture.statistics().slowSubscribersEnded()).isEqualTo(1);
-        assertThat(fixture.statistics().subscribers()).isEqualTo(999);
+        assertThat(fixture.eventTexts(stalled)).hasSize(1 + 3_000).endsWith("UPDATE 2999");
+        assertThat(fixture.statistics().subscribers()).isEqualTo(1_000);
     }
 }

@@ -74,6 +74,7 @@ final class LiveEngineFixture implements LiveStore {
     final Map<String, MessageSlot> snapshots = new HashMap<>();
     final Map<Long, Long> commitOfMsgId = new HashMap<>();
     final Map<Long, MessageSlot> slots = new HashMap<>();
+    private final int pageSize;
     private final Set<Long> deletedEntries = new HashSet<>();
     private final TreeSet<Long> history = new TreeSet<>();
 
@@ -97,6 +98,11 @@ final class LiveEngineFixture implements LiveStore {
     }
 
     LiveEngineFixture(Inbox.Bounds bounds) {
+        this(bounds, LiveEngine.PAGE_SIZE);
+    }
+
+    LiveEngineFixture(Inbox.Bounds bounds, int pageSize) {
+        this.pageSize = pageSize;
         state.apply(store.openingCommitNo(), EntryCodec.decode(EntryCodec.openingHead(1)), 0);
         engine = newEngine(executor, bounds);
         engine.recoveredThrough(0);
@@ -105,7 +111,8 @@ final class LiveEngineFixture implements LiveStore {
     LiveEngine newEngine(Executor taskExecutor, Inbox.Bounds bounds) {
         return new LiveEngine(
                 new LiveContext("v", reader, this, taskExecutor, clock, clock, () -> settings, memory, errors::add),
-                bounds);
+                bounds,
+                pageSize);
     }
 
     <T> void set(Attribute<T> attribute, T value) {

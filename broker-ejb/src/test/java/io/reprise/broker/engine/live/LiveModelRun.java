@@ -433,7 +433,7 @@ final class LiveModelRun {
 
     private void restart() {
         fixture.executor.runAll();
-        fixture.engine.end("did not keep up: restart");
+        fixture.engine.end("restart");
         for (StreamModel stream : List.copyOf(streams)) {
             stream.subscription.close();
             endedStreams.add(stream);

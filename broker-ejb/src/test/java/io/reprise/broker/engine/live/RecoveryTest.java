@@ -15,8 +15,10 @@ import io.reprise.broker.model.live.LiveStart.AfterPosition;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.management.VpnAttributes;
+import io.reprise.broker.model.message.DeliveryMode;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -193,17 +195,16 @@ class RecoveryTest {
     }
 
     @Test
-    void messageDeletedFromDiskBeforeItIsReadEndsTheSubscription() {
+    void messageDeletedFromDiskBeforeItIsReadCausesAResync() {
         publishOnA(1, 3);
         LiveSubscription subscription = fixture.subscribe(new AfterPosition(positionOnA(0)), "a");
         fixture.clock.advance(Duration.ofMinutes(10));
         fixture.engine.evictExpired();
         fixture.reclaim();
 
-        assertThat(fixture.eventTexts(subscription)).isEmpty();
-        assertThat(subscription.isEnded()).isTrue();
-        assertThat(subscription.endReason()).contains("message 1");
-        assertThat(fixture.statistics().subscribers()).isZero();
+        assertThat(fixture.eventTexts(subscription)).containsExactly("RESYNC", "BEGUN");
+        publishOnA(4, 4);
+        assertThat(fixture.eventTexts(subscription)).containsExactly("UPDATE a4");
     }
 
     // ---- after a message ----
@@ -252,6 +253,24 @@ class RecoveryTest {
         LiveEvent recovered =
                 fixture.events(fixture.subscribe(new AfterMessage(0), ">")).get(1);
         assertThat(((LiveEvent.Received) recovered).covers()).hasValue(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,SYNC", "false,RESYNC"})
+    void afterVeryManyOtherSubjectsHaveBeenForgottenOnlyTheIdlePositionRecovers(boolean retained, String oldStatus) {
+        LiveSubscription quiet = fixture.subscribe(new LiveStart.Nothing(), "a/>");
+        fixture.events(quiet);
+        long last = fixture.publish(IntStream.rangeClosed(0, EmptiedHistories.MAX_TOPICS)
+                .mapToObj(i -> LiveEngineFixture.message("other/" + i, "x", retained, DeliveryMode.PERSISTENT))
+                .toList());
+        fixture.clock.advance(Duration.ofMinutes(4));
+        fixture.engine.evictExpired();
+        assertThat(quiet.idlePosition()).hasValue(last);
+        fixture.publish("a/1", "missed", false);
+
+        assertThat(after(last, "a/>")).containsExactly("RECOVERED missed", "SYNC", "BEGUN");
+        assertThat(after(0, "a/>")).contains(oldStatus);
+        assertThat(after(0, "other/0*")).contains("RESYNC");
     }
 
     // ---- history ----

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks the events of one subscriber against the model. The subscriber must first receive the initial messages that it
  * requested, and then every later message of its subjects, in order and without duplicates. Guaranteed messages must
- * all arrive. Direct messages may be dropped only if the loss is reported.
+ * all arrive, unless it is resynchronised. Direct messages may be dropped only if the loss is reported.
  */
 final class StreamModel {
     final LiveRequest request;
@@ -51,6 +51,13 @@ final class StreamModel {
     private int bufferedCount;
 
     private long bufferedBytes;
+
+    /** Whether the status of a resynchronisation has come, which {@code Begun} must follow. */
+    private boolean isResyncing;
+
+    /** Whether the stream has started again since its last update, so that dropped messages are not reported yet. */
+    private boolean hasRestarted;
+
     private long discarded;
     private final Map<String, Integer> lastOfSubject = new HashMap<>();
 
@@ -98,9 +105,16 @@ final class StreamModel {
 
     void onEvent(LiveEvent event) {
         if (event instanceof LiveEvent.Recovered status) {
-            checkRecovery(status.complete());
+            isResyncing = !status.complete() && mayRestart();
+            if (!isResyncing) {
+                checkRecovery(status.complete());
+            }
         } else if (event instanceof LiveEvent.Begun begun) {
-            checkBegun(begun);
+            if (isResyncing) {
+                skipTo(begun.covers());
+            } else {
+                checkBegun(begun);
+            }
         } else {
             Received received = (Received) event;
             assertThat(received.discardedBefore() == 0 || received.type() == LiveMessageType.UPDATE)
@@ -110,9 +124,37 @@ final class StreamModel {
         }
     }
 
+    /** Returns whether the stream has a reason to resynchronise. {@link PagedStreamTest} checks the snapshots that it then gets. */
+    private boolean mayRestart() {
+        if (!hasBegun) {
+            return maybeUnreadable
+                    && (request.start() instanceof LiveStart.AfterMessage
+                            || request.start() instanceof LiveStart.AfterPosition);
+        }
+        return maybeUnreadable
+                || isConflated()
+                || bufferedCount >= request.bufferMessages()
+                || bufferedBytes + overflowingMessage().sizeBytes() > request.bufferBytes();
+    }
+
+    private void skipTo(long msgId) {
+        assertThat(msgId).isGreaterThanOrEqualTo(Math.max(lastMsgIdBefore, completeThroughMsgId));
+        publishedSince
+                .subList(nextIndex, publishedSince.size())
+                .removeIf(published -> published.guaranteed() && published.msgId() <= msgId);
+        completeThroughMsgId = msgId;
+        hasBegun = true;
+        hasRestarted = true;
+        isResyncing = false;
+    }
+
     private void checkReceived(Received received, int number) {
         switch (received.type()) {
-            case SNAPSHOT -> checkSnapshot(received, number);
+            case SNAPSHOT -> {
+                if (!mayRestart()) {
+                    checkSnapshot(received, number);
+                }
+            }
             case HISTORICAL ->
                 historical
                         .computeIfAbsent(received.message().message().topic().text(), topic -> new ArrayList<>())
@@ -220,6 +262,7 @@ final class StreamModel {
         bufferedCount += published.guaranteed() ? 1 : 0;
         bufferedBytes += published.guaranteed() ? published.sizeBytes() : 0;
         discarded += received.discardedBefore();
+        hasRestarted = false;
         assertThat(skipped <= discarded || isConflated())
                 .as("direct messages lost without a word")
                 .isTrue();
@@ -264,16 +307,12 @@ final class StreamModel {
     void checkDrained() {
         if (subscription.isEnded()) {
             String reason = subscription.endReason();
-            assertThat(reason.contains("did not keep up") || (maybeUnreadable && reason.contains("before it was read")))
+            assertThat(maybeUnreadable
+                            && !hasBegun
+                            && request.start() instanceof LiveStart.History
+                            && reason.contains("before it was read"))
                     .as("ended: %s", reason)
                     .isTrue();
-            if (reason.contains("did not keep up")) {
-                boolean wasFull = bufferedCount >= request.bufferMessages()
-                        || bufferedBytes + overflowingMessage().sizeBytes() > request.bufferBytes();
-                assertThat(wasFull || isConflated())
-                        .as("%d messages, %d B waited", bufferedCount, bufferedBytes)
-                        .isTrue();
-            }
             return;
         }
         assertThat(hasBegun).isTrue();
@@ -286,7 +325,7 @@ final class StreamModel {
                     .isFalse();
             skipped += undelivered.guaranteed() ? 0 : 1;
         }
-        assertThat(skipped == discarded || isConflated())
+        assertThat(skipped == discarded || (hasRestarted && skipped > discarded) || isConflated())
                 .as("%d direct messages lost, %d told", skipped, discarded)
                 .isTrue();
     }

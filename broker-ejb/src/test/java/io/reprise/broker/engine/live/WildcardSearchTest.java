@@ -29,7 +29,11 @@ class WildcardSearchTest {
             TopicFilter filter =
                     TopicFilter.ofDirectSubscriber(text(random, "*", "*", "*", "a*", "**", "a", "ab", "b", ">", "a>"));
             List<TopicName> found = new ArrayList<>();
-            new WildcardSearch(filter).forEach(topics, found::add);
+            WildcardSearch search = new WildcardSearch(filter);
+            String from = "";
+            while (from != null) {
+                from = search.forEach(topics, from, 1 + random.nextInt(50), found::add);
+            }
             assertThat(found)
                     .as(filter.text())
                     .isEqualTo(topics.values().stream().filter(filter::matches).toList());
@@ -51,9 +55,9 @@ class WildcardSearchTest {
         }
         List<Integer> found = new ArrayList<>();
 
-        int examined = new WildcardSearch(TopicFilter.of(filter)).forEach(topics, found::add);
+        String rest = new WildcardSearch(TopicFilter.of(filter)).forEach(topics, "", 99, found::add);
 
         assertThat(found).hasSize(matches);
-        assertThat(examined).isLessThan(100);
+        assertThat(rest).isNull();
     }
 }

@@ -40,9 +40,10 @@ final class DirectMessages implements Invariant {
                 .filter(sent -> Math.max(sent.sentMillis(), sent.deliveryTimeMillis()) >= subscriber.subscribedMillis)
                 .count();
         // Drops are reported with the next message, so the report waits if the buffered messages have expired.
-        boolean mayBeUnreported =
-                ledger.published().anyMatch(sent -> sent.mayBeExpired(nowMillis) && subscriber.lacks(sent, nowMillis));
-        boolean holds = subscriber.request.buffer() == LiveSteps.Buffer.SMALL
+        boolean mayBeUnreported = subscriber.awaitsDropReport
+                || ledger.published()
+                        .anyMatch(sent -> sent.mayBeExpired(nowMillis) && subscriber.lacks(sent, nowMillis));
+        boolean holds = subscriber.request.buffer() == LiveSteps.Buffer.SMALL || subscriber.hasRestarted
                 ? subscriber.discarded <= mayBeDropped && (subscriber.discarded >= missing.size() || mayBeUnreported)
                 : subscriber.discarded == 0 && missing.isEmpty();
         Violation.check(

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Steps that live subscribers perform. */
 final class LiveSteps {
@@ -101,6 +102,47 @@ final class LiveSteps {
                 }
             }
             records.forEach(Runnable::run);
+        }
+    }
+
+    /** A subscriber with a small buffer falls behind by half of the sends. It then reads four events for each further one, and must catch up. */
+    record Outrun(int slot, int node, List<Send> sends) implements Step {
+        static Outrun draw(RandomChoices choices) {
+            return new Outrun(
+                    choices.below(SLOTS),
+                    choices.node(),
+                    Stream.generate(() -> new Send(
+                                    choices.nextNumber(),
+                                    choices.pick("d/0", "d/1"),
+                                    0,
+                                    Message.DEFAULT_PRIORITY,
+                                    0,
+                                    0,
+                                    8,
+                                    choices.percent(50),
+                                    DeliveryMode.PERSISTENT,
+                                    Send.KeyUse.NONE))
+                            .limit(12)
+                            .toList());
+        }
+
+        @Override
+        public void apply(World world) {
+            new Subscribe(slot, "d/>", new LiveStart.Snapshot(), Buffer.SMALL, node, false).apply(world);
+            Subscriber subscriber = world.subscribers.get(slot);
+            for (int i = 0; i < sends.size(); i++) {
+                new Burst(node, List.of(sends.get(i))).apply(world);
+                for (int reads = i < sends.size() / 2 ? 0 : 4; reads > 0; reads--) {
+                    world.awaitEngine();
+                    Optional.ofNullable(subscriber.subscription.poll())
+                            .ifPresent(event -> LiveStreams.check(world.ledger, subscriber, event));
+                }
+            }
+            Violation.check(
+                    subscriber.received.contains(sends.get(sends.size() - 1).number()),
+                    "live progress",
+                    "%s has not reached the newest message",
+                    subscriber);
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 /**
  * Checks that a live subscriber gets its snapshots or missed messages, and then every later message once and in order,
  * unless the broker reports that it cannot recover. No message may arrive before its delivery time or after its expiry.
+ * A subscriber that reads faster than its subjects change must reach the live messages, without being ended.
  * {@link Snapshots}, {@link DirectMessages} and {@link Conflation} add their rules to the events that are read here.
  */
 final class LiveStreams implements Invariant {
@@ -31,10 +32,15 @@ final class LiveStreams implements Invariant {
             any = true;
         }
         if (!subscriber.subscription.isEnded()) {
+            subscriber.completeThroughMsgId = Math.max(
+                    subscriber.completeThroughMsgId,
+                    subscriber.subscription.idlePosition().orElse(-1));
             return any;
         }
         Violation.check(
-                subscriber.lagged || subscriber.isRevoked(world.ledger) || mayMissWaiting(world.ledger, subscriber),
+                subscriber.isRevoked(world.ledger)
+                        || (subscriber.lagged
+                                && !subscriber.subscription.endReason().contains("did not keep up")),
                 "subscription ended",
                 "%s: %s",
                 subscriber,
@@ -55,7 +61,7 @@ final class LiveStreams implements Invariant {
                         .anyMatch(sent -> subscriber.lacks(sent, ledger.nowMillis()));
     }
 
-    private static void check(Ledger ledger, Subscriber subscriber, LiveEvent event) {
+    static void check(Ledger ledger, Subscriber subscriber, LiveEvent event) {
         if (event instanceof LiveEvent.Received received) {
             int number = Send.numberOf(received.message().message());
             ConfirmedMessage sent = ledger.published(number).orElse(null);
@@ -71,8 +77,14 @@ final class LiveStreams implements Invariant {
             subscriber.discarded += received.discardedBefore();
             received.covers().ifPresent(covers -> subscriber.completeThroughMsgId = covers);
         } else if (event instanceof LiveEvent.Recovered recovered && !recovered.complete()) {
-            subscriber.skipToSubscription();
+            Violation.check(
+                    !subscriber.hasBegun || subscriber.lagged || mayMissWaiting(ledger, subscriber),
+                    "needless resync",
+                    "%s",
+                    subscriber);
+            subscriber.isResyncing = true;
         } else if (event instanceof LiveEvent.Begun begun) {
+            checkStart(ledger, subscriber, begun.covers());
             if (subscriber.completeThroughMsgId < 0
                     && subscriber.request.start() instanceof LiveStart.Snapshot
                     && !subscriber.lagged) {
@@ -80,6 +92,18 @@ final class LiveStreams implements Invariant {
             }
             subscriber.completeThroughMsgId = begun.covers();
         }
+    }
+
+    private static void checkStart(Ledger ledger, Subscriber subscriber, long msgId) {
+        if (subscriber.isResyncing && (subscriber.hasBegun || subscriber.lagged)) {
+            subscriber.restartAt(msgId, ledger.nowMillis());
+        } else if (subscriber.isResyncing) {
+            subscriber.skipToSubscription();
+        }
+        subscriber.uncheckedSnapshots.forEach(sent -> Snapshots.checkReceived(ledger, subscriber, sent));
+        subscriber.uncheckedSnapshots.clear();
+        subscriber.isResyncing = false;
+        subscriber.hasBegun = true;
     }
 
     /** A resent duplicate reaches live subscribers again, without a position. */
@@ -94,6 +118,7 @@ final class LiveStreams implements Invariant {
         Violation.check(nowMillis >= sent.deliveryTimeMillis(), "live message early", "%s got %s", subscriber, sent);
         Violation.check(!sent.isExpired(nowMillis), "live message expired", "%s got %s", subscriber, sent);
         if (type == LiveMessageType.UPDATE) {
+            subscriber.awaitsDropReport = false;
             Conflation.checkUpdate(ledger, subscriber, sent);
             DirectMessages.checkUpdate(ledger, subscriber, sent);
         }
@@ -109,7 +134,7 @@ final class LiveStreams implements Invariant {
             return;
         }
         switch (type) {
-            case SNAPSHOT -> Snapshots.checkReceived(ledger, subscriber, sent);
+            case SNAPSHOT -> subscriber.uncheckedSnapshots.add(sent);
             case HISTORICAL -> {}
             case UPDATE, RECOVERED -> checkOrder(ledger, subscriber, sent);
         }

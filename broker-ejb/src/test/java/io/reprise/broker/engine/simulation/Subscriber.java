@@ -5,6 +5,7 @@ import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +41,7 @@ final class Subscriber {
 
     boolean paused;
 
-    /** Whether it has a small buffer, or was paused since it subscribed. The broker may end a subscriber that falls behind. */
+    /** Whether it has a small buffer, or was paused since it subscribed.  */
     boolean lagged;
 
     /** The number of direct messages that were sent before the current subscription. */
@@ -54,6 +55,21 @@ final class Subscriber {
 
     /** Since when the current subscription has owed a message, by its number. */
     final Map<Integer, Long> owedSinceMillis = new HashMap<>();
+
+    /** The snapshots since the last status, whose position tells which ones were current. */
+    final List<ConfirmedMessage> uncheckedSnapshots = new ArrayList<>();
+
+    /** Whether the current subscription has had its first status. */
+    boolean hasBegun;
+
+    /** Whether it was told that messages are missing, and waits for the position from which it continues. */
+    boolean isResyncing;
+
+    /** Whether the current subscription was resynchronised after it began, which empties its buffer. */
+    boolean hasRestarted;
+
+    /** Whether no update has followed that yet. */
+    boolean awaitsDropReport;
 
     LiveSubscription subscription;
 
@@ -70,6 +86,11 @@ final class Subscriber {
         lagged = paused || small;
         earlierDirect = world.ledger.direct.size();
         discarded = 0;
+        uncheckedSnapshots.clear();
+        hasBegun = false;
+        isResyncing = false;
+        hasRestarted = false;
+        awaitsDropReport = false;
         updatedMillis.clear();
         owedSinceMillis.clear();
         LiveRequest live = new LiveRequest(
@@ -87,6 +108,15 @@ final class Subscriber {
     void skipToSubscription() {
         afterMsgId = subscribedAfterMsgId;
         afterMillis = subscribedMillis;
+    }
+
+    /** Continues from a later position than that of the subscription. */
+    void restartAt(long msgId, long nowMillis) {
+        subscribedAfterMsgId = msgId;
+        afterMsgId = msgId;
+        afterMillis = nowMillis;
+        hasRestarted = true;
+        awaitsDropReport = true;
     }
 
     boolean wants(ConfirmedMessage sent) {

@@ -16,7 +16,8 @@ public sealed interface LiveEvent {
             implements LiveEvent {}
 
     /**
-     * Ends a recovery, in which a reconnecting subscriber catches up. It is sent before {@link Begun}, and only if recovery was requested.
+     * Ends a recovery, in which a reconnecting subscriber catches up. It is sent before {@link Begun} if recovery was requested.
+     * A subscriber that falls behind the history also gets the retained messages that changed, this event, and {@link Begun} again.
      *
      * @param complete true if all missed messages were sent (DATA_SYNC); false if retained messages were sent instead (DATA_RESYNC)
      */

@@ -12,7 +12,7 @@ import java.util.List;
  * @param start selects the initial messages
  * @param conflation if positive, only the newest message of each topic is delivered in each interval of this length
  * @param bufferMessages the maximum number of buffered messages. On overflow the oldest direct messages are dropped; if
- *     a guaranteed message would be lost, the subscription ends so that the client can reconnect and catch up
+ *     a guaranteed message does not fit, the subscriber catches up from the history
  * @param bufferBytes the same limit in bytes, measured as for quotas; a single message always fits
  * @param clientName the name shown to administrators
  */

@@ -13,8 +13,8 @@ public interface LiveSubjects {
      * Opens a subscription. It delivers the initial messages that {@link LiveRequest#start} selects, then all later
      * messages, without gaps or duplicates. Returns immediately; the first events arrive asynchronously.
      *
-     * @param ready called on a broker thread when an event becomes available after there was none, or when the
-     *     subscription ends; it must not block or throw
+     * @param ready called on a broker thread when an event becomes available after there was none, when the idle position
+     *     advances, or when the subscription ends; it must not block or throw
      * @throws io.reprise.broker.model.error.BrokerException {@code INVALID_PARAMETER} if {@link
      *     LiveStart.AfterPosition} is combined with several subjects or a wildcard, or {@code VPN_DOWN}; nothing has
      *     changed

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adapts a live subscription (a topic subscription without a queue) to {@link ConsumerFlow}. Its sessions take turns reading one
- * stream, and the messages are never acknowledged or redelivered. If the broker ends the stream because the subscriber is too slow, the
+ * stream, and the messages are never acknowledged or redelivered. If the broker ends the stream, for example for lack of memory, the
  * flow subscribes again and recovers the missed messages. If that fails, the flow ends. Thread-safe.
  */
 public final class LiveFlow implements ConsumerFlow {
@@ -158,12 +158,22 @@ public final class LiveFlow implements ConsumerFlow {
             LiveDelivery next = isFinished() ? null : takeReleased();
             while (next == null && !isFinished()) {
                 LiveEvent event = subscription.poll();
+                if (event == null) {
+                    advanceIdlePosition();
+                }
                 if (event == null && !resubscribeIfEnded()) {
                     return null;
                 }
                 next = event == null ? null : processEvent(event);
             }
             return next;
+        }
+    }
+
+    private void advanceIdlePosition() {
+        OptionalLong position = subscription.idlePosition();
+        if (position.orElse(-1) > takenThrough.orElse(-1)) {
+            tracker.markDone(track(position));
         }
     }
 

@@ -86,6 +86,7 @@ public final class ScriptedLive {
         private final ArrayDeque<LiveEvent> events = new ArrayDeque<>();
         private boolean lastPollWasEmpty = true;
         private boolean closed;
+        private volatile OptionalLong idlePosition = OptionalLong.empty();
         private String endReason = "";
 
         Stream(Runnable ready) {
@@ -122,6 +123,15 @@ public final class ScriptedLive {
             if (mustSignal) {
                 ready.run();
             }
+        }
+
+        public void idleAt(long msgId) {
+            idlePosition = OptionalLong.of(msgId);
+        }
+
+        @Override
+        public OptionalLong idlePosition() {
+            return idlePosition;
         }
 
         /** Ends the subscription after the queued events, as the broker would. */

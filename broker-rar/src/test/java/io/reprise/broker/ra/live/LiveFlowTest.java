@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.live;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -63,6 +64,22 @@ class LiveFlowTest {
         List<LiveStart> starts = new ArrayList<>();
         live.requests().forEach(request -> starts.add(request.start()));
         return starts.get(starts.size() - 1);
+    }
+
+    @Test
+    void resumesFromTheIdlePositionOnceEarlierMessagesHaveReachedTheApplication() {
+        LiveFlow flow = open("");
+        live.stream().add(new LiveEvent.Begun(1));
+        live.stream().update("a", 2);
+        live.stream().idleAt(9);
+        LiveDelivery delivery = requireNonNull(flow.take());
+        assertThat(flow.take()).isNull();
+
+        open("");
+        assertThat(lastStart()).isEqualTo(new LiveStart.AfterMessage(1));
+        flow.markPresented(delivery);
+        open("");
+        assertThat(lastStart()).isEqualTo(new LiveStart.AfterMessage(9));
     }
 
     @Test

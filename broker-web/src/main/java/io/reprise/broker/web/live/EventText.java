@@ -1,6 +1,5 @@
 package io.reprise.broker.web.live;
 
-import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.web.json.JsonText;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +12,10 @@ final class EventText {
     private EventText() {}
 
     static byte[] of(StreamFrame frame) {
+        if (frame.name().equals(StreamFrame.ALIVE)) {
+            // Without data, a browser keeps the id and dispatches no event.
+            return ("id: " + frame.position() + "\n\n").getBytes(StandardCharsets.UTF_8);
+        }
         StringBuilder head = new StringBuilder("event: ").append(frame.name()).append('\n');
         if (frame.position() != null) {
             head.append("id: ").append(frame.position()).append('\n');
@@ -23,14 +26,6 @@ final class EventText {
         event.writeBytes(JsonText.writeObject(frame.data()));
         event.writeBytes(END);
         return event.toByteArray();
-    }
-
-    /**
-     * Asks the client to reconnect in a second. No blank line follows, because that would dispatch an event and could
-     * reset the last event id.
-     */
-    static byte[] retry(ErrorCode reason) {
-        return (": " + reason.slug() + "\nretry: 1000\n").getBytes(StandardCharsets.UTF_8);
     }
 
     static byte[] heartbeat() {

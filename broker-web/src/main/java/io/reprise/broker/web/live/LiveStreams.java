@@ -4,6 +4,7 @@ import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.broker.JndiBrokerSource;
 import io.reprise.broker.web.broker.WebThreads;
 import io.reprise.broker.web.settings.WebSettings;
+import io.reprise.broker.web.undertow.EventStreamRetry;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterRegistration;
 import jakarta.servlet.ServletContext;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * streams when it stops. They run on the broker's own executors. Declared in {@code web.xml}.
  */
 public final class LiveStreams implements ServletContextListener {
-    static final String EVENTS_PATH = "/rest/subscribe";
+    static final String EVENTS_PATH = EventStreamRetry.PATH;
     static final String SOCKET_PATH = "/rest/ws";
 
     private static final long HEARTBEAT_SECONDS = 15;

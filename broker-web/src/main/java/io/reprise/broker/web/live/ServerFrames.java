@@ -55,7 +55,7 @@ final class ServerFrames {
 
     static String heartbeat() {
         Map<String, Object> json = statusFields(null);
-        json.put("status", "ALIVE");
+        json.put("status", StreamFrame.ALIVE);
         return text(json);
     }
 

@@ -11,4 +11,7 @@ import org.jspecify.annotations.Nullable;
  *     unknown
  * @param data the message's fields; empty for a status
  */
-record StreamFrame(String name, @Nullable String position, Map<String, Object> data) {}
+record StreamFrame(String name, @Nullable String position, Map<String, Object> data) {
+    /** The status that only advances the position. */
+    static final String ALIVE = "ALIVE";
+}

@@ -7,10 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a subscription's events to frames. One status frame follows the initial messages. Not thread-safe. */
+/** Converts a subscription's events to frames. A status frame follows the initial messages and each resynchronisation. Not thread-safe. */
 final class StreamFrames {
     private final long origin;
     private StartStatus status;
+    private long positionMsgId = -1;
 
     /** {@code origin} is the prefix of the VPN's message ids. For the status, see {@link StreamStart#status}. */
     StreamFrames(long origin, StartStatus status) {
@@ -26,13 +27,14 @@ final class StreamFrames {
                 return message(received);
             }
             if (event instanceof LiveEvent.Begun begun) {
-                return new StreamFrame(status.name(), position(begun.covers()), Map.of());
+                return new StreamFrame(status.name(), advanceTo(begun.covers()), Map.of());
             }
             if (event instanceof LiveEvent.Recovered recovered) {
                 status = StartStatus.of(recovered.complete());
             }
         }
-        return null;
+        long idle = subscription.idlePosition().orElse(-1);
+        return idle > positionMsgId ? new StreamFrame(StreamFrame.ALIVE, advanceTo(idle), Map.of()) : null;
     }
 
     private StreamFrame message(LiveEvent.Received received) {
@@ -43,11 +45,12 @@ final class StreamFrames {
             data.put("discarded_before", received.discardedBefore());
         }
         String position =
-                received.covers().isPresent() ? position(received.covers().getAsLong()) : null;
+                received.covers().isPresent() ? advanceTo(received.covers().getAsLong()) : null;
         return new StreamFrame(received.type().name(), position, data);
     }
 
-    private String position(long msgId) {
+    private String advanceTo(long msgId) {
+        positionMsgId = msgId;
         return new ReplicationGroupMsgId(origin, msgId).format();
     }
 }

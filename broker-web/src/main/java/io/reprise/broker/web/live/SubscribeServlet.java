@@ -11,6 +11,7 @@ import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.RequestRoles;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.undertow.ClientConnection;
+import io.reprise.broker.web.undertow.EventStreamRetry;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
@@ -44,22 +45,18 @@ final class SubscribeServlet extends HttpServlet {
             requireClient(request);
             open(StreamQuery.read(request, source), request, response);
         } catch (BrokerException refusal) {
-            if (isReconnect(request) && refusal.code().httpStatus() == HttpServletResponse.SC_SERVICE_UNAVAILABLE) {
-                // Any status other than 200 closes an EventSource permanently [HTML, server-sent events].
+            if (EventStreamRetry.isWanted(request.getHeader("Last-Event-ID"), request.getHeader("Accept"))
+                    && refusal.code().httpStatus() == HttpServletResponse.SC_SERVICE_UNAVAILABLE) {
                 setStreamHeaders(response);
-                response.getOutputStream().write(EventText.retry(refusal.code()));
+                response.getOutputStream().write(EventStreamRetry.body(refusal.code()));
             } else {
                 ServletErrors.writeProblem(response, refusal);
             }
         }
     }
 
-    private static boolean isReconnect(HttpServletRequest request) {
-        return request.getHeader("Last-Event-ID") != null;
-    }
-
     private static void setStreamHeaders(HttpServletResponse response) {
-        response.setContentType("text/event-stream;charset=UTF-8");
+        response.setContentType(EventStreamRetry.CONTENT_TYPE);
         response.setHeader("Cache-Control", "no-store");
         response.setHeader("X-Accel-Buffering", "no");
     }

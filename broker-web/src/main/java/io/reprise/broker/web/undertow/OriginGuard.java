@@ -37,10 +37,7 @@ record OriginGuard(AllowedOrigins allowed, HttpHandler next) implements HttpHand
 
     private void serveWithCors(HttpServerExchange exchange, String origin) throws Exception {
         HeaderMap request = exchange.getRequestHeaders();
-        HeaderMap response = exchange.getResponseHeaders()
-                .add(Headers.VARY, "Origin")
-                .put(cors("Allow-Origin"), origin)
-                .put(cors("Allow-Credentials"), "true");
+        HeaderMap response = allow(exchange, origin);
         if (exchange.getRequestMethod().equals(Methods.OPTIONS) && request.contains(cors("Request-Method"))) {
             response.put(cors("Allow-Methods"), "GET, POST, PUT, PATCH, DELETE")
                     .put(cors("Allow-Headers"), request.getFirst(cors("Request-Headers")))
@@ -50,6 +47,14 @@ record OriginGuard(AllowedOrigins allowed, HttpHandler next) implements HttpHand
             response.put(cors("Expose-Headers"), "ETag, Location, Retry-After");
             next.handleRequest(exchange);
         }
+    }
+
+    /** Lets a page of the origin read the response, and returns the response's headers. */
+    static HeaderMap allow(HttpServerExchange exchange, String origin) {
+        return exchange.getResponseHeaders()
+                .add(Headers.VARY, "Origin")
+                .put(cors("Allow-Origin"), origin)
+                .put(cors("Allow-Credentials"), "true");
     }
 
     private static HttpString cors(String name) {

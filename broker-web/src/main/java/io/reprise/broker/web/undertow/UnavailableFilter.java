@@ -2,6 +2,7 @@ package io.reprise.broker.web.undertow;
 
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.spi.access.AllowedOrigins;
 import io.reprise.broker.web.error.ErrorResponses;
 import io.reprise.broker.web.server.UndertowHost;
 import io.reprise.broker.web.settings.WebSettings;
@@ -12,12 +13,14 @@ import io.undertow.server.handlers.error.SimpleErrorPageHandler;
 import io.undertow.servlet.api.Deployment;
 import io.undertow.servlet.spec.HttpServletRequestImpl;
 import io.undertow.servlet.spec.ServletContextImpl;
+import io.undertow.util.HeaderMap;
 import io.undertow.util.Headers;
 import io.undertow.util.StatusCodes;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
 import jakarta.servlet.ServletRequestEvent;
 import jakarta.servlet.ServletRequestListener;
+import java.lang.invoke.MethodHandles;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Set;
@@ -36,6 +39,7 @@ public final class UnavailableFilter implements ServletContextListener, ServletR
     private static final String TEXT = "The broker is starting or stopping on this server";
 
     private final boolean sempAtRoot = WebSettings.sempAtRoot(System.getProperties());
+    private final AllowedOrigins origins = AllowedOrigins.read(System.getProperties());
     private final RunningRequests requests = new RunningRequests();
     private volatile @Nullable Long stoppedNanos;
     private volatile @Nullable Registration registration;
@@ -49,6 +53,7 @@ public final class UnavailableFilter implements ServletContextListener, ServletR
         try {
             // Load the classes that build the response now, because none can be loaded once the deployment has stopped.
             Stream.of(true, false).forEach(semp -> body(semp, "GET", "/"));
+            MethodHandles.lookup().ensureInitialized(EventStreamRetry.class);
             Registration added = new Registration(host, context.getDeployment());
             host.addFilter(added.filter);
             registration = added;
@@ -184,8 +189,26 @@ public final class UnavailableFilter implements ServletContextListener, ServletR
             return refused;
         }
 
+        private void askToRetry(HttpServerExchange exchange) {
+            String origin = exchange.getRequestHeaders().getFirst(Headers.ORIGIN);
+            if (origin != null && origins.contains(origin)) {
+                OriginGuard.allow(exchange, origin);
+            }
+            exchange.setStatusCode(StatusCodes.OK)
+                    .getResponseHeaders()
+                    .put(Headers.CONTENT_TYPE, EventStreamRetry.CONTENT_TYPE)
+                    .put(Headers.CACHE_CONTROL, "no-store");
+            exchange.getResponseSender().send(ByteBuffer.wrap(EventStreamRetry.body(ErrorCode.VPN_DOWN)));
+        }
+
         private void refuse(HttpServerExchange exchange) {
             String path = exchange.getRequestPath();
+            HeaderMap request = exchange.getRequestHeaders();
+            if (path.equals(contextPath + EventStreamRetry.PATH)
+                    && EventStreamRetry.isWanted(request.getFirst("Last-Event-ID"), request.getFirst(Headers.ACCEPT))) {
+                askToRetry(exchange);
+                return;
+            }
             boolean semp = !isBelow(path, contextPath) || ErrorResponses.isSemp(path.substring(contextPath.length()));
             exchange.setStatusCode(StatusCodes.SERVICE_UNAVAILABLE)
                     .getResponseHeaders()

@@ -67,11 +67,15 @@ final class EventSource implements AutoCloseable {
         return null;
     }
 
+    String nextLine() throws IOException {
+        return Objects.requireNonNull(lines.readLine(), "the stream has ended");
+    }
+
     /** Waits for the next keep-alive comment. */
     void awaitComment() throws IOException {
         String line;
         do {
-            line = Objects.requireNonNull(lines.readLine(), "the stream has ended");
+            line = nextLine();
         } while (!line.equals(":"));
     }
 

@@ -15,6 +15,8 @@ import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.live.EventSource.Event;
 import io.reprise.broker.web.settings.WebSettings;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.URI;
@@ -176,6 +178,73 @@ class SubscribeTest {
         }
     }
 
+    /** The snapshots are far larger than the sockets' buffers, so the stream waits for its reader. */
+    @Test
+    void wildcardStreamGetsEverySubjectAlthoughUpdatesOverflowItsBuffer() throws Exception {
+        int count = 3_000;
+        publishToSubjects(count, "x".repeat(5_000));
+
+        try (Socket socket = openSocket("rest/subscribe?subject=/p/*")) {
+            BufferedReader lines =
+                    new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+            assertThat(lines.readLine()).contains("200");
+            publishToSubjects(count, "new");
+
+            List<String> names = lines.lines()
+                    .filter(line -> line.startsWith("event: "))
+                    .limit(2L * count + 1)
+                    .toList();
+            assertThat(names.subList(0, count)).containsOnly("event: SNAPSHOT");
+            assertThat(names.get(count)).isEqualTo("event: LIVE");
+            assertThat(names.subList(count + 1, 2 * count + 1)).containsOnly("event: UPDATE");
+        }
+    }
+
+    private void publishToSubjects(int count, String text) {
+        for (int from = 0; from < count; from += 40) {
+            server.engine()
+                    .publish(IntStream.range(from, from + 40)
+                            .mapToObj(i -> Message.to(TopicName.of("/p/" + i))
+                                    .text(text)
+                                    .retained(true)
+                                    .build())
+                            .toArray(Message[]::new));
+        }
+        subjects.awaitDispatch();
+    }
+
+    @Test
+    void idleStreamGetsItsPositionWithoutAnEvent() throws Exception {
+        try (EventSource events = openLive()) {
+            subjects.publish("/b", "1", "2");
+            server.engine().advance(Duration.ofSeconds(15));
+
+            assertThat(List.of(events.nextLine(), events.nextLine())).containsExactly("id: " + id(2), "");
+        }
+    }
+
+    @Test
+    void streamThatFallsBehindTheHistoryGetsTheChangedSnapshotsAndContinues() throws Exception {
+        subjects.publish("/unchanged", "old");
+        server.spy().intercept(LiveSubjects.class, "subscribe", call -> {
+            Object subscription = call.proceed();
+            subjects.publish(
+                    "/a", IntStream.rangeClosed(1, 2_500).mapToObj(i -> "u" + i).toArray(String[]::new));
+            return subscription;
+        });
+
+        try (EventSource events = EventSource.open(server.as("client"), "rest/subscribe?subject=/*")) {
+            assertThat(List.of(events.next().name(), events.next().name())).containsExactly("SNAPSHOT", "LIVE");
+            for (int i = 0; i < LiveRequest.DEFAULT_BUFFER_MESSAGES; i++) {
+                assertThat(events.next().id()).isEqualTo(id(2 + i));
+            }
+            assertThat(events.next().data()).contains("SNAPSHOT", "u2500");
+            assertThat(events.next()).isEqualTo(new Event("DATA_RESYNC", id(2_501), "{}"));
+            subjects.publish("/a", "live");
+            assertThat(events.next().data()).contains("UPDATE", "live");
+        }
+    }
+
     @Test
     void unsubscribesWhenTheClientIsGone() throws Exception {
         EventSource.open(server.as("client"), SUBSCRIBE).close();
@@ -200,33 +269,36 @@ class SubscribeTest {
     @Test
     void stalledClientIsBackPressuredWithoutAffectingOthers() throws Exception {
         try (EventSource other = openLive();
-                Socket stalled = openAndNeverRead("rest/subscribe?subject=/large")) {
+                Socket stalled = openSocket("rest/subscribe?subject=/large")) {
             await().until(() -> subjects.subscriptions().size() == 2);
             Subjects.RecordedSubscription stalledSubscription =
                     subjects.subscriptions().get(1);
 
             for (int seq = 1; seq <= 200; seq++) {
                 subjects.publish("/large", "x".repeat(100_000));
-                if (seq % 10 == 0) { // a stream that ignored back pressure would keep up and never end
+                if (seq % 10 == 0) { // a stream that ignored back pressure would keep up
                     server.awaitIdle();
                     subjects.publish("/a", "u" + seq);
                     assertThat(other.next().data()).contains("\"u" + seq + "\"");
                 }
             }
 
-            await().until(stalledSubscription::isClosed);
-            assertThat(stalledSubscription.stream().endReason()).contains("did not keep up");
             assertThat(server.vpn()
                             .client(stalledSubscription.request().clientName())
                             .liveMsgs())
                     .isLessThan(100);
+            BufferedReader lines =
+                    new BufferedReader(new InputStreamReader(stalled.getInputStream(), StandardCharsets.UTF_8));
+            assertThat(lines.lines().filter("event: UPDATE"::equals).limit(200).count())
+                    .isEqualTo(200);
+            assertThat(stalledSubscription.isClosed()).isFalse();
         }
     }
 
     /**
-     * Opens a stream that is never read. The socket buffers are small compared with the data that the test publishes.
+     * Opens a stream without reading it. The socket buffers are small compared with the data that the test publishes.
      */
-    private Socket openAndNeverRead(String path) throws Exception {
+    private Socket openSocket(String path) throws Exception {
         URI root = server.as("admin").root();
         Socket socket = new Socket();
         socket.setReceiveBufferSize(4_096);
@@ -342,6 +414,10 @@ class SubscribeTest {
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.header("Content-Type")).startsWith("text/event-stream");
         assertThat(answer.text()).isEqualTo(": vpn-down\nretry: 1000\n");
+        assertThat(server.as("client")
+                        .get(SUBSCRIBE, "Accept", "text/event-stream")
+                        .text())
+                .isEqualTo(answer.text());
         assertThat(missing.status()).isEqualTo(404);
     }
 

@@ -51,7 +51,7 @@ class MonitorAndActionTest {
     void showsEveryVpnStatisticUnderItsFieldName() {
         VpnSpi vpn = server.broker().vpn("default");
         List<TopicFilter> filters = List.of(TopicFilter.ofDirectSubscriber("t"));
-        for (int buffer : new int[] {1, 10, 10}) {
+        for (int buffer : new int[] {1, 10}) {
             vpn.live()
                     .subscribe(
                             new LiveRequest(filters, new LiveStart.Snapshot(), Duration.ZERO, buffer, 10_000, "c"),
@@ -59,7 +59,7 @@ class MonitorAndActionTest {
         }
         Message message = Message.to(TopicName.of("t")).build();
         server.engine().publish(message, message, message, message);
-        await().until(() -> vpn.live().statistics().slowSubscribersEnded() == 1
+        await().until(() -> vpn.live().statistics().demotedMsgs() == 4
                 && vpn.live().statistics().subscribers() == 2);
         TestResponse answer = server.as("monitor").get("SEMP/v2/monitor/" + VPN);
 
@@ -69,7 +69,7 @@ class MonitorAndActionTest {
                 .containsKey("msgVpnName");
         assertThat(answer.data().getString("state")).isEqualTo("ACTIVE");
         assertThat(answer.data().getInt("subscribers")).isEqualTo(2);
-        assertThat(answer.data().getInt("slowSubscribersEnded")).isEqualTo(1);
+        assertThat(answer.data().getInt("demotedMsgs")).isEqualTo(4);
         assertThat(answer.data().getInt("lastMsgId")).isEqualTo(4);
     }
 

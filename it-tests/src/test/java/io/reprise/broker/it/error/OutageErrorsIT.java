@@ -195,16 +195,25 @@ class OutageErrorsIT {
         try (BusyPublishers publishers = new BusyPublishers(api())) {
             management.call(Operations.createOperation("suspend"));
             publishers.assertUnavailable();
+            assertBrowsersAreAskedToRetry();
             management.call(Operations.createOperation("resume"));
             publishers.awaitService();
 
             management.undeploy(BrokerEar.NAME);
             publishers.assertUnavailable();
             assertThat(api().atServerRoot().get("reprise-other").status()).isEqualTo(404);
+            assertBrowsersAreAskedToRetry();
             health.assertAbsent();
             management.deploy(BrokerEar.file());
             publishers.awaitService();
         }
+    }
+
+    private static void assertBrowsersAreAskedToRetry() {
+        ApiResponse answer = api().get("rest/subscribe?subject=a", "Accept", "text/event-stream");
+        assertThat(answer.status()).isEqualTo(200);
+        assertThat(answer.text()).isEqualTo(": vpn-down\nretry: 1000\n");
+        assertThat(api().get("rest/subscribe?subject=a").status()).isEqualTo(503);
     }
 
     private static Api api() {

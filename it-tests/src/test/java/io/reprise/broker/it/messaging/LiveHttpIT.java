@@ -14,7 +14,9 @@ import io.reprise.broker.it.fixture.ManagementSuite;
 import io.reprise.broker.it.suite.LiveStream;
 import io.reprise.broker.it.suite.LiveStream.Event;
 import jakarta.json.JsonObject;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -263,7 +265,7 @@ class LiveHttpIT extends ManagementSuite {
 
     @Test
     @Tag("slow")
-    void stalledSubscriberIsEndedWithoutAffectingOthers() throws Exception {
+    void stalledSubscriberCatchesUpWithoutAffectingOthers() throws Exception {
         int count = 450;
         String padding = "x".repeat(20_000);
         int endedBefore = statistic("slowSubscribersEnded");
@@ -282,7 +284,14 @@ class LiveHttpIT extends ManagementSuite {
                         .isEqualTo(IntStream.rangeClosed(1, count).boxed().toList());
                 assertThat(reader.isEnded()).isFalse();
             }
-            await().until(() -> statistic("slowSubscribersEnded") == endedBefore + 1);
+            BufferedReader lines =
+                    new BufferedReader(new InputStreamReader(stalled.getInputStream(), StandardCharsets.UTF_8));
+            assertThat(lines.lines()
+                            .filter("event: UPDATE"::equals)
+                            .limit(count)
+                            .count())
+                    .isEqualTo(count);
+            assertThat(statistic("slowSubscribersEnded")).isEqualTo(endedBefore);
         } finally {
             readers.forEach(LiveStream::close);
         }

@@ -64,6 +64,11 @@ public final class WatchCommand implements Runnable {
                                 .filter(event -> event.containsKey("message_type"))
                                 .ifPresent(this::print);
                     }
+                    if (line.equals("event: DATA_RESYNC")) {
+                        session.terminal()
+                                .note(
+                                        "The broker sent snapshots in place of older messages because this client was too slow.");
+                    }
                     return count == null || printed < count;
                 });
     }

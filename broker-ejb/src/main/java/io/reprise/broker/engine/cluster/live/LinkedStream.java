@@ -14,6 +14,7 @@ import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MemoryUse;
 import io.reprise.broker.model.spi.memory.MessageMemory;
 import java.time.InstantSource;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,6 +34,7 @@ final class LinkedStream implements LiveSubscription {
     private final AtomicBoolean fetchDue = new AtomicBoolean();
     private volatile @Nullable BrokerException end;
     private volatile boolean closed;
+    private volatile @Nullable Long idlePosition;
 
     /** Discard counts that arrived on expired messages, to be reported with the next message. Used only by the polling thread. */
     private long discarded;
@@ -120,6 +122,7 @@ final class LinkedStream implements LiveSubscription {
             memory.add(
                     batch.events().stream().mapToLong(LinkedStream::sizeBytes).sum());
             fetched.addAll(batch.events());
+            idlePosition = batch.idlePosition();
             if (batch.endReason() != null) {
                 end(new BrokerException(ErrorCode.VPN_DOWN, batch.endReason()));
             } else if (batch.full()) {
@@ -160,6 +163,12 @@ final class LinkedStream implements LiveSubscription {
         if (cause != null) {
             throw cause;
         }
+    }
+
+    @Override
+    public OptionalLong idlePosition() {
+        Long position = idlePosition;
+        return position != null && fetched.isEmpty() && !closed ? OptionalLong.of(position) : OptionalLong.empty();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.cluster.live;
 import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.cluster.codec.ValueCodec;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveRequest;
@@ -49,9 +50,15 @@ sealed interface LiveCall {
      *
      * @param full whether more events may be waiting, for which no signal will come
      * @param endReason set if these are the subscription's last events
+     * @param idlePosition the subscription's idle position, if no more events are waiting
      */
     record Batch(
-            List<LiveEvent> events, boolean full, @Nullable String endReason) {}
+            List<LiveEvent> events,
+            boolean full,
+            @Nullable String endReason,
+
+            @SinceLevel(value = 5, optional = true) @Nullable
+            Long idlePosition) {}
 
     /** The answer to {@link ChangeTap} and {@link AdvanceCursor}. */
     record CursorState(long throughMsgId, @Nullable LiveMessage snapshot, boolean finished) {}

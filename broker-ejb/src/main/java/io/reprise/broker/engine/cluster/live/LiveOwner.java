@@ -68,7 +68,9 @@ final class LiveOwner implements LinkHandler {
 
     private byte[] answerForStream(LiveCall call) {
         if (call instanceof LiveCall.Fetch fetch) {
-            return encode(stream(fetch.stream(), ServedStream.class).fetch());
+            return ValueCodec.of(LiveCall.Batch.class)
+                    .at(link.formatLevel())
+                    .encode(stream(fetch.stream(), ServedStream.class).fetch());
         }
         if (call instanceof LiveCall.Subscribe open) {
             return add(

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** A subscription without a queue that the VPN's owner holds for another node, which sends one request for it at a time. */
@@ -28,20 +29,25 @@ abstract class ServedStream {
         return null;
     }
 
+    @Nullable
+    Long idlePosition() {
+        return null;
+    }
+
     final synchronized LiveCall.Batch fetch() {
         List<LiveEvent> events = new ArrayList<>();
         long bytes = 0;
         while (events.size() < BATCH_EVENTS && bytes < BATCH_BYTES) {
             LiveEvent event = poll();
             if (event == null) {
-                return new LiveCall.Batch(events, false, endReason());
+                return new LiveCall.Batch(events, false, endReason(), idlePosition());
             }
             events.add(event);
             if (event instanceof LiveEvent.Received received) {
                 bytes += MessageMemory.bytes(received.message().message());
             }
         }
-        return new LiveCall.Batch(events, true, null);
+        return new LiveCall.Batch(events, true, null, null);
     }
 
     static final class OfSubscription extends ServedStream {
@@ -61,6 +67,13 @@ abstract class ServedStream {
         @Nullable
         String endReason() {
             return subscription.isEnded() ? subscription.endReason() : null;
+        }
+
+        @Override
+        @Nullable
+        Long idlePosition() {
+            OptionalLong position = subscription.idlePosition();
+            return position.isPresent() ? position.getAsLong() : null;
         }
 
         @Override

@@ -25,6 +25,10 @@ public final class LoadedEntry {
         this.bodyBytes = bodyBytes;
     }
 
+    List<MessageSlot> messages() {
+        return messages;
+    }
+
     byte @Nullable [] body() {
         return body;
     }

@@ -195,6 +195,12 @@ public final class MessageReader {
         return entry == null ? null : entry.slot(msgId);
     }
 
+    /** Reads the metadata of all messages in a message's entry. */
+    public List<MessageSlot> slotsBeside(long msgId) {
+        LoadedEntry entry = entryAt(index.find(msgId), ReadAhead.NONE);
+        return entry == null ? List.of() : entry.messages();
+    }
+
     private @Nullable LoadedEntry entryAt(EntryIndex.Location location, ReadAhead readAhead) {
         if (!location.exists()) {
             return null;

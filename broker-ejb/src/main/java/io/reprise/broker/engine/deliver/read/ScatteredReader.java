@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver.read;
 
+import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EntryIndex;
@@ -63,6 +64,51 @@ public final class ScatteredReader {
         return slot == null || content == null ? null : new StoredContent(slot, content);
     }
 
+    /**
+     * Returns the content of a message whose location the caller knows, without reading any entry's metadata. Returns null if it must be
+     * read in the ordinary way, for example because it has moved.
+     *
+     * @param upcoming the locations of the messages that the caller will read next, by id and in order; asked only on a miss
+     */
+    public byte @Nullable [] readAt(long msgId, BodyLocation location, Supplier<Map<Long, BodyLocation>> upcoming) {
+        if (isSmall(location) && isMissing(msgId)) {
+            loads.load(messageKey(msgId), () -> loadAt(msgId, location, upcoming.get()));
+        }
+        LoadedEntry single = cache.get(messageKey(msgId));
+        return single == null ? null : single.body();
+    }
+
+    /** Returns {@code msgId}. */
+    private long loadAt(long msgId, BodyLocation location, Map<Long, BodyLocation> upcoming) {
+        Map<ContentRange, Long> wanted = new LinkedHashMap<>(Map.of(rangeOf(msgId, location), msgId));
+        long leftBytes = Math.min(MAX_BYTES, cache.maxReadAheadBytes());
+        for (Map.Entry<Long, BodyLocation> next : upcoming.entrySet()) {
+            if (leftBytes > 0 && isSmall(next.getValue()) && isMissing(next.getKey())) {
+                wanted.put(rangeOf(next.getKey(), next.getValue()), next.getKey());
+                leftBytes -= next.getValue().length();
+            }
+        }
+        Map<ContentRange, byte[]> contents = store.readRanges(
+                wanted.keySet().stream().filter(ScatteredReader::exists).toList());
+        wanted.forEach((range, id) -> keep(id, range.location(), List.of(), contents.get(range)));
+        return msgId;
+    }
+
+    private ContentRange rangeOf(long msgId, BodyLocation location) {
+        EntryIndex.Location entry = index.find(msgId);
+        return new ContentRange(entry.commitNo(), entry.bodyBytes(), location);
+    }
+
+    /** Compaction may have shortened the entry. */
+    private static boolean exists(ContentRange range) {
+        BodyLocation location = range.location();
+        return location.upload() != null || location.offset() + location.length() <= range.bodyBytes();
+    }
+
+    private static boolean isSmall(BodyLocation location) {
+        return location.length() > 0 && location.length() <= ReadAhead.STATEMENT_BYTES;
+    }
+
     void awaitLoads() {
         loads.awaitRunning();
     }
@@ -102,16 +148,15 @@ public final class ScatteredReader {
             }
         }
         Map<ContentRange, byte[]> contents = store.readRanges(List.copyOf(wanted.keySet()));
-        wanted.forEach((range, slot) -> keep(slot, contents.get(range)));
+        wanted.forEach((range, slot) -> keep(slot.msgId(), slot.body(), List.of(slot), contents.get(range)));
         return msgId;
     }
 
-    private void keep(MessageSlot slot, byte @Nullable [] content) {
-        if (content != null
-                && EntryCodec.crc32c(content, 0, content.length) == slot.body().crc32c()) {
-            cache.put(messageKey(slot.msgId()), new LoadedEntry(List.of(slot), content));
+    private void keep(long msgId, BodyLocation location, List<MessageSlot> metadata, byte @Nullable [] content) {
+        if (content != null && EntryCodec.crc32c(content, 0, content.length) == location.crc32c()) {
+            cache.put(messageKey(msgId), new LoadedEntry(metadata, content));
         } else {
-            cache.put(messageKey(slot.msgId()), DECLINED);
+            cache.put(messageKey(msgId), DECLINED);
         }
     }
 

@@ -74,17 +74,19 @@ class LinkedLiveTest {
     }
 
     @Test
-    void theOwnerEndsAStreamThatExceedsItsBuffer() throws InterruptedException {
+    void streamThatExceedsItsBufferCatchesUp() throws InterruptedException {
         LiveSubscription slow = live.subscribe(
                 new LiveRequest(ALL, new LiveStart.Nothing(), Duration.ZERO, 2, 1_000_000, "c"), ready::release);
         next(slow::poll);
 
-        publish(10);
+        publish(1_000);
 
-        soon().until(() -> live.statistics().slowSubscribersEnded() == 1);
-        assertThat(List.of(topic(next(slow::poll)), topic(next(slow::poll)))).containsExactly("t/0", "t/1");
-        assertThat(slow.isEnded()).isTrue();
-        assertThat(slow.endReason()).contains("did not keep up");
+        for (int i = 0; i < 1_000; i++) {
+            assertThat(topic(next(slow::poll))).isEqualTo("t/" + i);
+        }
+        assertThat(slow.poll()).isNull();
+        live.publish(direct("live"));
+        assertThat(topic(next(slow::poll))).isEqualTo("live");
     }
 
     @Test

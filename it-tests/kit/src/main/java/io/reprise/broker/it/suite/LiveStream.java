@@ -115,8 +115,10 @@ public final class LiveStream implements Flow.Subscriber<String>, AutoCloseable 
             id = line.substring("id: ".length());
         } else if (line.startsWith("data: ")) {
             data = line.substring("data: ".length());
-        } else if (line.isEmpty() && !data.isEmpty()) {
-            events.add(new Event(name, id, data));
+        } else if (line.isEmpty()) {
+            if (!data.isEmpty()) {
+                events.add(new Event(name, id, data));
+            }
             name = "";
             id = "";
             data = "";

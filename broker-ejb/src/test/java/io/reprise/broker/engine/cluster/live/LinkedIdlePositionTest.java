@@ -1,0 +1,50 @@
+package io.reprise.broker.engine.cluster.live;
+
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.fixture.OverLink;
+import io.reprise.broker.engine.fixture.SettableClock;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.live.LiveEvent;
+import io.reprise.broker.model.live.LiveRequest;
+import io.reprise.broker.model.live.LiveStart;
+import io.reprise.broker.model.live.LiveSubscription;
+import io.reprise.broker.model.publish.WorkUnit;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+@OverLink
+class LinkedIdlePositionTest {
+    @Test
+    void idlePositionCrossesTheLinkOnceTheUpgradeIsFinalized() {
+        SettableClock clock = new SettableClock();
+        try (InMemoryBroker broker = InMemoryBroker.startAt(FormatLevel.FOUR, clock, settings -> settings)) {
+            AtomicInteger signals = new AtomicInteger();
+            LiveSubscription quiet = broker.vpn()
+                    .live()
+                    .subscribe(
+                            LiveRequest.of(TestVpn.filters("quiet"), new LiveStart.Nothing(), "c"),
+                            signals::incrementAndGet);
+            soon().until(() -> quiet.poll() instanceof LiveEvent.Begun && quiet.poll() == null);
+
+            publishElsewhereAndWait(broker, clock);
+            soon().until(() -> signals.get() == 2);
+            assertThat(quiet.poll()).isNull();
+            assertThat(quiet.isEnded()).isFalse();
+            assertThat(quiet.idlePosition()).isEmpty();
+
+            broker.finalizeUpgrade();
+            publishElsewhereAndWait(broker, clock);
+            soon().until(() -> quiet.poll() == null && quiet.idlePosition().orElse(0) == 2);
+        }
+    }
+
+    private static void publishElsewhereAndWait(InMemoryBroker broker, SettableClock clock) {
+        broker.vpn().commit(WorkUnit.publishing(TestVpn.message("other", "x"))).orThrow();
+        clock.advance(Duration.ofSeconds(15));
+    }
+}
