@@ -70,6 +70,9 @@ public final class BrokerBenchmark {
         if (options.selects(StreamBenchmark.ROW)) {
             StreamBenchmark.run(options, FOLDER, report);
         }
+        if (options.selects(FanOutBenchmark.ROW)) {
+            FanOutBenchmark.run(options, FOLDER);
+        }
         if (LiveBenchmark.isSelected(options)) {
             LiveBenchmark.run(options);
         }

@@ -15,6 +15,7 @@ import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.live.LiveSubscription;
+import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -25,9 +26,14 @@ import io.reprise.broker.model.vpn.MessageVpn;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -43,6 +49,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class LiveBenchmark {
     private static final int BODY_BYTES = 1024;
+    private static final int SUBJECTS = Integer.getInteger("bench.subjects", 1_000_000);
     private static final int SUBSCRIPTIONS = 20_000;
 
     private final PrintStream out = System.out;
@@ -57,7 +64,9 @@ public final class LiveBenchmark {
 
     /** Returns whether the options select any of this benchmark's rows. */
     static boolean isSelected(BenchOptions options) {
-        return options.selects("live-flood") || options.selects("live-subjects");
+        return options.selects("live-flood")
+                || options.selects("live-subjects")
+                || options.selects(WildcardBenchmark.ROW);
     }
 
     public static void main(String[] arguments) throws Exception {
@@ -65,16 +74,26 @@ public final class LiveBenchmark {
     }
 
     static void run(BenchOptions options) throws Exception {
+        runRow(options, "live-flood", LiveBenchmark::measureFlood);
+        runRow(options, "live-subjects", benchmark -> benchmark.measureSubjects(SUBJECTS));
+        runRow(options, WildcardBenchmark.ROW, benchmark -> benchmark.measureWildcards(SUBJECTS / 10));
+        runRow(options, WildcardBenchmark.ROW, benchmark -> benchmark.measureWildcards(SUBJECTS));
+    }
+
+    private interface Measurement {
+        void run(LiveBenchmark benchmark) throws Exception;
+    }
+
+    /** Runs a row on a new database, if it is selected. */
+    private static void runRow(BenchOptions options, String row, Measurement measurement) throws Exception {
+        if (!options.selects(row)) {
+            return;
+        }
         try (EmbeddedMariaDb database =
                 EmbeddedMariaDb.start(options.database(Files.createTempDirectory("reprise-live-bench")))) {
             LiveBenchmark benchmark = new LiveBenchmark(options, database);
             try {
-                if (options.selects("live-flood")) {
-                    benchmark.measureFlood();
-                }
-                if (options.selects("live-subjects")) {
-                    benchmark.measureSubjects(Integer.getInteger("bench.subjects", 1_000_000));
-                }
+                measurement.run(benchmark);
             } finally {
                 benchmark.threads.shutdownNow();
             }
@@ -231,6 +250,37 @@ public final class LiveBenchmark {
         }
     }
 
+    private void measureWildcards(int count) throws Exception {
+        Broker broker = open();
+        try {
+            VpnAdministration administration = broker.administration(Broker.DEFAULT_VPN);
+            administration.changeVpn(
+                    administration.vpn().settings().with(Map.of("maxCacheBytes", WildcardBenchmark.HISTORY_BYTES)), -1);
+            fill(broker.vpn(Broker.DEFAULT_VPN), count);
+        } finally {
+            broker.close(Duration.ofSeconds(30));
+        }
+        broker = open();
+        try {
+            new WildcardBenchmark(broker.vpn(Broker.DEFAULT_VPN), count, this::databaseBytesSent).run();
+        } finally {
+            broker.close(Duration.ofSeconds(30));
+        }
+    }
+
+    private long databaseBytesSent() throws SQLException {
+        try (Connection connection = database.connect();
+                Statement statement = connection.createStatement();
+                ResultSet result = statement.executeQuery(BenchServer.statusQuery("BYTES_SENT"))) {
+            result.next();
+            return result.getLong(1);
+        }
+    }
+
+    static Message price(int number) {
+        return Message.to(subject(number)).retained(true).bytes(new byte[100]).build();
+    }
+
     private static TopicName subject(int number) {
         return TopicName.of("/Stocks/" + number % 100 + "/" + number);
     }
@@ -239,10 +289,7 @@ public final class LiveBenchmark {
         for (int from = 0; from < count; from += 100) {
             WorkUnit unit = new WorkUnit();
             for (int number = from; number < Math.min(count, from + 100); number++) {
-                unit.publish(Message.to(subject(number))
-                        .retained(true)
-                        .bytes(new byte[100])
-                        .build());
+                unit.publish(price(number));
             }
             vpn.commit(unit).orThrow();
         }

@@ -52,7 +52,7 @@ final class StreamBenchmark {
      */
     static void run(BenchOptions options, Path folder, Report report) throws Exception {
         checkOpenFiles(options.streams());
-        try (StreamServer server = StreamServer.start(folder, options)) {
+        try (StreamServer server = StreamServer.start(folder, options, options.streams())) {
             StreamBenchmark benchmark = new StreamBenchmark(options, server, report);
             benchmark.warmUp();
             benchmark.measure();

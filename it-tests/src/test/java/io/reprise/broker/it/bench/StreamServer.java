@@ -7,6 +7,7 @@ import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SubjectClient;
+import io.reprise.broker.it.wire.Listeners;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ final class StreamServer implements AutoCloseable {
     /** Closed connections count towards the limit until the server notices that they are closed. */
     private static final int SPARE_CONNECTIONS = 1_000;
 
-    private static final ApplicationUser USER =
+    static final ApplicationUser USER =
             ApplicationUser.withGeneratedPassword("bench", "reprise-client", "reprise-monitor");
 
     private final EmbeddedMariaDb database;
@@ -32,20 +33,22 @@ final class StreamServer implements AutoCloseable {
         this.server = server;
     }
 
-    static StreamServer start(Path folder, BenchOptions options) throws IOException {
+    static StreamServer start(Path folder, BenchOptions options, int streams) throws IOException {
         EmbeddedMariaDb database = EmbeddedMariaDb.start(options.database(Files.createTempDirectory("reprise-bench")));
         WildFlyServer server = WildFlyServer.create(ServerSettings.in(folder.resolve("stream-server"))
                 .withDatabase(database)
                 .withJavaOptions("-Xms2g", "-Xmx2g")
                 .withProperties(BenchOptions.engineProperties())
-                .withProperty("reprise.web.maxConnections", Integer.toString(options.streams() + SPARE_CONNECTIONS))
+                .withProperty("reprise.web.maxConnections", Integer.toString(streams + SPARE_CONNECTIONS))
+                .withProperty("reprise.wire.maxConnections", Integer.toString(streams + SPARE_CONNECTIONS))
+                .withProperties(Listeners.onFreePort("mqtt"))
                 .withUser(USER));
         StreamServer started = new StreamServer(database, server);
         boolean done = false;
         try {
             server.start();
             server.management().deploy(BrokerEar.file());
-            new RepriseClient(server.httpUri(), USER.name(), USER.password()).awaitReady(READY_TIMEOUT);
+            started.monitor().awaitReady(READY_TIMEOUT);
             done = true;
             return started;
         } finally {
@@ -53,6 +56,22 @@ final class StreamServer implements AutoCloseable {
                 started.close();
             }
         }
+    }
+
+    private RepriseClient monitor() {
+        return new RepriseClient(server.httpUri(), USER.name(), USER.password());
+    }
+
+    long pid() {
+        return server.pid();
+    }
+
+    int httpPort() {
+        return server.httpUri().getPort();
+    }
+
+    int mqttPort() {
+        return monitor().awaitListener("mqtt", READY_TIMEOUT).getPort();
     }
 
     SubjectClient client() {
