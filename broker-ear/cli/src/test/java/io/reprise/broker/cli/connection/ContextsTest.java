@@ -4,59 +4,44 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
-import io.reprise.broker.cli.Reprise;
-import java.io.ByteArrayOutputStream;
+import io.reprise.broker.cli.MockBroker;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests saved contexts against a server that records where each request went, and with which credentials. */
 class ContextsTest {
-    private final List<String> requests = new CopyOnWriteArrayList<>();
-    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 5);
-    private final String url = "http://127.0.0.1:" + server.getAddress().getPort();
+
+    @RegisterExtension
+    private final MockBroker broker = new MockBroker().answer("/", 204, request -> "");
+
+    private final String url = broker.url();
 
     private Path home = Path.of("");
     private Path file = Path.of("");
-
-    ContextsTest() throws IOException {}
 
     @BeforeEach
     void start(@TempDir Path directory) {
         home = directory;
         file = home.resolve(".config/reprise/contexts.json");
-        server.createContext("/", exchange -> {
-            String[] authorization =
-                    exchange.getRequestHeaders().getFirst("Authorization").split(" ", 2);
-            requests.add(exchange.getRequestURI().getPath().replaceFirst("/SEMP/.*/msgVpns/(.*)/queues", " $1 ")
-                    + (authorization[0].equals("Basic")
-                            ? new String(Base64.getDecoder().decode(authorization[1]), UTF_8)
-                            : authorization[1]));
-            exchange.sendResponseHeaders(204, -1);
-            exchange.close();
-        });
-        server.start();
     }
 
-    @AfterEach
-    void stop() {
-        server.stop(0);
+    private static String describe(MockBroker.Request request) {
+        String[] authorization = request.authorization().split(" ", 2);
+        return request.uri().getPath().replaceFirst("/SEMP/.*/msgVpns/(.*)/queues", " $1 ")
+                + (authorization[0].equals("Basic")
+                        ? new String(Base64.getDecoder().decode(authorization[1]), UTF_8)
+                        : authorization[1]);
     }
 
     /** Returns both output streams. Variables are given as names and values in turn. */
@@ -65,11 +50,9 @@ class ContextsTest {
         for (int i = 0; i < variables.length; i += 2) {
             environment.put("REPRISE_" + variables[i], variables[i + 1]);
         }
-        var out = new ByteArrayOutputStream();
-        int actual = Reprise.run(command.split(" "), environment, InputStream.nullInputStream(), out, out);
-        assertThat(actual).as(out.toString(UTF_8)).isEqualTo(exitCode);
-        assertThat(out.toString(UTF_8)).doesNotContain("s3cret");
-        return out.toString(UTF_8);
+        String output = MockBroker.runWith(environment, exitCode, command, "");
+        assertThat(output).doesNotContain("s3cret");
+        return output;
     }
 
     private void saveProduction() {
@@ -91,7 +74,8 @@ class ContextsTest {
         run(0, "queue list");
         run(0, "queue list", "VPN", "eu");
 
-        assertThat(requests)
+        assertThat(broker.requests())
+                .map(ContextsTest::describe)
                 .containsExactly(
                         "/prod shop ops:s3cret ä\"",
                         "/test eu s3cret-token",
@@ -126,7 +110,7 @@ class ContextsTest {
         assertThat(run(2, "queue list", "URL", url + "/other", "USER", "ops")).contains("No password");
         assertThat(run(2, "queue list --user dev")).contains("No password");
         assertThat(run(2, "queue list --context prod --url " + url)).contains("not both");
-        assertThat(requests).isEmpty();
+        assertThat(broker.requests()).isEmpty();
     }
 
     @Test
@@ -156,7 +140,7 @@ class ContextsTest {
 
         run(0, "queue list --context prod");
 
-        assertThat(requests).containsExactly("/prod shop ops:s3cret ä\"");
+        assertThat(broker.requests()).map(ContextsTest::describe).containsExactly("/prod shop ops:s3cret ä\"");
     }
 
     @ParameterizedTest

@@ -1,20 +1,10 @@
 package io.reprise.broker.cli.endpoint;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import io.reprise.broker.cli.Reprise;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import io.reprise.broker.cli.MockBroker;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,39 +15,12 @@ class QueueUpdateTest {
     private static final String AFTER = """
             {"data":{"maxMsgSpoolUsage":9,"maxMsgSpoolBytes":0,"maxRedelivery":3,"maxRedeliveryCount":2}}""";
 
-    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 5);
-    private volatile String patch = "";
-
-    QueueUpdateTest() throws IOException {}
-
-    @BeforeEach
-    void start() {
-        server.createContext("/", this::answer);
-        server.start();
-    }
-
-    @AfterEach
-    void stop() {
-        server.stop(0);
-    }
-
-    private void answer(HttpExchange exchange) throws IOException {
-        patch = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-        byte[] queue = (exchange.getRequestMethod().equals("GET") ? BEFORE : AFTER).getBytes(UTF_8);
-        exchange.getResponseHeaders().add("Content-Type", "application/json");
-        exchange.sendResponseHeaders(200, queue.length);
-        exchange.getResponseBody().write(queue);
-        exchange.close();
-    }
+    @RegisterExtension
+    private final MockBroker broker =
+            new MockBroker().answer("/", 200, request -> request.method().equals("GET") ? BEFORE : AFTER);
 
     private String update(String options) {
-        Map<String, String> environment =
-                Map.of("REPRISE_URL", "http://127.0.0.1:" + server.getAddress().getPort(), "REPRISE_TOKEN", "t");
-        var out = new ByteArrayOutputStream();
-        int exitCode = Reprise.run(
-                ("queue update q " + options).split(" "), environment, InputStream.nullInputStream(), out, out);
-        assertThat(exitCode).as(out.toString(UTF_8)).isZero();
-        return out.toString(UTF_8);
+        return broker.run(0, "queue update q " + options);
     }
 
     @ParameterizedTest
@@ -79,7 +42,11 @@ class QueueUpdateTest {
     void sendsAValueInTheTypeOfItsAttribute(String attribute, String value, String json) {
         update("--set " + attribute + "=" + value);
 
-        assertThat(patch).contains("\"" + attribute + "\":" + json);
+        assertThat(broker.requests())
+                .map(MockBroker.Request::body)
+                .last()
+                .asString()
+                .contains("\"" + attribute + "\":" + json);
     }
 
     @Test
