@@ -12,6 +12,7 @@ import static com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaCall;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.core.importer.Location;
@@ -21,12 +22,19 @@ import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.reprise.broker.model.spi.ThreadPools;
 import jakarta.ejb.Singleton;
+import java.io.IOException;
 import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Date;
+import java.util.List;
 import java.util.Timer;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -185,6 +193,33 @@ class ArchitectureTest {
                     "jakarta.resource..",
                     "jakarta.ws.rs..",
                     "jakarta.servlet..");
+
+    @ArchTest
+    static void thePictureOfTheLayersIsCompleteAndTrue(JavaClasses all) throws IOException {
+        List<String> pictured = new ArrayList<>();
+        Matcher layers =
+                Pattern.compile("Layer\\[.*<br>(.*)\"]").matcher(Files.readString(Path.of("../ARCHITECTURE.md")));
+        while (layers.find()) {
+            String[] layer = layers.group(1)
+                    .replaceAll("\\w+", "io.reprise.broker.engine.$0..")
+                    .split(", ", -1);
+            noClasses()
+                    .that()
+                    .resideInAnyPackage(layer)
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(pictured.toArray(String[]::new))
+                    .check(all);
+            pictured.addAll(List.of(layer));
+        }
+        classes()
+                .that()
+                .resideInAPackage("io.reprise.broker.engine.*..")
+                .should()
+                .resideInAnyPackage(pictured.toArray(String[]::new))
+                .because("ARCHITECTURE.md gives each package a layer")
+                .check(all);
+    }
 
     @ArchTest
     static final ArchRule engineLayersAreRespected = layeredArchitecture()
