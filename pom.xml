@@ -129,6 +129,8 @@
     <!-- The share of their seeds or inputs that the largest random tests run; see Samples -->
     <test.sample.percent>25</test.sample.percent>
     <test.timeout>5m</test.timeout>
+    <!-- Lets -Dtest=Name pass the modules that do not have that test -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- A number, or "random" -->
     <reprise.seed>1</reprise.seed>
     <campaign.fuzz>3000</campaign.fuzz>
