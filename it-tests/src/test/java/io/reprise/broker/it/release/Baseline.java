@@ -17,7 +17,7 @@ import java.util.zip.GZIPOutputStream;
  */
 enum Baseline {
     DATABASE("database.sql.gz"),
-    /** Written with {@code reprise.upgrade.hold}, at the oldest format level. From release 1.0.0 on. */
+    /** Written with {@code reprise.upgrade.hold}, at the release's lowest format level. From release 1.0.0 on. */
     HELD_DATABASE("held-database.sql.gz"),
     HTTP_API("http-api.txt.gz"),
     JAVA_API("java-api.txt.gz"),
@@ -39,7 +39,10 @@ enum Baseline {
     /** Release 1.1.0, with schema V24. */
     static final String V24 = "4dcf27c8";
 
-    static final List<String> RELEASES = List.of(V9, V12, V18, V22, V24);
+    /** Release 1.2.0, with schema V27. */
+    static final String V27 = "07e407ae";
+
+    static final List<String> RELEASES = List.of(V9, V12, V18, V22, V24, V27);
 
     private static final Path FOLDER = Path.of("src", "test", "release");
 

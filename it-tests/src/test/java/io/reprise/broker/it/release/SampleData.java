@@ -166,6 +166,9 @@ final class SampleData {
         if (broker.level().allows(FormatLevel.THREE)) {
             new SchemaV24Data(this, broker.broker().broker(), Caller.management(vpn.name())).write();
         }
+        if (broker.level().allows(FormatLevel.FOUR)) {
+            new SchemaV27Data(this, broker.broker().replay(), Caller.management(vpn.name())).write();
+        }
     }
 
     private void sessionRecord() {

@@ -80,7 +80,7 @@ class SchemaV24DataTest extends SchemaV22DataTest {
         assertThat(statistics(point + "-receipts").spooledMsgCount()).isEqualTo(4);
     }
 
-    private RecoveryStatus recovery(String point) {
+    RecoveryStatus recovery(String point) {
         return replay.recoveries(caller()).list().stream()
                 .filter(status -> status.request().restorePoint().equals(point))
                 .findFirst()

@@ -1,0 +1,85 @@
+package io.reprise.broker.it.release;
+
+import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.replay.EndpointNames;
+import io.reprise.broker.model.replay.Recoveries;
+import io.reprise.broker.model.replay.RecoveryOptions;
+import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryState;
+import io.reprise.broker.model.replay.RecoveryStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SchemaV27DataTest extends SchemaV24DataTest {
+    SchemaV27DataTest(String vpnName) {
+        super(vpnName);
+    }
+
+    @BeforeAll
+    static void openTheDump(@TempDir Path folder) throws IOException {
+        open(Baseline.V27, folder);
+    }
+
+    @Test
+    void keepsTheFindingOfARecovery() {
+        assertEnds("differed", RecoveryState.INCOMPLETE, 1);
+    }
+
+    @Test
+    void findsThatARunningRedoOmitsASend() {
+        drain("comparing", 1);
+
+        assertEnds("comparing", RecoveryState.INCOMPLETE, 1);
+    }
+
+    @Test
+    void completesTheRedoInBatches() {
+        assertThat(recovery("batched").request().options()).isEqualTo(SchemaV27Data.BATCHES);
+
+        try (Flow flow = SampleData.bind(vpn, "batched")) {
+            vpn.commit(SchemaV24Data.withReceipt("batched", SampleData.next(flow.openSession())))
+                    .orThrow();
+        }
+
+        assertEnds("batched", RecoveryState.COMPLETE, 0);
+    }
+
+    @Test
+    void refusesARedoWithoutThePointsBackupFile() {
+        Recoveries recoveries = replay.recoveries(caller());
+        long id = recoveries
+                .begin(new RecoveryRequest("identified", EndpointNames.ofQueues("identified"), RecoveryOptions.DEFAULT))
+                .id();
+        await().until(() -> recoveries.get(id).state() == RecoveryState.STOPPED);
+
+        assertThatThrownBy(() -> recoveries.redo(id, RecoveryOptions.DEFAULT)).hasMessageContaining("shop");
+    }
+
+    @Test
+    void keepsTheSettingsOfLevelFour() {
+        assertThat(administration.vpn().settings().toMap())
+                .containsEntry("closed", true)
+                .containsEntry("defaultMaxRedelivery", 9L);
+        assertThat(administration
+                        .endpoint(QUEUE, "in-order")
+                        .orElseThrow()
+                        .settings()
+                        .toMap())
+                .containsEntry("redeliveryDelayOrderEnabled", true);
+    }
+
+    private void assertEnds(String point, RecoveryState state, long differing) {
+        await().untilAsserted(() -> assertThat(recovery(point))
+                .returns(state, RecoveryStatus::state)
+                .returns(1L, RecoveryStatus::redoneMsgs)
+                .returns(differing, RecoveryStatus::differingTransactions));
+    }
+}
