@@ -15,10 +15,12 @@ import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.DeliveryThreads;
+import io.reprise.broker.ra.environment.ServerTransactions;
 import io.reprise.broker.ra.environment.XaOverlap;
 import io.reprise.broker.ra.inbound.ActivationProperty;
 import io.reprise.broker.ra.inbound.ActivationSettings;
 import io.reprise.broker.ra.inbound.RepriseActivationSpec;
+import io.reprise.broker.ra.inbound.ServerApplications;
 import io.reprise.broker.ra.shared.SharingSettings;
 import jakarta.resource.spi.InvalidPropertyException;
 import java.io.IOException;
@@ -83,6 +85,8 @@ class ReleasedSettingsTest {
                 case "login" -> check(setting, values -> login.readProperties("reprise.login.", values));
                 case "maxDeliveryThreads" ->
                     check(setting, fromSystem(() -> DeliveryThreads.readCeiling(System.getProperties())));
+                case "hookConnections" -> check(setting, fromSystem(ServerTransactions.HOOK_CONNECTIONS::read));
+                case "redeployOnRecovery" -> check(setting, fromSystem(ServerApplications.REDEPLOY::read));
                 case "overlapXa" -> check(setting, fromSystem(XaOverlap.ENABLED::read));
                 case "outageExceptions", "maxSequentialDeliveryFailures", "failurePauseInterval" ->
                     check(setting, fromSystem(() -> activate(ActivationProperty.VPN, Map.of())));

@@ -2,7 +2,6 @@ package io.reprise.broker.it.release;
 
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.model.delivery.Flow;
@@ -10,6 +9,7 @@ import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.Recoveries;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
 import java.io.IOException;
@@ -53,14 +53,17 @@ class SchemaV27DataTest extends SchemaV24DataTest {
     }
 
     @Test
-    void refusesARedoWithoutThePointsBackupFile() {
+    void missesTheBackupFileThatThePointNames() {
         Recoveries recoveries = replay.recoveries(caller());
         long id = recoveries
                 .begin(new RecoveryRequest("identified", EndpointNames.ofQueues("identified"), RecoveryOptions.DEFAULT))
                 .id();
         await().until(() -> recoveries.get(id).state() == RecoveryState.STOPPED);
 
-        assertThatThrownBy(() -> recoveries.redo(id, RecoveryOptions.DEFAULT)).hasMessageContaining("shop");
+        assertThat(recoveries.redo(id, RecoveryOptions.DEFAULT).risks())
+                .filteredOn(risk -> risk.kind() == RecoveryRisk.Kind.UNVERIFIED_BACKUP)
+                .map(RecoveryRisk::subject)
+                .containsExactly("shop");
     }
 
     @Test
