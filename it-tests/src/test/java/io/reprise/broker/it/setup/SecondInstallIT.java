@@ -21,6 +21,8 @@ import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@code server install} and {@code uninstall} on the configuration files of a cluster node that is set up. The folder has no server to start. */
 class SecondInstallIT {
@@ -117,6 +119,23 @@ class SecondInstallIT {
 
         edit("jdbc:[^<]*", "\\${env.DATABASE}");
         assertThat(cli().run("server install --dry-run").ok()).contains(upgrade, "is not checked");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0.1.0-SNAPSHOT, all other servers",
+        "1.1.0, all other servers",
+        "1.2.0, cannot ask",
+        "1.2.3, cannot ask"
+    })
+    void thePlanSaysWhenOnlyABackupLeadsBack(String version, String plan) throws IOException {
+        deployed(version);
+        edit("reprise.cluster.channelFactory", "other");
+
+        assertThat(cli().run("server install --dry-run --hold-format-level").ok())
+                .contains(plan, "only a backup leads back to a release before 1.2", "would hold the format level");
+        assertThat(cli().run("server install").failed(2).contains("add --hold-format-level"))
+                .isEqualTo(version.startsWith("1.2"));
     }
 
     @Test

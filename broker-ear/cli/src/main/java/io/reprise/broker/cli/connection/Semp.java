@@ -78,7 +78,15 @@ public record Semp(BrokerHttp http, String vpn) {
 
     /** Asks which features the broker has. It may be of an earlier release, or its upgrade may not be finalized. */
     public boolean hasFormatLevel(int level) {
-        return listGlobal("/nodes").stream().anyMatch(node -> Fields.number(node, "formatLevel") >= level);
+        return formatLevel() >= level;
+    }
+
+    /** Returns 0 if the broker reports none. */
+    public int formatLevel() {
+        return listGlobal("/nodes").stream()
+                .mapToInt(node -> node.getInt("formatLevel", 0))
+                .max()
+                .orElse(0);
     }
 
     private List<JsonObject> readPages(String path, @Nullable String where, long limit) {

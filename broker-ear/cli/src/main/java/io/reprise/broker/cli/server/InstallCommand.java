@@ -131,7 +131,12 @@ public final class InstallCommand implements Runnable {
         if (production) {
             planProduction(state, administrator, deployed);
         }
-        confirm(state, change);
+        LevelPlan levels = new LevelPlan(target, state, administrator);
+        boolean finalizesFirst = state.hasBroker() && !deployed && levels.report();
+        confirm(state, change, levels);
+        if (finalizesFirst) {
+            levels.finalizePrevious();
+        }
 
         if (lacksDatabase
                 && target.begin("Database", "create " + database.get().url().database())) {
@@ -170,7 +175,7 @@ public final class InstallCommand implements Runnable {
             target.report(
                     "Warning",
                     "this release no longer finds a user's aliases by comparing stored passwords. Under another name, such as an email address, a restricted user gets the ACL profile default. "
-                            + "Let the realm supply reprise-username first, or close the VPNs once the upgrade is finalized; see docs/logins.md");
+                            + "Let the realm supply reprise-username first, or close the VPNs after the upgrade; see docs/logins.md");
         }
     }
 
@@ -235,7 +240,7 @@ public final class InstallCommand implements Runnable {
     }
 
     /** @param change the deployment or upgrade of the broker; empty if this build is deployed */
-    private void confirm(ServerState state, String change) {
+    private void confirm(ServerState state, String change, LevelPlan levels) {
         boolean deployed = change.isEmpty();
         if (target.isDryRun()) {
             return;
@@ -244,7 +249,7 @@ public final class InstallCommand implements Runnable {
             boolean held = holdFormatLevel || state.isClusterNode() || Boolean.parseBoolean(state.hold());
             session.confirm("The deployed broker will be replaced. The " + change
                     + " may migrate its database. Take a backup first."
-                    + (held ? "" : " To keep a way back, add --hold-format-level."));
+                    + (held || levels.skipsARelease() ? "" : " To keep a way back, add --hold-format-level."));
         } else if (state.hasApplications() && target.runningAt().isEmpty()) {
             if (!state.isClusterNode()) {
                 session.confirm("The check starts the server for a moment, with its applications.");
