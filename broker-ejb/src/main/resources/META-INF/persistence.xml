@@ -29,6 +29,7 @@
     <class>io.reprise.broker.model.store.ErasureRow</class>
     <class>io.reprise.broker.model.store.PreparedBranch</class>
     <class>io.reprise.broker.model.store.EntryBlock</class>
+    <class>io.reprise.broker.model.store.EntrySegment</class>
     <class>io.reprise.broker.model.store.MessageHistoryBlock</class>
     <exclude-unlisted-classes>true</exclude-unlisted-classes>
     <properties>

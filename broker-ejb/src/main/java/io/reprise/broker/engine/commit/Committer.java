@@ -302,7 +302,9 @@ final class Committer implements Runnable {
             settle(draft);
             return true;
         }
-        logQuota.trimFor(draft);
+        if (failIfUntrimmable(draft)) {
+            return true;
+        }
         EntryHead head = head(draft);
         if (failIfAboveLevel(draft, head)) {
             return true;
@@ -322,6 +324,21 @@ final class Committer implements Runnable {
             listener.committed(
                     nanos, draft.operationCount(), head.messages().size(), entry.head().length + entry.bodyBytes());
         });
+    }
+
+    /** A trim may have to read the index. If it cannot, a later entry trims instead, unless this one would exceed the quota [LOG.md L55]. */
+    private boolean failIfUntrimmable(Draft draft) {
+        try {
+            logQuota.trimFor(draft);
+            return false;
+        } catch (BrokerException e) {
+            if (logQuota.fitsUntrimmed(draft)) {
+                return false;
+            }
+            draft.fail(new Rejected(e.code(), "not stored: the replay log is full, and " + e.getMessage()));
+            settle(draft);
+            return true;
+        }
     }
 
     /** An operation must ask for the level before it uses a new format. If one has not, the entry would close the way back. */

@@ -66,7 +66,7 @@ final class HistoryRange {
         long first = fromCommitNo;
         long bytes = 0;
         int entries = 0;
-        for (EntryIndex.Location entry : index.before(fromCommitNo, MAX_ENTRIES_PER_PAGE)) {
+        for (EntryIndex.Location entry : entriesBefore(index)) {
             bytes += index.storedBytes(entry.commitNo());
             if (++entries > MIN_ENTRIES_PER_PAGE && bytes > PAGE_BYTES) {
                 break;
@@ -74,6 +74,12 @@ final class HistoryRange {
             first = entry.commitNo();
         }
         return first;
+    }
+
+    /** Reads a part of the index that is paged out only once the range has reached it. */
+    private List<EntryIndex.Location> entriesBefore(EntryIndex index) {
+        List<EntryIndex.Location> inMemory = index.neighbours(fromCommitNo, false, MAX_ENTRIES_PER_PAGE);
+        return inMemory.isEmpty() ? index.before(fromCommitNo, MAX_ENTRIES_PER_PAGE) : inMemory;
     }
 
     /** Extends the range back to an entry. Returns false if it ends before that. */

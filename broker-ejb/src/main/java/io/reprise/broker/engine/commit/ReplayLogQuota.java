@@ -114,6 +114,11 @@ public final class ReplayLogQuota {
                 && trim.spooledMillis() >= ReplayLogTrim.ageCutoffMillis(log.settings(), nowMillis);
     }
 
+    boolean fitsUntrimmed(Draft draft) {
+        return state.log().sizeBytes() + state.reservedLogBytes() + draft.loggedBytes() + draft.reservedLogBytes()
+                <= quotaBytes();
+    }
+
     /** Checks the invariant that the log never exceeds its quota. Without a replay log, the quota is 0. */
     boolean isWithinQuota() {
         return state.log().sizeBytes() <= quotaBytes();

@@ -17,6 +17,7 @@ import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.state.EntryIndex;
 import io.reprise.broker.engine.state.HistoryChanges;
 import io.reprise.broker.engine.state.Holdings;
+import io.reprise.broker.engine.state.IndexPaging;
 import io.reprise.broker.engine.state.UnusedUploads;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.state.VpnSummary;
@@ -178,6 +179,10 @@ public final class VpnCore {
     /** Returns the index of the log's entries, which any thread may read. */
     public EntryIndex entries() {
         return state.entries();
+    }
+
+    public IndexPaging paging() {
+        return state.paging();
     }
 
     /** Returns a number that changes whenever messages are erased. Never blocks. */

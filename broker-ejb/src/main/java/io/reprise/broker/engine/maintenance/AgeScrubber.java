@@ -21,7 +21,7 @@ public final class AgeScrubber implements BackgroundTask {
     private static final int PAGE_ENTRIES = 256;
     private static final int PAGE_HEAD_BYTES = 256 << 10;
 
-    /** Bounds the time for which one search locks the index. */
+    /** Bounds how much of the index one search reads beyond the first entry that is too young. */
     private static final int COMMITS_PER_SEARCH = 1 << 16;
 
     /** Bounds a run, so that other background tasks get the thread. */

@@ -33,12 +33,19 @@ public record Reclaimer(VpnCore core, AtomicLong durableTailFrom) implements Bac
                 delete(unreferenced);
             }
             // A large trim is released no faster than its entries are deleted.
-            boolean hasMore = unreferenced.size() == BATCH
-                    || core.callOnCommitter(state -> state.entries().releaseTrimmed());
+            boolean hasMore = unreferenced.size() == BATCH || releaseMore();
             if (!hasMore && unreferenced.isEmpty()) {
                 return;
             }
         }
+    }
+
+    private boolean releaseMore() {
+        return core.paging().prepareRelease()
+                && core.callOnCommitter(state -> {
+                    state.paging().release();
+                    return true;
+                });
     }
 
     private void delete(List<Long> unreferenced) {

@@ -60,7 +60,7 @@ public final class UploadSweeper implements BackgroundTask {
             Reclaimer.collect(work.messages(), referenced);
             Reclaimer.collectLargeBodies(work.messages(), referenced);
         }
-        for (long commitNo : core.callOnCommitter(state -> state.entries().withUploads())) {
+        for (long commitNo : core.entries().withUploads()) {
             for (LogEntry entry : core.store().readHeads(commitNo, commitNo)) {
                 if (!EntryCodec.isIntact(entry.head())) {
                     // Any upload could belong to this entry, whose metadata may yet be restored.

@@ -18,6 +18,8 @@ record AgeTrimmer(VpnCore core) implements BackgroundTask {
     public void runOnce() {
         ReplayLogSummary log = core.summary().replayLog();
         if (log.messages() > 0 && log.oldestTimeMillis() < cutoffMillis()) {
+            // Reads the part of the index that the commit thread will need.
+            LoggedIndex.Cut unused = core.entries().logged().olderThan(cutoffMillis());
             core.write(draft -> draft.trim(cut(draft.state()))).await().orThrow();
         }
     }

@@ -157,7 +157,9 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
     public long count(Instant from, Instant to) {
         long afterMsgId = beforeTime(from);
         long throughMsgId = beforeTime(to);
-        return afterMsgId < throughMsgId ? access().reader().count(afterMsgId, throughMsgId) : 0;
+        return afterMsgId < throughMsgId
+                ? translatingReadFailures(() -> access().reader().count(afterMsgId, throughMsgId))
+                : 0;
     }
 
     @Override
@@ -188,10 +190,7 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
     @Override
     public long countBefore(ReplicationGroupMsgId id) {
         LogAccess access = access();
-        Function<LoggedIndex, Cut> cut = cutBefore(access, id);
-        return access.core()
-                .callOnCommitter(state -> cut.apply(state.entries().logged()))
-                .messages();
+        return cutBefore(access, id).apply(access.core().entries().logged()).messages();
     }
 
     @Override
@@ -211,6 +210,8 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
 
     /** Removes the oldest messages, and returns their number. The commit thread runs {@code selectCut} to choose them. */
     private static long trim(VpnCore core, Function<LoggedIndex, Cut> selectCut) {
+        // Reads the part of the index that the commit thread will need.
+        Cut unused = selectCut.apply(core.entries().logged());
         AtomicLong trimmed = new AtomicLong();
         core.write(draft ->
                         trimmed.set(draft.trim(selectCut.apply(core.entries().logged()))))

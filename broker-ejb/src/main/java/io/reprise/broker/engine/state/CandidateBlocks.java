@@ -23,6 +23,11 @@ final class CandidateBlocks {
         }
     }
 
+    void remove(IndexBlock block) {
+        lastAdded = null;
+        blocks.remove(block.firstCommitNo);
+    }
+
     void replace(IndexBlock old, IndexBlock merged) {
         lastAdded = null;
         if (blocks.remove(old.firstCommitNo, old)) {

@@ -20,6 +20,7 @@ import io.reprise.broker.model.store.ClientSessionRow;
 import io.reprise.broker.model.store.DeliveryNote;
 import io.reprise.broker.model.store.EndpointTotal;
 import io.reprise.broker.model.store.EntryBlock;
+import io.reprise.broker.model.store.EntrySegment;
 import io.reprise.broker.model.store.KeyBlock;
 import io.reprise.broker.model.store.PreparedBranch;
 import io.reprise.broker.model.store.PublisherSequence;
@@ -93,6 +94,9 @@ public record CheckpointCopier(String vpn, VpnState state) {
                 copyBranch(branch.branch(), upserts, deletes);
             } else if (key instanceof BlockKey block) {
                 copyBlock(block, upserts, deletes);
+            } else if (key instanceof CheckpointKey.SegmentKey segment) {
+                EntrySegment row = state.paging().copy(vpn, segment.firstCommitNo());
+                (row.content().length == 0 ? deletes : upserts).add(row);
             } else if (key instanceof DeletedEndpointKey deleted) {
                 deletedEndpoints.add(deleted.endpointId());
             } else if (key instanceof DroppedBacklogKey dropped) {
@@ -131,9 +135,11 @@ public record CheckpointCopier(String vpn, VpnState state) {
         blockChanged(commitNo);
     }
 
-    /** Marks the index block as changed after the last commit. No commit caused the change, so recovery need not start earlier. */
+    /** A segment's rows are marked when it is paged in. */
     private void blockChanged(long commitNo) {
-        state.dirty().mark(new BlockKey(IndexBlock.firstCommitOfBlockWith(commitNo)), state.lastCommitNo() + 1);
+        if (!state.entries().isPagedOut(commitNo)) {
+            state.dirty().markBlockOf(commitNo, state.lastCommitNo());
+        }
     }
 
     /** Applies changes to the recent messages kept for subscribers, once a checkpoint has stored their lower bound. */

@@ -26,6 +26,9 @@ sealed interface CheckpointKey {
     /** A full block of the {@link EntryIndex}. */
     record BlockKey(long firstCommitNo) implements CheckpointKey {}
 
+    /** The summary of a {@link Segment}. */
+    record SegmentKey(long firstCommitNo) implements CheckpointKey {}
+
     /** All rows of a deleted endpoint. */
     record DeletedEndpointKey(long endpointId) implements CheckpointKey {}
 }

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.state.CheckpointKey.BlockKey;
+import io.reprise.broker.engine.state.CheckpointKey.SegmentKey;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,6 +23,12 @@ final class DirtyRows {
      * forces recovery to start at its first commit.
      */
     private final TreeSet<Long> newBlocks = new TreeSet<>();
+
+    /** The blocks that are new, dirty or being written. */
+    private final TreeSet<Long> unwrittenBlocks = new TreeSet<>();
+
+    /** Every batch has all of these, so that no summary outlives the rows that it describes [LOG.md L54]. */
+    private final Set<SegmentKey> segments = new HashSet<>();
 
     /** The dirty keys that certainly have no row. */
     private final Set<CheckpointKey> unwritten = new HashSet<>();
@@ -58,10 +65,28 @@ final class DirtyRows {
     /** A block of the {@link EntryIndex} has filled, or its row must otherwise be in the next checkpoint. */
     void markFull(long firstCommitNo) {
         newBlocks.add(firstCommitNo);
+        unwrittenBlocks.add(firstCommitNo);
+    }
+
+    /** Marks an entry's block as changed after the last commit. No commit caused the change, so recovery need not start earlier. */
+    void markBlockOf(long commitNo, long lastCommitNo) {
+        long first = IndexBlock.firstCommitOfBlockWith(commitNo);
+        mark(new BlockKey(first), lastCommitNo + 1);
+        unwrittenBlocks.add(first);
+    }
+
+    /** Whether a block from one commit to before another may differ from its row. */
+    boolean hasUnwrittenBlock(long from, long end) {
+        return !unwrittenBlocks.subSet(from, end).isEmpty();
+    }
+
+    /** A segment was paged out or in. */
+    void markSegment(long firstCommitNo) {
+        segments.add(new SegmentKey(firstCommitNo));
     }
 
     /**
-     * Returns the next batch: all new blocks, and then the oldest other keys, up to {@code max} in total. If the
+     * Returns the next batch: all new blocks and changed segments, and then the oldest other keys, up to {@code max} in total. If the
      * previous batch's result was never reported, it counts as not written, because its writer may have timed out
      * waiting for the committer.
      */
@@ -72,6 +97,8 @@ final class DirtyRows {
         writing = new LinkedHashMap<>();
         newBlocks.forEach(first -> writing.put(new BlockKey(first), first));
         newBlocks.clear();
+        segments.forEach(segment -> writing.put(segment, Long.MAX_VALUE));
+        segments.clear();
         for (Map.Entry<CheckpointKey, Long> entry : dirty.entrySet()) {
             notes.takeBefore(entry.getValue(), writing, max);
             if (writing.size() >= max) {
@@ -86,6 +113,13 @@ final class DirtyRows {
     }
 
     void batchWritten() {
+        for (CheckpointKey key : writing.keySet()) {
+            if (key instanceof BlockKey block
+                    && !dirty.containsKey(key)
+                    && !newBlocks.contains(block.firstCommitNo())) {
+                unwrittenBlocks.remove(block.firstCommitNo());
+            }
+        }
         writing = Map.of();
     }
 
@@ -96,6 +130,8 @@ final class DirtyRows {
         writing.forEach((key, commitNo) -> {
             if (key instanceof BlockKey block && block.firstCommitNo() == commitNo) {
                 markFull(commitNo);
+            } else if (key instanceof SegmentKey segment) {
+                segments.add(segment);
             } else {
                 mark(key, commitNo);
             }
@@ -114,6 +150,6 @@ final class DirtyRows {
     }
 
     int size() {
-        return dirty.size() + notes.size() + newBlocks.size();
+        return dirty.size() + notes.size() + newBlocks.size() + segments.size();
     }
 }

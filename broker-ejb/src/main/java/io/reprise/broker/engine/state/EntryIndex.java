@@ -8,13 +8,17 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ObjIntConsumer;
+import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
- * The in-memory index of the log: which entries (one row per commit) exist, which entry holds each message, and which
+ * The index of the log: which entries (one row per commit) exist, which entry holds each message, and which
  * entries are no longer needed [LOG.md L15, L16]. The commit thread changes it, and delivery threads look up messages.
- * Guarded by its own monitor, which is held only for microseconds.
+ * Guarded by its own monitor, which is held for one block or segment at a time.
+ *
+ * <p>Most of a large replay log is paged out, as {@link Segment}s [LOG.md L54]. No change waits for the database. A query that <em>may read</em>
+ * does, and can then throw {@link io.reprise.broker.engine.store.StoreUnavailableException}.
  */
 public final class EntryIndex {
     /** The unfinished block is checkpointed once its unsaved entries reach this size, so that they can be deleted. */
@@ -22,10 +26,13 @@ public final class EntryIndex {
 
     private static final int RELEASES_PER_STEP = 2_048;
 
-    private final IndexBlocks blocks = new IndexBlocks(this::onMerged);
-    private final CandidateBlocks reclaimable = new CandidateBlocks();
-    private final UsageIndex usage;
+    final Segments segments = new Segments();
+    final SegmentCache cache = new SegmentCache(this, segments);
+    final IndexBlocks blocks = new IndexBlocks(segments, this::onMerged);
+    final UsageIndex usage;
 
+    private final IndexScan scan = new IndexScan(blocks, segments, cache);
+    private final CandidateBlocks reclaimable = new CandidateBlocks();
     private final LoggedIndex logged;
 
     private IndexBlock foundBlock = new IndexBlock(0);
@@ -48,7 +55,7 @@ public final class EntryIndex {
      * @param order the natural order of commit numbers; tests pass a comparator that counts its calls
      */
     EntryIndex(Comparator<Long> order) {
-        logged = new LoggedIndex(this, order);
+        logged = new LoggedIndex(this, segments, cache, order);
         usage = new UsageIndex(logged);
     }
 
@@ -66,53 +73,78 @@ public final class EntryIndex {
         }
     }
 
-    /** Returns a message's entry, for which {@code exists()} may be false. Safe to call from any thread. */
-    public synchronized Location find(long msgId) {
-        return locate(msgId)
-                ? new Location(foundBlock.commitNo(foundSlot), foundBlock.bodyBytes.getInt(foundSlot))
-                : Location.NONE;
+    /** Returns a message's entry, for which {@code exists()} may be false. May read. Safe to call from any thread. */
+    public Location find(long msgId) {
+        Location known = findInMemory(msgId);
+        return known.exists() ? known : cache.with(() -> segments.forMessage(msgId), () -> findInMemory(msgId));
     }
 
-    /** Returns up to {@code max} entries that precede an entry, nearest first. Safe to call from any thread. */
-    public synchronized List<Location> before(long commitNo, int max) {
-        List<Location> found = new ArrayList<>(max);
-        for (IndexBlock block : blocks.before(commitNo)) {
-            for (int slot = block.slot(commitNo) - 1; slot >= 0; slot--) {
-                if (found.size() == max) {
-                    return found;
-                }
-                if ((block.flags[slot] & IndexBlock.EXISTS) != 0) {
-                    found.add(new Location(block.commitNo(slot), block.bodyBytes.getInt(slot)));
-                }
-            }
+    /** Like {@link #find}, but misses a message for which it would have to read. */
+    public synchronized Location findInMemory(long msgId) {
+        if (locate(msgId)) {
+            return foundBlock.location(foundSlot);
+        }
+        Segment segment = segments.forMessage(msgId);
+        if (segment == null) {
+            return Location.NONE;
+        }
+        SegmentSummary.HeldEntry held = segment.references.heldEntryOf(msgId);
+        if (held != null) {
+            return new Location(held.commitNo(), held.bodyBytes());
+        }
+        IndexBlocks cached = cache.get(segment);
+        IndexBlock block = cached == null ? null : cached.forMessage(msgId);
+        int slot = block == null ? -1 : block.slotOf(msgId);
+        return block == null || slot < 0 ? Location.NONE : block.location(slot);
+    }
+
+    /** Returns up to {@code max} entries that precede an entry, nearest first. May read. Safe to call from any thread. */
+    public List<Location> before(long commitNo, int max) {
+        List<Location> found = new ArrayList<>();
+        scan.descending(
+                commitNo, IndexScan.READ_ALL, (block, slot) -> found.size() < max && found.add(block.location(slot)));
+        return found;
+    }
+
+    /** Returns up to {@code max} entries next to an entry, nearest first, as far as they are in memory. Safe to call from any thread. */
+    public List<Location> neighbours(long commitNo, boolean later, int max) {
+        List<Location> found = new ArrayList<>();
+        CandidateBlocks.EntryTest collect = (block, slot) -> found.size() < max && found.add(block.location(slot));
+        if (later) {
+            scan.ascending(commitNo + 1, Long.MAX_VALUE, scan.whileCached(), collect);
+        } else {
+            scan.descending(commitNo, scan.whileCached(), collect);
         }
         return found;
     }
 
-    /** Returns up to {@code max} entries that follow an entry, nearest first. Safe to call from any thread. */
-    public synchronized List<Location> after(long commitNo, int max) {
-        return page(commitNo + 1, Long.MAX_VALUE, max, Long.MAX_VALUE).stream()
-                .map(this::location)
-                .toList();
-    }
-
-    private Location location(long commitNo) {
-        IndexBlock block = Objects.requireNonNull(blocks.withEntry(commitNo));
-        return new Location(commitNo, block.bodyBytes.getInt(block.slot(commitNo)));
-    }
-
-    /** Returns whether an entry exists and has assigned message ids. Safe to call from any thread. */
+    /** Returns whether an entry is in memory and has assigned message ids. Safe to call from any thread. */
     public synchronized boolean hasMessages(long commitNo) {
-        IndexBlock block = blocks.withEntry(commitNo);
+        IndexBlock block = inMemory(commitNo);
         return block != null && block.messages.get(block.slot(commitNo)) > 0;
+    }
+
+    /** Returns null unless the entry exists, and its block is paged in or cached. */
+    private @Nullable IndexBlock inMemory(long commitNo) {
+        Segment segment = segments.covering(commitNo);
+        IndexBlocks source = segment == null ? blocks : cache.get(segment);
+        return source == null ? null : source.withEntry(commitNo);
+    }
+
+    /** Returns a number of an entry, or 0 if it does not exist. May read. */
+    private long read(long commitNo, ToLongBiFunction<IndexBlock, Integer> number) {
+        return cache.with(() -> segments.covering(commitNo), () -> {
+            IndexBlock block = inMemory(commitNo);
+            return block == null ? 0 : number.applyAsLong(block, block.slot(commitNo));
+        });
     }
 
     /**
      * Returns the size of an entry's head, with or without its body. It is unknown for an entry with uploads, which are counted together with
-     * the head, and for one that an early release indexed, until it is measured.
+     * the head, for one that is not in memory, and for one that an early release indexed, until it is measured.
      */
     synchronized OptionalLong rowBytes(long commitNo, boolean withBody) {
-        IndexBlock block = blocks.withEntry(commitNo);
+        IndexBlock block = inMemory(commitNo);
         if (block == null) {
             return OptionalLong.empty();
         }
@@ -123,34 +155,37 @@ public final class EntryIndex {
                 : OptionalLong.of(headBytes + (withBody ? block.bodyBytes.get(slot) : 0));
     }
 
-    /** Returns the first commit from {@code from} on that has messages and is referenced. Safe to call from any thread. */
-    public synchronized OptionalLong firstReferenced(long from) {
-        for (IndexBlock block : blocks.from(from)) {
-            for (int slot = block.slot(from); slot < block.filled; slot++) {
-                if (block.references.get(slot) > logged.references(block, slot) - logged.loggedMessages(block, slot)
-                        && block.messages.get(slot) > 0) {
-                    return OptionalLong.of(block.commitNo(slot));
-                }
+    /** Returns the first commit from {@code from} on that has messages and is referenced. May read. Safe to call from any thread. */
+    public OptionalLong firstReferenced(long from) {
+        OptionalLong[] found = {OptionalLong.empty()};
+        IndexScan.Policy policy = IndexScan.reading(
+                segment -> segment.lastLoggedMsgId() > logged.trimmedThroughMsgId() || !segment.references.isEmpty());
+        scan.ascending(from, Long.MAX_VALUE, policy, (block, slot) -> {
+            if (block.messages.get(slot) > 0 && otherReferences(block, slot) + logged.loggedMessages(block, slot) > 0) {
+                found[0] = OptionalLong.of(block.commitNo(slot));
             }
-        }
-        return OptionalLong.empty();
+            return found[0].isEmpty();
+        });
+        return found[0];
     }
 
-    /** Returns the first entries of an inclusive range, until they reach {@code max} or store {@code maxBytes}. */
-    public synchronized List<Long> page(long from, long through, int max, long maxBytes) {
+    /** Returns an entry's references besides the replay log's. */
+    private long otherReferences(IndexBlock block, int slot) {
+        Segment segment = segments.covering(block.firstCommitNo);
+        return segment == null
+                ? block.references.get(slot) - logged.references(block, slot)
+                : segment.references.of(block, slot);
+    }
+
+    /** Returns the first entries of an inclusive range, until they reach {@code max} or store {@code maxBytes}. May read. */
+    public List<Long> page(long from, long through, int max, long maxBytes) {
         List<Long> found = new ArrayList<>();
-        long bytes = 0;
-        for (IndexBlock block : blocks.from(from)) {
-            for (int slot = block.slot(from); slot < block.filled; slot++) {
-                if (found.size() == max || bytes >= maxBytes || block.commitNo(slot) > through) {
-                    return found;
-                }
-                if (block.has(slot, IndexBlock.EXISTS)) {
-                    found.add(block.commitNo(slot));
-                    bytes += block.storedBytes(slot);
-                }
-            }
-        }
+        long[] bytes = {0};
+        scan.ascending(from, through, IndexScan.READ_ALL, (block, slot) -> {
+            boolean fits = found.size() < max && bytes[0] < maxBytes;
+            bytes[0] += block.storedBytes(slot);
+            return fits && found.add(block.commitNo(slot));
+        });
         return found;
     }
 
@@ -162,6 +197,24 @@ public final class EntryIndex {
         entries += block.existing;
         nextMsgId = Math.max(nextMsgId, block.nextMsgId());
         blocks.load(block);
+    }
+
+    /** Segments must be loaded before blocks, which would otherwise be merged across them. */
+    synchronized void load(SegmentSummary summary) {
+        SegmentSummary.Range range = summary.range();
+        entries += summary.usage().entries();
+        nextMsgId = Math.max(nextMsgId, range.endMsgId());
+        segments.add(new Segment(summary, summary.usage().tidy() ? range.endCommitNo() : range.firstCommitNo()));
+    }
+
+    /** Drops a block that a segment replaces. */
+    void forget(IndexBlock block) {
+        blocks.remove(block);
+        reclaimable.remove(block);
+        usage.forget(block);
+        if (foundBlock == block) {
+            foundBlock = new IndexBlock(0);
+        }
     }
 
     private void onMerged(IndexBlock old, IndexBlock merged) {
@@ -252,6 +305,8 @@ public final class EntryIndex {
                 if (recounting) {
                     usage.onRecounted(foundBlock, foundSlot, first, last);
                 }
+            } else {
+                segments.adjustMessage(first, 1);
             }
             first = last + 1;
         }
@@ -261,6 +316,8 @@ public final class EntryIndex {
     synchronized void release(long msgId) {
         if (locate(msgId)) {
             adjustReferences(foundBlock, foundSlot, -1);
+        } else {
+            segments.adjustMessage(msgId, -1);
         }
     }
 
@@ -278,8 +335,8 @@ public final class EntryIndex {
         releaseTrimmed();
     }
 
-    /** Releases the references of some trimmed messages, and returns whether there were any [LOG.md L53]. Commit thread only. */
-    public synchronized boolean releaseTrimmed() {
+    /** Releases the references of some trimmed messages, and returns whether there were any [LOG.md L53]. */
+    synchronized boolean releaseTrimmed() {
         return logged.releaseTrimmed(
                 RELEASES_PER_STEP, (block, slot, released) -> adjustReferences(block, slot, (int) -released));
     }
@@ -307,6 +364,8 @@ public final class EntryIndex {
         IndexBlock block = blocks.withEntry(commitNo);
         if (block != null) {
             adjustReferences(block, block.slot(commitNo), delta);
+        } else {
+            segments.adjustEntry(commitNo, delta);
         }
     }
 
@@ -326,17 +385,16 @@ public final class EntryIndex {
         }
     }
 
-    private void classify(IndexBlock block, int slot) {
+    void classify(IndexBlock block, int slot) {
         usage.add(block, slot);
         if (block.isReclaimable(slot)) {
             reclaimable.add(block);
         }
     }
 
-    /** Returns an entry's reference count, which is 0 if it is unneeded or does not exist. */
-    synchronized int references(long commitNo) {
-        IndexBlock block = blocks.withEntry(commitNo);
-        return block == null ? 0 : block.references.getInt(block.slot(commitNo));
+    /** Returns an entry's reference count, which is 0 if it is unneeded or does not exist. May read. */
+    int references(long commitNo) {
+        return (int) read(commitNo, (block, slot) -> otherReferences(block, slot) + logged.references(block, slot));
     }
 
     /**
@@ -345,6 +403,7 @@ public final class EntryIndex {
      */
     synchronized void beginRecount(LogTotals log) {
         recounting = true;
+        segments.all().forEach(segment -> segment.references.beginRecount());
         logged.recount(blocks.all(), log.trimmedThroughMsgId(), log.messages(), log.sizeBytes());
         for (IndexBlock block : blocks.all()) {
             for (int slot = 0; slot < block.filled; slot++) {
@@ -366,6 +425,8 @@ public final class EntryIndex {
             }
         }
         usage.endRecount(blocks.all());
+        segments.all().forEach(segment -> usage.add(segment, 1));
+        segments.endRecount();
     }
 
     /** Returns up to {@code max} unreferenced entries below {@code tailFrom}, in ascending order. */
@@ -373,23 +434,21 @@ public final class EntryIndex {
         return reclaimable.select(0, tailFrom, max, IndexBlock::isReclaimable);
     }
 
-    /** Returns whether an entry has uploads, which must be deleted with it. */
+    /** Returns whether an unreferenced entry has uploads, which must be deleted with it. */
     public synchronized boolean hasUploads(long commitNo) {
         IndexBlock block = blocks.withEntry(commitNo);
         return block != null && (block.flags[block.slot(commitNo)] & IndexBlock.UPLOADS) != 0;
     }
 
-    /** Returns the entries that have uploads, in ascending order. */
-    public synchronized List<Long> withUploads() {
-        List<Long> result = new ArrayList<>();
-        for (IndexBlock block : blocks.all()) {
-            for (int slot = 0; slot < block.filled; slot++) {
-                if ((block.flags[slot] & IndexBlock.EXISTS) != 0 && (block.flags[slot] & IndexBlock.UPLOADS) != 0) {
-                    result.add(block.commitNo(slot));
-                }
-            }
-        }
-        return result;
+    /** Returns the entries that have uploads, in ascending order. May read. */
+    public List<Long> withUploads() {
+        List<Long> found = new ArrayList<>();
+        scan.ascending(
+                0,
+                Long.MAX_VALUE,
+                IndexScan.reading(segment -> segment.summary.usage().hasUploads()),
+                (block, slot) -> !block.has(slot, IndexBlock.UPLOADS) || found.add(block.commitNo(slot)));
+        return found;
     }
 
     /** Removes entries that were deleted from the database. Returns the first commit numbers of the changed checkpoint rows. */
@@ -421,19 +480,20 @@ public final class EntryIndex {
         return usage.changedSinceMeasured(tailFrom, max);
     }
 
-    /** Returns up to {@code max} entries of an inclusive range that may hold any unneeded content, however little [LOG.md L16]. */
-    public synchronized List<Long> unscrubbed(long from, long through, int max) {
+    /** Returns up to {@code max} entries of an inclusive range that may hold any unneeded content, however little [LOG.md L16]. May read. */
+    public List<Long> unscrubbed(long from, long through, int max) {
         List<Long> found = new ArrayList<>();
-        for (IndexBlock block : blocks.from(from)) {
-            for (int slot = block.slot(from); slot < block.filled; slot++) {
-                if (found.size() == max || block.commitNo(slot) > through) {
-                    return found;
-                }
-                if (usage.isUnscrubbed(block, slot)) {
-                    found.add(block.commitNo(slot));
-                }
+        IndexScan.Policy policy = IndexScan.reading(segment -> segment.firstUnscrubbedCommitNo < segment.endCommitNo()
+                && segment.firstMsgId() > logged.trimmedThroughMsgId());
+        scan.ascending(from, through, policy, (block, slot) -> {
+            // Trimmed entries wait for their release, after which most are deleted.
+            if (usage.isUnscrubbed(block, slot)
+                    && !logged.awaitsRelease(block, slot)
+                    && !segments.isScrubbed(block.commitNo(slot))) {
+                found.add(block.commitNo(slot));
             }
-        }
+            return found.size() < max;
+        });
         return found;
     }
 
@@ -456,16 +516,19 @@ public final class EntryIndex {
         return new StorageUsage(usage.storedBytes(), usage.neededBytes(), appendedBytes);
     }
 
-    /** Returns whether an entry is referenced, or was written by a takeover and so is never deleted. */
+    /** Returns whether an entry is referenced, or was written by a takeover and so is never deleted. All in a segment count as alive. */
     public synchronized boolean isAlive(long commitNo) {
         IndexBlock block = blocks.withEntry(commitNo);
-        return block != null && block.isAlive(block.slot(commitNo));
+        return block == null ? isPagedOut(commitNo) : block.isAlive(block.slot(commitNo));
     }
 
-    /** Returns the stored bytes of an entry and its uploads, or 0 if it does not exist. */
-    public synchronized long storedBytes(long commitNo) {
-        IndexBlock block = blocks.withEntry(commitNo);
-        return block == null ? 0 : block.storedBytes(block.slot(commitNo));
+    synchronized boolean isPagedOut(long commitNo) {
+        return segments.covering(commitNo) != null;
+    }
+
+    /** Returns the stored bytes of an entry and its uploads, or 0 if it does not exist. May read. */
+    public long storedBytes(long commitNo) {
+        return read(commitNo, IndexBlock::storedBytes);
     }
 
     /** Returns how many references to an entry were released since it was measured. */
@@ -508,13 +571,16 @@ public final class EntryIndex {
         block.usage.set(slot, block.messages.getInt(slot), measured);
     }
 
-    private void update(long commitNo, ObjIntConsumer<IndexBlock> change) {
+    /** If the entry is paged out, the change waits until it is paged in. */
+    void update(long commitNo, ObjIntConsumer<IndexBlock> change) {
         IndexBlock block = blocks.withEntry(commitNo);
         if (block != null) {
             int slot = block.slot(commitNo);
             usage.subtract(block, slot);
             change.accept(block, slot);
             classify(block, slot);
+        } else {
+            segments.defer(commitNo, change);
         }
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A new block has a slot for each commit of one {@link CommitBlock}. A <em>merged</em> block covers several of those, and has slots only
  * for the entries that existed when it was merged. Guarded by {@link EntryIndex}.
  */
-final class IndexBlock {
+final class IndexBlock implements LogSpan {
     static final int ENTRIES = CommitBlock.ENTRIES;
 
     static final int EXISTS = 1;
@@ -221,16 +221,39 @@ final class IndexBlock {
         return Objects.requireNonNull(logged);
     }
 
-    long lastLoggedMsgId() {
+    @Override
+    public long lastLoggedMsgId() {
         return lastMsgId(columns().last());
     }
 
-    long lastLoggedMillis() {
+    @Override
+    public long lastLoggedMillis() {
         return columns().timeMillis(columns().last());
     }
 
-    LogPosition logEnd() {
+    @Override
+    public LogPosition logEnd() {
         return columns().end();
+    }
+
+    @Override
+    public LogPosition placeAfter(LogPosition start) {
+        columns().endAt(start.plus(columns().total()));
+        return logEnd();
+    }
+
+    @Override
+    public long firstCommitNo() {
+        return firstCommitNo;
+    }
+
+    /** Returns how many messages the entry added to the replay log. None of the block's may have been released. */
+    int addedToLog(int slot) {
+        return logged == null ? 0 : logged.messages(slot);
+    }
+
+    EntryIndex.Location location(int slot) {
+        return new EntryIndex.Location(commitNo(slot), bodyBytes.getInt(slot));
     }
 
     /** Forgets the first logged entry, whose messages have all been trimmed. The columns are released with the last. */

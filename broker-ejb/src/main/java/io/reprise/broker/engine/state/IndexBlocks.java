@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -17,10 +16,12 @@ import org.jspecify.annotations.Nullable;
 final class IndexBlocks {
     private final TreeMap<Long, IndexBlock> byCommit = new TreeMap<>();
     private final TreeMap<Long, IndexBlock> byMsgId = new TreeMap<>();
+    private final Segments segments;
     private final BiConsumer<IndexBlock, IndexBlock> onMerged;
 
     /** @param onMerged gets each of two blocks with the block that now has its entries, which may be the same */
-    IndexBlocks(BiConsumer<IndexBlock, IndexBlock> onMerged) {
+    IndexBlocks(Segments segments, BiConsumer<IndexBlock, IndexBlock> onMerged) {
+        this.segments = segments;
         this.onMerged = onMerged;
     }
 
@@ -28,15 +29,17 @@ final class IndexBlocks {
         return byCommit.values();
     }
 
-    /** Returns the blocks that may have this commit or later ones. */
-    Collection<IndexBlock> from(long commitNo) {
-        return byCommit.tailMap(Objects.requireNonNullElse(byCommit.floorKey(commitNo), commitNo))
-                .values();
+    /** Returns the first block that covers this commit or later ones. */
+    @Nullable
+    IndexBlock firstFrom(long commitNo) {
+        IndexBlock block = value(byCommit.floorEntry(commitNo));
+        return block != null && commitNo < block.endCommitNo() ? block : value(byCommit.higherEntry(commitNo));
     }
 
-    /** Returns the blocks that start before a commit, nearest first. */
-    Collection<IndexBlock> before(long commitNo) {
-        return byCommit.headMap(commitNo, false).descendingMap().values();
+    /** Returns the last block that starts before a commit. */
+    @Nullable
+    IndexBlock lastBefore(long commitNo) {
+        return value(byCommit.lowerEntry(commitNo));
     }
 
     IndexBlock last() {
@@ -77,7 +80,7 @@ final class IndexBlocks {
                 (other, added) -> added.firstCommitNo >= other.firstCommitNo ? added : other);
     }
 
-    private void remove(IndexBlock block) {
+    void remove(IndexBlock block) {
         byCommit.remove(block.firstCommitNo);
         byMsgId.remove(block.firstMsgId(0), block);
     }
@@ -114,7 +117,7 @@ final class IndexBlocks {
     }
 
     /**
-     * Returns null if they do not fit. If they do, the second has lost an entry. The commits between them therefore lie before
+     * Returns null if they do not fit, or a segment lies between them. If they fit, the second has lost an entry. The commits between them therefore lie before
      * {@code tail_from}, and recovery never appends one of them.
      */
     private @Nullable IndexBlock merge(@Nullable IndexBlock first, @Nullable IndexBlock second) {
@@ -122,7 +125,8 @@ final class IndexBlocks {
                 || second == null
                 || !isMergeable(first)
                 || !isMergeable(second)
-                || first.existing + second.existing > IndexBlock.ENTRIES) {
+                || first.existing + second.existing > IndexBlock.ENTRIES
+                || segments.nextStart(first.firstCommitNo) < second.firstCommitNo) {
             return null;
         }
         remove(first);

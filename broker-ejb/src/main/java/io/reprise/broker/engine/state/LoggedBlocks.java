@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.state;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -7,9 +8,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The {@link IndexBlock}s that have messages in the replay log, in commit order. Guarded by {@link EntryIndex}. */
+/** The blocks and segments that have messages in the replay log, in commit order. Guarded by {@link EntryIndex}. */
 final class LoggedBlocks {
-    private final NavigableMap<Long, IndexBlock> blocks;
+    private final NavigableMap<Long, LogSpan> blocks;
 
     LoggedBlocks(Comparator<Long> order) {
         this.blocks = new TreeMap<>(order);
@@ -19,16 +20,16 @@ final class LoggedBlocks {
         return blocks.isEmpty();
     }
 
-    void add(IndexBlock block) {
-        blocks.put(block.firstCommitNo, block);
+    void add(LogSpan span) {
+        blocks.put(span.firstCommitNo(), span);
     }
 
-    void remove(IndexBlock block) {
-        blocks.remove(block.firstCommitNo);
+    void remove(LogSpan span) {
+        blocks.remove(span.firstCommitNo());
     }
 
-    void replace(IndexBlock old, IndexBlock merged) {
-        if (blocks.remove(old.firstCommitNo, old)) {
+    void replace(LogSpan old, LogSpan merged) {
+        if (blocks.remove(old.firstCommitNo(), old)) {
             add(merged);
         }
     }
@@ -37,35 +38,39 @@ final class LoggedBlocks {
         blocks.clear();
     }
 
-    /** Returns the first block. There must be at least one. */
-    IndexBlock oldest() {
+    /** Returns the first span. There must be at least one. */
+    LogSpan oldest() {
         return blocks.firstEntry().getValue();
     }
 
-    /** Returns the last block. There must be at least one. */
-    IndexBlock newest() {
+    /** Returns the last span. There must be at least one. */
+    LogSpan newest() {
         return blocks.lastEntry().getValue();
+    }
+
+    /** Returns this span and all later ones. */
+    Collection<LogSpan> from(LogSpan first) {
+        return blocks.tailMap(first.firstCommitNo(), true).values();
     }
 
     /** Counts the running totals from 0, and returns the last. */
     LogPosition assignPositions() {
         LogPosition end = LogPosition.ZERO;
-        for (IndexBlock block : blocks.values()) {
-            end = end.plus(block.columns().total());
-            block.columns().endAt(end);
+        for (LogSpan span : blocks.values()) {
+            end = span.placeAfter(end);
         }
         return end;
     }
 
-    /** Returns the last id of the logged entries before a block, or 0. */
-    long lastMsgIdBefore(IndexBlock block) {
-        Map.Entry<Long, IndexBlock> earlier = blocks.lowerEntry(block.firstCommitNo);
+    /** Returns the last id of the logged entries before a span, or 0. */
+    long lastMsgIdBefore(LogSpan span) {
+        Map.Entry<Long, LogSpan> earlier = blocks.lowerEntry(span.firstCommitNo());
         return earlier == null ? 0 : earlier.getValue().lastLoggedMsgId();
     }
 
     /** Finds the first that meets a condition, which all later ones must meet too. */
     @Nullable
-    IndexBlock first(Predicate<IndexBlock> condition) {
+    LogSpan first(Predicate<LogSpan> condition) {
         if (blocks.isEmpty() || !condition.test(newest())) {
             return null;
         }
@@ -75,7 +80,7 @@ final class LoggedBlocks {
         long low = blocks.firstKey();
         long high = blocks.lastKey();
         while (low < high) {
-            Map.Entry<Long, IndexBlock> middle = blocks.floorEntry(low + (high - low) / 2);
+            Map.Entry<Long, LogSpan> middle = blocks.floorEntry(low + (high - low) / 2);
             if (condition.test(middle.getValue())) {
                 high = middle.getKey();
             } else {

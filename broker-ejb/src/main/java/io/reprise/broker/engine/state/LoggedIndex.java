@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.state;
 
+import io.reprise.broker.engine.store.StoreUnavailableException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -7,14 +8,21 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the log entries (one row per commit) that hold the replay log's messages, by id or time, without the database [LOG.md L17]. Entries
- * are in order, so it uses a binary search over blocks of up to {@link IndexBlock#ENTRIES} entries. The commit thread changes it, and any thread
- * may call the public methods. Guarded by the monitor of its {@link EntryIndex}, which is held only for microseconds.
+ * Finds the log entries (one row per commit) that hold the replay log's messages, by id or time [LOG.md L17, L53]. Entries are in order, so it
+ * uses a binary search over blocks and segments. The commit thread changes it, and any thread may call the public methods. Guarded by the
+ * monitor of its {@link EntryIndex}, which is held for one block at a time.
+ *
+ * <p>The totals and the two ends of the log never wait. Other queries read the {@link Segment} in which their answer lies. If that fails, lists
+ * and counts throw {@link StoreUnavailableException}, like the reads that they prepare; cuts and times throw {@code DATABASE_UNAVAILABLE}.
  */
 public final class LoggedIndex {
     private final Object monitor;
+    private final Segments segments;
+    private final SegmentCache cache;
     /** The oldest may be trimmed already, and wait for {@link #releaseTrimmed}. */
     private final LoggedBlocks blocks;
 
@@ -50,7 +58,9 @@ public final class LoggedIndex {
         void release(IndexBlock block, int slot, long references);
     }
 
-    LoggedIndex(Object monitor, Comparator<Long> order) {
+    LoggedIndex(Object monitor, Segments segments, SegmentCache cache, Comparator<Long> order) {
+        this.segments = segments;
+        this.cache = cache;
         this.monitor = monitor;
         this.blocks = new LoggedBlocks(order);
     }
@@ -68,6 +78,52 @@ public final class LoggedIndex {
         blocks.replace(old, merged);
     }
 
+    void pagedOut(List<IndexBlock> paged, Segment segment) {
+        paged.forEach(blocks::remove);
+        blocks.add(segment);
+    }
+
+    void pagedIn(Segment segment, List<IndexBlock> loaded) {
+        blocks.remove(segment);
+        loaded.stream().filter(block -> block.logged != null).forEach(blocks::add);
+    }
+
+    /** Returns the segment at which {@link #releaseTrimmed} has stopped, if any. */
+    @Nullable
+    Segment trimmedSegment() {
+        return blocks.first(span -> true) instanceof Segment oldest && oldest.firstMsgId() <= trimmedThroughMsgId
+                ? oldest
+                : null;
+    }
+
+    /** Whether {@link #releaseTrimmed} has anything to release. */
+    boolean hasTrimmedEntry() {
+        return blocks.first(span -> true) instanceof IndexBlock oldest
+                && awaitsRelease(oldest, oldest.columns().first());
+    }
+
+    boolean awaitsRelease(IndexBlock block, int slot) {
+        return references(block, slot) > loggedMessages(block, slot);
+    }
+
+    /** Returns the segments that trims will reach within about this many entries. */
+    List<Segment> nextToTrim(int entries) {
+        List<Segment> found = new ArrayList<>();
+        LogSpan oldest = blocks.first(this::hasMessages);
+        int left = entries;
+        for (LogSpan span : oldest == null ? List.<LogSpan>of() : blocks.from(oldest)) {
+            if (left <= 0) {
+                break;
+            }
+            if (span instanceof Segment segment) {
+                found.add(segment);
+                left -= segment.summary.usage().entries();
+            }
+            left -= IndexBlock.ENTRIES;
+        }
+        return found;
+    }
+
     /** Trims up to an id, in constant time. {@code messages} includes those of a partly trimmed last entry. */
     void trim(long throughMsgId, long messages, long sizeBytes) {
         trimmedThroughMsgId = throughMsgId;
@@ -77,7 +133,10 @@ public final class LoggedIndex {
     /** Releases the references of trimmed messages, oldest first, and returns whether there were any [LOG.md L53]. */
     boolean releaseTrimmed(int maxEntries, Release release) {
         int released = 0;
-        while (released < maxEntries && !blocks.isEmpty() && releaseFirst(blocks.oldest(), release)) {
+        while (released < maxEntries
+                && !blocks.isEmpty()
+                && blocks.oldest() instanceof IndexBlock block
+                && releaseFirst(block, release)) {
             released++;
         }
         return released > 0;
@@ -103,7 +162,7 @@ public final class LoggedIndex {
         return true;
     }
 
-    /** Rebuilds the index after a recovery, given the totals of the replay log. */
+    /** Rebuilds the index after a recovery, given the totals of the replay log. The log must not start within a segment. */
     void recount(Iterable<IndexBlock> all, long throughMsgId, long messages, long sizeBytes) {
         blocks.clear();
         trimmedThroughMsgId = throughMsgId;
@@ -116,10 +175,14 @@ public final class LoggedIndex {
                 blocks.add(block);
             }
         }
-        start = LogPosition.ZERO;
+        segments.all().forEach(blocks::add);
         end = blocks.assignPositions();
-        IndexBlock oldest = blocks.first(block -> true);
-        if (oldest != null && !isWhole(oldest, oldest.columns().first())) {
+        start = LogPosition.ZERO;
+        for (Segment segment : segments.all()) {
+            start = segment.lastLoggedMsgId() <= throughMsgId ? segment.logEnd() : start;
+        }
+        if (blocks.first(span -> span.lastLoggedMsgId() > throughMsgId) instanceof IndexBlock oldest
+                && !isWhole(oldest, oldest.columns().first())) {
             start = end.plus(-messages, -sizeBytes);
             releaseFirst(oldest, (block, slot, references) -> {});
         }
@@ -171,12 +234,27 @@ public final class LoggedIndex {
      * just before a logged message.
      */
     public long oldestMsgId() {
-        return search(span -> true, block -> firstLoggedMsgId(block, firstSlot(block, slot -> true)), () -> 0L);
+        return atStart(
+                block -> firstLoggedMsgId(block, firstSlot(block, slot -> true)),
+                summary -> Math.max(summary.firstMsgId(), trimmedThroughMsgId + 1));
     }
 
     /** Returns the oldest message's spooled time, in epoch milliseconds, or 0 if the log is empty. */
     public long oldestTimeMillis() {
-        return search(span -> true, block -> block.columns().timeMillis(firstSlot(block, slot -> true)), () -> 0L);
+        return atStart(
+                block -> block.columns().timeMillis(firstSlot(block, slot -> true)),
+                SegmentSummary.Logged::firstMillis);
+    }
+
+    /** A segment in which a trim ended was cached to find that cut, and is then pinned. If it was evicted in between, this gives a lower bound. */
+    private long atStart(ToLongFunction<IndexBlock> fromBlock, ToLongFunction<SegmentSummary.Logged> fromSummary) {
+        synchronized (monitor) {
+            LogSpan oldest = blocks.first(this::hasMessages);
+            if (oldest instanceof Segment segment && cache.get(segment) == null) {
+                return fromSummary.applyAsLong(segment.summary.logged());
+            }
+            return oldest == null ? 0 : fromBlock.applyAsLong(firstBlock(oldest, this::hasMessages));
+        }
     }
 
     /** Returns the newest message's spooled time, in epoch milliseconds, or 0 if the log is empty. */
@@ -197,7 +275,7 @@ public final class LoggedIndex {
 
     /** Returns the id from which logged messages were spooled at or after this time, or 0 if there is none. */
     public long firstMsgIdAtOrAfter(long timeMillis) {
-        return search(
+        return searchOrRefuse(
                 span -> span.lastLoggedMillis() >= timeMillis,
                 block -> firstLoggedMsgId(
                         block, firstSlot(block, slot -> block.columns().timeMillis(slot) >= timeMillis)),
@@ -301,8 +379,8 @@ public final class LoggedIndex {
         boolean test(IndexBlock block, int slot, Cut before);
     }
 
-    private Cut cut(Predicate<IndexBlock> reachesEnd, CutCondition includes) {
-        return search(reachesEnd, block -> cutIn(block, includes), () -> cutAt(newestMsgId(), end));
+    private Cut cut(Predicate<LogSpan> reachesEnd, CutCondition includes) {
+        return searchOrRefuse(reachesEnd, block -> cutIn(block, includes), () -> cutAt(newestMsgId(), end));
     }
 
     private Cut cutIn(IndexBlock block, CutCondition includes) {
@@ -324,8 +402,19 @@ public final class LoggedIndex {
 
     private Cut cutBefore(IndexBlock block) {
         return cutAt(
-                blocks.lastMsgIdBefore(block),
-                block.columns().before(block.columns().first()));
+                lastMsgIdBefore(block), block.columns().before(block.columns().first()));
+    }
+
+    private long lastMsgIdBefore(IndexBlock block) {
+        Segment segment = segments.covering(block.firstCommitNo);
+        if (segment == null) {
+            return blocks.lastMsgIdBefore(block);
+        }
+        return cache.require(segment).all().stream()
+                .filter(earlier -> earlier.logged != null && earlier.firstCommitNo < block.firstCommitNo)
+                .mapToLong(IndexBlock::lastLoggedMsgId)
+                .max()
+                .orElseGet(() -> blocks.lastMsgIdBefore(segment));
     }
 
     private Cut cutAt(long throughMsgId, LogPosition position) {
@@ -336,14 +425,37 @@ public final class LoggedIndex {
     }
 
     /** Examines the first block that still has messages and meets a condition, which all later ones must meet too. */
-    private <T> T search(Predicate<IndexBlock> condition, Function<IndexBlock, T> examine, Supplier<T> ifNone) {
-        synchronized (monitor) {
-            IndexBlock block = blocks.first(span -> hasMessages(span) && condition.test(span));
-            return block == null ? ifNone.get() : examine.apply(block);
+    private <T> T search(Predicate<LogSpan> condition, Function<IndexBlock, T> examine, Supplier<T> ifNone) {
+        Predicate<LogSpan> wanted = span -> hasMessages(span) && condition.test(span);
+        @Nullable LogSpan[] found = new LogSpan[1];
+        return cache.with(
+                () -> {
+                    found[0] = blocks.first(wanted);
+                    return found[0] instanceof Segment segment ? segment : null;
+                },
+                () -> found[0] == null ? ifNone.get() : examine.apply(firstBlock(found[0], wanted)));
+    }
+
+    private <T> T searchOrRefuse(Predicate<LogSpan> condition, Function<IndexBlock, T> examine, Supplier<T> ifNone) {
+        try {
+            return search(condition, examine, ifNone);
+        } catch (StoreUnavailableException e) {
+            throw e.readFailure("the index of the replay log");
         }
     }
 
-    private boolean hasMessages(IndexBlock span) {
+    /** A segment ends like its last logged block, so one of its blocks meets any condition that it meets. */
+    private IndexBlock firstBlock(LogSpan span, Predicate<LogSpan> condition) {
+        if (span instanceof Segment segment) {
+            return cache.require(segment).all().stream()
+                    .filter(block -> block.logged != null && condition.test(block))
+                    .findFirst()
+                    .orElseThrow();
+        }
+        return (IndexBlock) span;
+    }
+
+    private boolean hasMessages(LogSpan span) {
         return span.lastLoggedMsgId() > trimmedThroughMsgId && span.logEnd().messages() > start.messages();
     }
 

@@ -8,6 +8,7 @@ import io.reprise.broker.engine.store.CheckpointHeader;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.store.BacklogRow;
@@ -16,6 +17,7 @@ import io.reprise.broker.model.store.ClientSessionRow;
 import io.reprise.broker.model.store.DeliveryNote;
 import io.reprise.broker.model.store.EndpointTotal;
 import io.reprise.broker.model.store.EntryBlock;
+import io.reprise.broker.model.store.EntrySegment;
 import io.reprise.broker.model.store.KeyBlock;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.store.PreparedBranch;
@@ -28,12 +30,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Rebuilds a VPN's state from its checkpoint and the log entries (commits) after it [LOG.md L9, L11, L15]. Not thread-safe. */
 public final class Recovery {
+    private static final System.Logger LOG = SafeLogger.of(Recovery.class);
+
     /** An entry's metadata can be a third of its 1 MB [LOG.md L4]. This many fit in memory even in that case. */
     private static final int HEADS_PER_READ = 128;
 
     private final VpnStore store;
     private final @Nullable Function<LogEntry, EntryHead> substitute;
     private final VpnState state = new VpnState();
+    private final List<EntrySegment> damagedSegments = new ArrayList<>();
     private final List<BranchState> branches = new ArrayList<>();
     private final List<Map.Entry<String, PublisherWindow>> publishers = new ArrayList<>();
 
@@ -67,7 +72,13 @@ public final class Recovery {
 
     private Recovered run() {
         state.beginRecovery();
+        state.entries().cache.readFrom(store);
         CheckpointHeader header = store.loadCheckpoint(this::load);
+        for (EntrySegment damaged : damagedSegments) {
+            store.readEntryBlocks(damaged.firstCommitNo(), damaged.endCommitNo())
+                    .forEach(this::load);
+            state.dirty().markSegment(damaged.firstCommitNo());
+        }
         branches.forEach(state::addBranch);
         state.loadPublishers(publishers);
         store.acks().newestBefore(Long.MAX_VALUE, 1).forEach(state.acks()::load);
@@ -99,6 +110,7 @@ public final class Recovery {
         }
         state.loadCommitNo(from - 1);
         applyTail(from, header.tailCommitNo());
+        state.paging().pageInAt(state.log().trimmedThroughMsgId());
         state.endRecovery();
         state.keys().completeLoggedSchedules(state.log().trimmedThroughMsgId(), state.lastTimeMillis());
         return new Recovered(state, header.originBits(), header.tailCommitNo() - from + 1);
@@ -201,10 +213,24 @@ public final class Recovery {
                     branch.prepareCommitNo(),
                     EntryCodec.decodeWork(branch.content()),
                     branch.asOf()));
+        } else if (row instanceof EntrySegment segment) {
+            loadSegment(segment);
         } else if (row instanceof EntryBlock block) {
             state.entries().load(IndexBlockCodec.decode(block.firstCommitNo(), block.content()));
         } else {
             throw new IllegalStateException("row of " + row.getClass().getName());
+        }
+    }
+
+    private void loadSegment(EntrySegment row) {
+        try {
+            state.entries().load(SegmentCodec.decode(row));
+        } catch (MalformedWireException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The summary of the log entries from " + row.firstCommitNo() + " of VPN '" + store.vpn()
+                            + "' is damaged, and will be rebuilt: " + e.getMessage());
+            damagedSegments.add(row);
         }
     }
 }

@@ -49,7 +49,7 @@ final class UsageIndex {
     }
 
     /** Returns whether the entry has, or may have, enough unneeded bytes to be compacted. */
-    private boolean isDue(IndexBlock block, int slot) {
+    boolean isDue(IndexBlock block, int slot) {
         return block.isAlive(slot)
                 && (block.has(slot, IndexBlock.UNMEASURED)
                         || EntryUsage.isWasteful(block.storedBytes(slot), block.neededBytes(slot))
@@ -87,6 +87,18 @@ final class UsageIndex {
     void replace(IndexBlock old, IndexBlock merged) {
         due.replace(old, merged);
         changed.replace(old, merged);
+    }
+
+    /** Forgets a block that is paged out. Its bytes stay in the sums. */
+    void forget(IndexBlock block) {
+        due.remove(block);
+        changed.remove(block);
+    }
+
+    /** Adds a segment to the sums, or subtracts it with a sign of -1. */
+    void add(Segment segment, int sign) {
+        storedBytes += sign * segment.summary.usage().storedBytes();
+        neededBytes += sign * segment.summary.usage().neededBytes();
     }
 
     int candidateBlocks() {

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * no I/O, clock, settings or randomness, so normal operation and recovery run the same code [LOG.md L3, L12].
  *
  * <p>Used by one thread: first by recovery, and then by the commit thread. Other threads may use only {@link #entries()},
- * {@link #sessions()} and {@link #uploads()}.
+ * {@link #paging()}, {@link #sessions()} and {@link #uploads()}.
  */
 public final class VpnState {
     /**
@@ -456,6 +456,11 @@ public final class VpnState {
     /** Returns the entry index, which any thread may read. */
     public EntryIndex entries() {
         return references.entries();
+    }
+
+    /** Returns the paging of the entry index, whose methods name their threads. */
+    public IndexPaging paging() {
+        return new IndexPaging(this);
     }
 
     /** Returns the number of endpoints in each replay state, except {@code NONE}. */

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.store;
 
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.store.BacklogRow;
 import io.reprise.broker.model.store.Checkpoint;
 import io.reprise.broker.model.store.ClientSessionRow;
@@ -7,6 +8,7 @@ import io.reprise.broker.model.store.DeliveryNote;
 import io.reprise.broker.model.store.EndpointEntity;
 import io.reprise.broker.model.store.EndpointTotal;
 import io.reprise.broker.model.store.EntryBlock;
+import io.reprise.broker.model.store.EntrySegment;
 import io.reprise.broker.model.store.KeyBlock;
 import io.reprise.broker.model.store.PreparedBranch;
 import io.reprise.broker.model.store.PublisherSequence;
@@ -25,6 +27,7 @@ import org.hibernate.ScrollMode;
 import org.hibernate.ScrollableResults;
 import org.hibernate.StatelessSession;
 import org.hibernate.query.MutationQuery;
+import org.hibernate.query.SelectionQuery;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +42,7 @@ final class CheckpointStore {
             PublisherSequence.class,
             ClientSessionRow.class,
             KeyBlock.class,
-            PreparedBranch.class,
-            EntryBlock.class);
+            PreparedBranch.class);
     private static final List<String> ENDPOINT_TABLES = List.of("backlog", "delivery_note", "endpoint_total");
     private static final List<String> BACKLOG_TABLES = List.of("backlog", "delivery_note");
     private static final int FETCH_SIZE = 1_000;
@@ -106,12 +108,47 @@ final class CheckpointStore {
         }
     }
 
-    CheckpointHeader load(long tailCommitNo, Consumer<Object> rows) {
+    CheckpointHeader load(long tailCommitNo, FormatLevel level, Consumer<Object> rows) {
         return sessions.call(session -> {
             CHECKPOINT_ENTITIES.forEach(type -> stream(session, type, rows));
+            streamIndex(session, level.allows(FormatLevel.FIVE) ? segments(session) : List.of(), rows);
             Vpn row = session.get(Vpn.class, vpn);
             return new CheckpointHeader(row.origin(), session.get(Checkpoint.class, vpn), tailCommitNo);
         });
+    }
+
+    private List<EntrySegment> segments(StatelessSession session) {
+        return session.createSelectionQuery("""
+                        select new EntrySegment(s.vpn, s.firstCommitNo, s.endCommitNo, s.content)
+                        from EntrySegment s where s.vpn = :vpn order by s.firstCommitNo""", EntrySegment.class)
+                .setParameter("vpn", vpn)
+                .getResultList();
+    }
+
+    private void streamIndex(StatelessSession session, List<EntrySegment> segments, Consumer<Object> rows) {
+        segments.forEach(rows);
+        long next = 0;
+        for (EntrySegment segment : segments) {
+            if (next < segment.firstCommitNo()) {
+                stream(entryBlocks(session, next, segment.firstCommitNo()), rows);
+            }
+            next = segment.endCommitNo();
+        }
+        stream(entryBlocks(session, next, Long.MAX_VALUE), rows);
+    }
+
+    List<EntryBlock> entryBlocks(long fromCommitNo, long endCommitNo) {
+        return sessions.call(
+                session -> entryBlocks(session, fromCommitNo, endCommitNo).getResultList());
+    }
+
+    private SelectionQuery<EntryBlock> entryBlocks(StatelessSession session, long fromCommitNo, long endCommitNo) {
+        return session.createSelectionQuery("""
+                        from EntryBlock b where b.vpn = :vpn and b.firstCommitNo >= :from and b.firstCommitNo < :before
+                        order by b.firstCommitNo""", EntryBlock.class)
+                .setParameter("vpn", vpn)
+                .setParameter("from", fromCommitNo)
+                .setParameter("before", endCommitNo);
     }
 
     List<Object> loadConfiguration() {
@@ -132,11 +169,14 @@ final class CheckpointStore {
      * which is harmless because these rows are not written during recovery.
      */
     private void stream(StatelessSession session, Class<?> type, Consumer<Object> rows) {
-        try (ScrollableResults<?> results = session.createSelectionQuery(
-                        "from " + type.getSimpleName() + " e where e.vpn = :vpn", type)
-                .setParameter("vpn", vpn)
-                .setFetchSize(FETCH_SIZE)
-                .scroll(ScrollMode.FORWARD_ONLY)) {
+        stream(
+                session.createSelectionQuery("from " + type.getSimpleName() + " e where e.vpn = :vpn", type)
+                        .setParameter("vpn", vpn),
+                rows);
+    }
+
+    private static void stream(SelectionQuery<?> query, Consumer<Object> rows) {
+        try (ScrollableResults<?> results = query.setFetchSize(FETCH_SIZE).scroll(ScrollMode.FORWARD_ONLY)) {
             while (results.next()) {
                 rows.accept(results.get());
             }

@@ -7,6 +7,7 @@ import io.reprise.broker.model.store.ClientSessionRow;
 import io.reprise.broker.model.store.DeliveryNote;
 import io.reprise.broker.model.store.EndpointTotal;
 import io.reprise.broker.model.store.EntryBlock;
+import io.reprise.broker.model.store.EntrySegment;
 import io.reprise.broker.model.store.KeyBlock;
 import io.reprise.broker.model.store.PreparedBranch;
 import io.reprise.broker.model.store.PublisherSequence;
@@ -46,6 +47,7 @@ record CheckpointTable(String name, List<Field> fields) {
                     KeyBlock.class,
                     AckBlock.class,
                     PreparedBranch.class,
+                    EntrySegment.class,
                     EntryBlock.class)
             .collect(Collectors.toMap(type -> type, CheckpointTable::fromMapping));
 

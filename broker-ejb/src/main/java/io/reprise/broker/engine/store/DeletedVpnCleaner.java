@@ -44,6 +44,9 @@ record DeletedVpnCleaner(SessionRunner sessions, String vpn) {
             "erasure",
             "recovery");
 
+    /** Those that exist only from the latest format level on. */
+    static final List<String> CLEARED_IF_PRESENT = List.of("entry_segment");
+
     /**
      * @throws FencedException if the VPN was recreated meanwhile, or another broker is also cleaning it up
      */
@@ -51,6 +54,7 @@ record DeletedVpnCleaner(SessionRunner sessions, String vpn) {
         Optional<LogEntry> openingEntry = sessions.inTransaction(this::takeOver);
         openingEntry.ifPresent(opening -> {
             long epoch = opening.epoch();
+            CLEARED_IF_PRESENT.stream().filter(this::exists).forEach(table -> clear(epoch, table, ""));
             CLEARED_TABLES.forEach(table -> clear(epoch, table, ""));
             sessions.inOwnerTransaction(vpn, epoch, session -> endLog(session, opening));
             clear(
@@ -67,6 +71,15 @@ record DeletedVpnCleaner(SessionRunner sessions, String vpn) {
         return nothingToClean
                 ? Optional.empty()
                 : Optional.of(new Takeover(session, vpn, "deleted").runWithoutExistenceCheck());
+    }
+
+    private boolean exists(String table) {
+        return sessions.call(session -> !session.createNativeQuery(
+                        "SELECT table_name FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = :name",
+                        String.class)
+                .setParameter("name", table)
+                .getResultList()
+                .isEmpty());
     }
 
     private void clear(long epoch, String table, String condition) {

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.store.EntryBlock;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.store.VpnTakeover;
 import java.util.List;
@@ -180,7 +181,12 @@ class JpaVpnStore implements VpnStore {
 
     @Override
     public CheckpointHeader loadCheckpoint(Consumer<Object> rows) {
-        return checkpoints.load(openingEntry.commitNo(), rows);
+        return checkpoints.load(openingEntry.commitNo(), formatLevel(), rows);
+    }
+
+    @Override
+    public List<EntryBlock> readEntryBlocks(long fromCommitNo, long endCommitNo) {
+        return checkpoints.entryBlocks(fromCommitNo, endCommitNo);
     }
 
     @Override

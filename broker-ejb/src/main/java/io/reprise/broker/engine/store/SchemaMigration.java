@@ -51,7 +51,7 @@ final class SchemaMigration {
     private static final List<String> LEVEL_FOUR =
             List.of("V25__format_level_4.sql", "V26__loaded_backups.sql", "V27__xa_servers.sql");
 
-    private static final List<String> LEVEL_FIVE = List.of("V28__format_level_5.sql");
+    private static final List<String> LEVEL_FIVE = List.of("V28__format_level_5.sql", "V29__entry_segments.sql");
 
     private SchemaMigration() {}
 

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.store;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.store.EntryBlock;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.HashMap;
 import java.util.List;
@@ -159,9 +160,13 @@ public interface VpnStore extends AutoCloseable {
 
     /**
      * Streams all checkpoint rows to the consumer: backlogs, totals, delivery state, publisher sequences, client
-     * sessions, prepared XA branches and entry blocks. Called by the recovering thread.
+     * sessions, prepared XA branches and the entry index. The index's segments come before its blocks, and the blocks
+     * that they cover are left out [LOG.md L54]. Called by the recovering thread.
      */
     CheckpointHeader loadCheckpoint(Consumer<Object> rows);
+
+    /** Reads the index blocks that start from one commit to before another, in order. The caller bounds their size. Any thread. */
+    List<EntryBlock> readEntryBlocks(long fromCommitNo, long endCommitNo);
 
     /**
      * Loads the configuration entities: the VPN, its endpoints, subscriptions, replay log, replay log filters and

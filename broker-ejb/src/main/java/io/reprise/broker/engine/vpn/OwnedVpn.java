@@ -23,6 +23,7 @@ import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.maintenance.Checkpointer;
 import io.reprise.broker.engine.maintenance.Compactor;
 import io.reprise.broker.engine.maintenance.FaultTolerantTask;
+import io.reprise.broker.engine.maintenance.IndexPager;
 import io.reprise.broker.engine.maintenance.OwnershipWatch;
 import io.reprise.broker.engine.maintenance.PublisherEvictor;
 import io.reprise.broker.engine.maintenance.Reclaimer;
@@ -39,6 +40,7 @@ import io.reprise.broker.engine.routing.SubscriptionChanges;
 import io.reprise.broker.engine.routing.TemporaryEndpoints;
 import io.reprise.broker.engine.slot.SlotLeases;
 import io.reprise.broker.engine.slot.SlotRecovery;
+import io.reprise.broker.engine.state.IndexPaging;
 import io.reprise.broker.engine.state.Recovery;
 import io.reprise.broker.engine.state.StorageUsage;
 import io.reprise.broker.engine.store.VpnStore;
@@ -235,6 +237,10 @@ final class OwnedVpn implements VpnEpoch {
         scheduleEvery(settings.backgroundTaskInterval(), "message history", messageHistory::trim);
         scheduleEvery(settings.backgroundTaskInterval(), "reclaiming", new Reclaimer(core, durableTailFrom));
         scheduleEvery(settings.backgroundTaskInterval(), "compaction", scrubber.compactor());
+        scheduleEvery(
+                settings.backgroundTaskInterval(),
+                "index paging",
+                new IndexPager(core, durableTailFrom, IndexPaging.BLOCKS_PER_SEGMENT));
         scheduleEvery(settings.backgroundTaskInterval(), "snapshots", new SnapshotSweeper(core, core.clock()));
         scheduleEvery(settings.snapshotFlushInterval(), "direct snapshots", live::flush);
         scheduleEvery(settings.backgroundTaskInterval(), "history", live::evictExpired);

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.compat.BrokerAdapter;
@@ -32,6 +33,8 @@ interface Deployment extends AutoCloseable {
 
     /** Returns the owner's engine, without routing. */
     Broker owner();
+
+    VpnCore core();
 
     boolean isOwner(int node);
 

@@ -1,16 +1,19 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.store.InMemoryVpnCatalog;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.EngineBroker;
+import io.reprise.broker.engine.vpn.EngineInternals;
 import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
 import java.time.Duration;
+import java.util.Objects;
 
 /** One engine without a cluster. */
 final class SingleServer implements Deployment {
@@ -33,6 +36,11 @@ final class SingleServer implements Deployment {
     @Override
     public BrokerSpi spi(int node) {
         return engine;
+    }
+
+    @Override
+    public VpnCore core() {
+        return Objects.requireNonNull(EngineInternals.core(engine, Broker.DEFAULT_VPN));
     }
 
     @Override

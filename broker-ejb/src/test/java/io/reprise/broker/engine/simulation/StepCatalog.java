@@ -103,6 +103,7 @@ final class StepCatalog {
             Step step = weighted.get(choices.below(weighted.size())).draw().apply(choices);
             steps.addAll(step instanceof Step.Series series ? series.steps() : List.of(step));
         }
+        PageOutIndex.insert(steps, STEPS, new RandomChoices(seed * 0xD6E8FEB86659FD93L));
         if (clustered) {
             // Once per trace, because it takes a second of real time.
             steps.addAll(SlotHandover.draw(choices));

@@ -1,13 +1,16 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.engine.cluster.ClusterSteps;
+import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
+import io.reprise.broker.engine.vpn.EngineInternals;
 import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -30,6 +33,11 @@ final class ThreeNodes implements Deployment {
     @Override
     public BrokerSpi spi(int node) {
         return cluster.node(node).broker();
+    }
+
+    @Override
+    public VpnCore core() {
+        return Objects.requireNonNull(EngineInternals.core(owner.engine(), Broker.DEFAULT_VPN));
     }
 
     @Override

@@ -1,7 +1,10 @@
 package io.reprise.broker.engine.state;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.reprise.broker.model.testing.Samples;
 import io.reprise.broker.model.testing.Seeds;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +19,18 @@ class CrashRecoveryTest {
     @Test
     void recoveryMatchesTheModelAfterACrashAtAnyMoment() {
         run(0, Samples.of(QUICK_RUNS));
+    }
+
+    @Test
+    void recoveryMatchesTheModelWhileTheIndexIsPagedOutAndIn() {
+        long runs = Long.getLong("fold.runs", Samples.of(60));
+        long from = Seeds.seed();
+
+        long segments = LongStream.range(from, from + runs)
+                .map(seed -> CrashSimulation.runWithPaging(seed, STEPS))
+                .sum();
+
+        assertThat(segments).isGreaterThan(runs);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.log.CommitBlock;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.state.EntryGenerator.Profile;
@@ -19,6 +20,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -47,6 +49,7 @@ final class CrashSimulation {
     private List<Long> pendingDeletes = List.of();
     private boolean deletedInStore;
     private long durableTailFrom = 1;
+    private int pagedOut;
 
     private CrashSimulation(long seed) {
         this.seed = seed;
@@ -57,14 +60,27 @@ final class CrashSimulation {
 
     /** Runs the simulation. A failure reports the seed and the most recent events. */
     static void run(long seed, int steps) {
-        new CrashSimulation(seed).run(steps);
+        new CrashSimulation(seed).run(steps, false);
     }
 
-    private void run(int steps) {
+    /** Also pages the index out and in [LOG.md L54]. Returns how many segments it made. */
+    static int runWithPaging(long seed, int steps) {
+        CrashSimulation simulation = new CrashSimulation(seed);
+        simulation.run(steps, true);
+        return simulation.pagedOut;
+    }
+
+    private void run(int steps, boolean paging) {
+        state.entries().cache.readFrom(store);
         try {
             applyOpening();
             for (int step = 0; step < steps; step++) {
                 step();
+                if (paging) {
+                    // Blocks that a trim has reached stay in memory.
+                    generator.allowTrims(step > steps / 2);
+                    page();
+                }
             }
             crash();
         } catch (AssertionError | RuntimeException e) {
@@ -92,6 +108,52 @@ final class CrashSimulation {
         } else {
             crash();
         }
+    }
+
+    private void page() {
+        if (chance(0.05)) {
+            finishBlock();
+        }
+        if (chance(0.1) && state.paging().prepareRelease()) {
+            state.paging().release();
+            recordEvent("released, leaving %d segments", state.paging().segments());
+        }
+        Optional<IndexPaging.Group> group = state.paging().nextGroup(0, durableTailFrom, 1);
+        while (group.isPresent()) {
+            if (state.paging().pageOut(group.get())) {
+                pagedOut++;
+                recordEvent("%s paged out", group.get());
+            }
+            group = state.paging().nextGroup(group.get().endCommitNo(), durableTailFrom, 1);
+        }
+    }
+
+    /** Fills the open block, and does the background work that would keep it in memory. Its row is not always written afterwards. */
+    private void finishBlock() {
+        EntryHead emptyHead = EntryCodec.decode(EntryCodec.emptyHead());
+        for (long end = CommitBlock.blockEnd(state.lastCommitNo()); state.lastCommitNo() <= end; ) {
+            state.apply(append(emptyHead, 0), emptyHead, 0);
+        }
+        checkpointAll();
+        do {
+            reclaim();
+        } while (!state.entries()
+                .unreferenced(Math.min(durableTailFrom, state.lastCommitNo()), 1)
+                .isEmpty());
+        while (!state.entries().dueForCompaction(0, durableTailFrom, 1).isEmpty()) {
+            compact();
+        }
+        if (chance(0.8)) {
+            checkpointAll();
+        }
+    }
+
+    private void checkpointAll() {
+        batch = null;
+        CheckpointBatch all = checkpointCopier.copy(Integer.MAX_VALUE);
+        store.writeCheckpoint(all);
+        checkpointCopier.batchWritten();
+        durableTailFrom = all.checkpoint().tailFrom();
     }
 
     private void commit() {

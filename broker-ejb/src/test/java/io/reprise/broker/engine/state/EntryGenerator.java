@@ -79,6 +79,7 @@ final class EntryGenerator {
     private final DeliveryEffectGenerator deliveries;
     private final ReplayEffectGenerator replays;
     private long branchesMade;
+    private boolean trims = true;
     /** The copies that this entry already removes or puts in doubt, and those that prepared branches hold. */
     private final Set<List<Long>> usedCopies = new HashSet<>();
 
@@ -91,6 +92,10 @@ final class EntryGenerator {
         this.vpn = vpn;
         this.deliveries = new DeliveryEffectGenerator(random, vpn);
         this.replays = new ReplayEffectGenerator(random, vpn);
+    }
+
+    void allowTrims(boolean allowed) {
+        trims = allowed;
     }
 
     EntryHead next() {
@@ -120,7 +125,7 @@ final class EntryGenerator {
         if (chance(0.1)) {
             prepare();
         }
-        if (chance(0.1)) {
+        if (chance(0.1) && trims) {
             trim(firstId);
         }
         effects.addAll(replays.steps());

@@ -57,6 +57,12 @@ final class StateAssertions {
         checkSums();
         checkPublishers();
         checkBranches();
+        if (actual.paging().segments() > 0) {
+            new LogAssertions(expected, actual).check();
+        }
+        while (actual.paging().prepareRelease()) {
+            actual.paging().release();
+        }
         checkEntries(deletedEntries);
         new LogAssertions(expected, actual).check();
     }

@@ -25,6 +25,7 @@ class DeletedVpnCleanerTest {
     @Test
     void everyTableWithAVpnColumnIsClearedOrExplicitlyKept() throws SQLException {
         List<String> handledTables = new ArrayList<>(DeletedVpnCleaner.CLEARED_TABLES);
+        handledTables.addAll(DeletedVpnCleaner.CLEARED_IF_PRESENT);
         handledTables.addAll(List.of("log_entry", "checkpoint", "vpn_owner", "vpn_takeover", "xa_server"));
 
         assertThat(handledTables).containsExactlyInAnyOrderElementsOf(tablesWithAVpn());

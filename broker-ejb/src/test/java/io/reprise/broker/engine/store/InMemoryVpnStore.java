@@ -6,6 +6,8 @@ import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.store.AckBlock;
 import io.reprise.broker.model.store.Checkpoint;
 import io.reprise.broker.model.store.EndpointEntity;
+import io.reprise.broker.model.store.EntryBlock;
+import io.reprise.broker.model.store.EntrySegment;
 import io.reprise.broker.model.store.ErasureRow;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.store.MessageHistoryBlock;
@@ -20,6 +22,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -500,9 +503,32 @@ public final class InMemoryVpnStore implements VpnStore {
     @Override
     public CheckpointHeader loadCheckpoint(Consumer<Object> sink) {
         return read(() -> {
-            rows.shuffledCheckpointRows().forEach(sink);
+            List<Object> all = rows.shuffledCheckpointRows();
+            List<EntrySegment> segments = filterByType(EntrySegment.class, all);
+            segments.forEach(sink);
+            all.stream()
+                    .filter(row -> !(row instanceof EntrySegment) && !isPagedOut(row, segments))
+                    .forEach(sink);
             return new CheckpointHeader(rows.originBits, rows.checkpoint, rows.tailCommitNo());
         });
+    }
+
+    private static boolean isPagedOut(Object row, List<EntrySegment> segments) {
+        return row instanceof EntryBlock block
+                && segments.stream()
+                        .anyMatch(segment -> startsIn(block, segment.firstCommitNo(), segment.endCommitNo()));
+    }
+
+    private static boolean startsIn(EntryBlock block, long fromCommitNo, long endCommitNo) {
+        return block.firstCommitNo() >= fromCommitNo && block.firstCommitNo() < endCommitNo;
+    }
+
+    @Override
+    public List<EntryBlock> readEntryBlocks(long fromCommitNo, long endCommitNo) {
+        return read(() -> checkpointRows(EntryBlock.class).stream()
+                .filter(block -> startsIn(block, fromCommitNo, endCommitNo))
+                .sorted(Comparator.comparingLong(EntryBlock::firstCommitNo))
+                .toList());
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.reprise.broker.model.store.DeliveryNote;
 import io.reprise.broker.model.store.EndpointEntity;
 import io.reprise.broker.model.store.EndpointTotal;
 import io.reprise.broker.model.store.EntryBlock;
+import io.reprise.broker.model.store.EntrySegment;
 import io.reprise.broker.model.store.ErasureRow;
 import io.reprise.broker.model.store.KeyBlock;
 import io.reprise.broker.model.store.LogEntry;
@@ -83,6 +84,8 @@ final class StoreRows {
             return new PreparedBranch.Key(branch.vpn(), branch.formatId(), branch.gtrid(), branch.bqual());
         } else if (row instanceof KeyBlock keys) {
             return new KeyBlock.Key(keys.vpn(), keys.kind(), keys.endpointId(), keys.generation(), keys.base());
+        } else if (row instanceof EntrySegment segment) {
+            return new EntrySegment.Key(segment.vpn(), segment.firstCommitNo());
         } else if (row instanceof EntryBlock block) {
             return new EntryBlock.Key(block.vpn(), block.firstCommitNo());
         } else if (row instanceof EndpointEntity endpoint) {

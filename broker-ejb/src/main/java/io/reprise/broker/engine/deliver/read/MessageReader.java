@@ -90,13 +90,13 @@ public final class MessageReader {
 
     /** Returns a message's metadata if that needs no database access. */
     public @Nullable MessageSlot cachedSlot(long msgId) {
-        LoadedEntry entry = cache.get(index.find(msgId).commitNo());
+        LoadedEntry entry = cache.get(index.findInMemory(msgId).commitNo());
         return entry == null ? null : entry.slot(msgId);
     }
 
     /** Returns a message if that needs no database access. Throws {@code CORRUPT_BODY} like {@link #read}. */
     public @Nullable StoredContent cached(long msgId) {
-        LoadedEntry entry = cache.get(index.find(msgId).commitNo());
+        LoadedEntry entry = cache.get(index.findInMemory(msgId).commitNo());
         MessageSlot slot = entry == null ? null : entry.slot(msgId);
         byte[] body = entry == null ? null : entry.body();
         return slot == null

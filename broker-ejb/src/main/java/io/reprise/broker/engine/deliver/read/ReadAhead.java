@@ -30,7 +30,7 @@ enum ReadAhead {
         long cost = 0;
         long benefit = 0;
         long budget = 0;
-        for (EntryIndex.Location behind : neighbours(index, commitNo, this == BACKWARD, ENTRIES_BEHIND)) {
+        for (EntryIndex.Location behind : index.neighbours(commitNo, this == BACKWARD, ENTRIES_BEHIND)) {
             LoadedEntry cached = cache.get(behind.commitNo());
             cost += behind.bodyBytes() + ROW_BYTES;
             benefit += cached == null ? 0 : cached.reads() * STATEMENT_BYTES + cached.usedBytes();
@@ -49,16 +49,12 @@ enum ReadAhead {
         List<Long> commitNos = new ArrayList<>();
         long bytes = missing.bodyBytes();
         for (EntryIndex.Location next :
-                neighbours(index, missing.commitNo(), this == FORWARD, (int) (budgetBytes / ROW_BYTES))) {
+                index.neighbours(missing.commitNo(), this == FORWARD, (int) (budgetBytes / ROW_BYTES))) {
             if (bytes <= budgetBytes && index.hasMessages(next.commitNo())) {
                 commitNos.add(next.commitNo());
                 bytes += next.bodyBytes();
             }
         }
         return commitNos;
-    }
-
-    private static List<EntryIndex.Location> neighbours(EntryIndex index, long commitNo, boolean later, int max) {
-        return later ? index.after(commitNo, max) : index.before(commitNo, max);
     }
 }

@@ -105,12 +105,12 @@ public record LogReader(VpnStore store, EntryIndex index) {
         return entries.subList(0, count);
     }
 
-    /** Returns the first id logged at or after this time, or 0 if there is none. Reads only memory. */
+    /** Returns the first id logged at or after this time, or 0 if there is none. */
     public long firstMsgIdAtOrAfter(long timeMillis) {
         return index.logged().firstMsgIdAtOrAfter(timeMillis);
     }
 
-    /** Counts the logged messages in a range, from memory. An entry partly in the range counts in full. */
+    /** Counts the logged messages in a range, from the index. An entry partly in the range counts in full. */
     public long count(long fromMsgIdExclusive, long throughMsgId) {
         return index.logged().count(fromMsgIdExclusive, throughMsgId);
     }
@@ -217,7 +217,7 @@ public record LogReader(VpnStore store, EntryIndex index) {
      * Prepares to trim everything before a message. If the message is inside an entry, that entry's head is read now.
      *
      * @param msgId exclusive; need not be in the log
-     * @return a function that computes the cut at the time of trimming, without blocking
+     * @return a function that computes the cut at the time of trimming
      * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is unavailable
      */
     public Function<LoggedIndex, Cut> cutBefore(long msgId) {
