@@ -1,13 +1,15 @@
 package io.reprise.broker.ra.environment;
 
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.management.HealthByVpn;
 import io.reprise.broker.model.vpn.HealthCheck;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The adapter's health check. It is up when the adapter has started and no activation has a problem. Only an invalid configuration affects
@@ -16,17 +18,34 @@ import org.jspecify.annotations.Nullable;
 public final class AdapterHealth {
     public static final String NAME = "adapter";
 
-    private final Map<String, String> problems = new TreeMap<>();
+    private final Map<String, Problem> problems = new TreeMap<>();
     private final Map<String, String> pauses = new TreeMap<>();
-    /** The VPN of each activation whose problem is that it cannot bind. */
-    private final Map<String, String> vpnOfUnbound = new TreeMap<>();
-
-    private final Set<String> invalid = new HashSet<>();
     private final BrokerSpi broker;
     private int activations;
 
+    private enum Kind {
+        /** Its activation properties cannot be used. */
+        INVALID,
+        /** Its VPN refuses its configuration. */
+        REFUSED,
+        UNBOUND,
+        WAITING
+    }
+
+    /** @param vpn empty if the activation's properties do not reveal it */
+    private record Problem(Kind kind, Optional<String> vpn, String text) {
+        boolean affectsReadiness() {
+            return kind == Kind.INVALID || kind == Kind.REFUSED;
+        }
+
+        boolean isBindFailure() {
+            return kind == Kind.REFUSED || kind == Kind.UNBOUND;
+        }
+    }
+
     AdapterHealth(BrokerSpi broker) {
         this.broker = broker;
+        HealthByVpn.of(broker).register(NAME, this::checkOf);
         report();
     }
 
@@ -42,38 +61,31 @@ public final class AdapterHealth {
         report();
     }
 
-    public void reportInvalid(String activation, String reason) {
-        reportProblem(activation, null, reason, true);
+    public void reportInvalid(String activation, Optional<String> vpn, String reason) {
+        reportProblem(activation, Kind.INVALID, vpn, reason);
     }
 
     /** Records that an activation waits for something outside the server, or for an operator. */
-    public void reportWaiting(String activation, String reason) {
-        reportProblem(activation, null, reason, false);
+    public void reportWaiting(String activation, String vpn, String reason) {
+        reportProblem(activation, Kind.WAITING, Optional.of(vpn), reason);
     }
 
-    /** Records that an activation cannot bind. The problem is confined to its VPN. */
+    /** Records that an activation cannot bind. */
     public void reportUnbound(String activation, String vpn, String reason, boolean misconfigured) {
-        reportProblem(activation, vpn, reason, misconfigured);
+        reportProblem(activation, misconfigured ? Kind.REFUSED : Kind.UNBOUND, Optional.of(vpn), reason);
     }
 
     /** Replaces the activation's earlier problem. */
-    private synchronized void reportProblem(
-            String activation, @Nullable String vpn, String reason, boolean misconfigured) {
+    private synchronized void reportProblem(String activation, Kind kind, Optional<String> vpn, String reason) {
         pauses.remove(activation);
-        vpnOfUnbound.compute(activation, (key, earlier) -> vpn);
-        if (misconfigured) {
-            invalid.add(activation);
-        } else {
-            invalid.remove(activation);
-        }
-        problems.put(activation, reason);
+        problems.put(activation, new Problem(kind, vpn, activation + ": " + reason));
         report();
     }
 
     /** Records that an activation was paused on purpose. This appears in the detail text, but the check stays up. */
     public synchronized void reportPaused(String activation, String reason) {
         problems.remove(activation);
-        pauses.put(activation, "paused " + reason);
+        pauses.put(activation, activation + ": paused " + reason);
         report();
     }
 
@@ -83,25 +95,33 @@ public final class AdapterHealth {
         report();
     }
 
+    /** The server stays ready if a failure is confined to VPNs that are down. That explains only a failure to bind. */
     private void report() {
-        vpnOfUnbound.keySet().retainAll(problems.keySet());
-        invalid.retainAll(problems.keySet());
-        Set<String> vpns = vpnOfUnbound.size() == problems.size() ? Set.copyOf(vpnOfUnbound.values()) : Set.of();
-        broker.reportHealth(
-                new HealthCheck(NAME, problems.isEmpty(), detail(), vpns, problems.isEmpty() || !invalid.isEmpty()));
-    }
-
-    private String detail() {
-        if (problems.isEmpty()) {
-            String pausedText = pauses.isEmpty() ? "" : "; " + format(pauses);
-            return "started, " + activations + " activations" + pausedText;
+        List<Problem> all = List.copyOf(problems.values());
+        if (all.isEmpty()) {
+            String paused = pauses.values().stream().map("; "::concat).collect(Collectors.joining());
+            broker.reportHealth(new HealthCheck(NAME, true, "started, " + activations + " activations" + paused));
+        } else {
+            broker.reportHealth(failure(all, all.stream().allMatch(Problem::isBindFailure) ? vpnsOf(all) : Set.of()));
         }
-        return format(problems);
     }
 
-    private static String format(Map<String, String> reasonByActivation) {
-        return reasonByActivation.entrySet().stream()
-                .map(entry -> entry.getKey() + ": " + entry.getValue())
-                .collect(Collectors.joining("; "));
+    private synchronized HealthCheck checkOf(Predicate<String> vpns) {
+        List<Problem> theirs = problems.values().stream()
+                .filter(problem -> problem.vpn().map(vpns::test).orElse(true))
+                .toList();
+        return theirs.isEmpty() ? new HealthCheck(NAME, true, "started") : failure(theirs, vpnsOf(theirs));
+    }
+
+    /** Empty if one of them is unknown. */
+    private static Set<String> vpnsOf(List<Problem> problems) {
+        return problems.stream().anyMatch(problem -> problem.vpn().isEmpty())
+                ? Set.of()
+                : problems.stream().flatMap(problem -> problem.vpn().stream()).collect(Collectors.toSet());
+    }
+
+    private static HealthCheck failure(List<Problem> problems, Set<String> vpns) {
+        String detail = problems.stream().map(Problem::text).collect(Collectors.joining("; "));
+        return new HealthCheck(NAME, false, detail, vpns, problems.stream().anyMatch(Problem::affectsReadiness));
     }
 }

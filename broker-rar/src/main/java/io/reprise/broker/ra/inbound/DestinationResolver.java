@@ -7,6 +7,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.spi.management.VpnFactoryNames;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.VpnName;
 import io.reprise.broker.ra.artemis.ArtemisNames;
 import io.reprise.broker.ra.inbound.ResolvedDestination.Origin;
 import io.reprise.broker.ra.inbound.ResolvedDestination.Source;
@@ -21,6 +22,7 @@ import jakarta.jms.Queue;
 import jakarta.jms.Topic;
 import jakarta.resource.spi.InvalidPropertyException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import javax.naming.NamingException;
@@ -70,6 +72,21 @@ public final class DestinationResolver {
         }
     }
 
+    /** Returns the VPN of a bean whose other properties may be invalid. Empty if the one that decides it is invalid too. */
+    Optional<String> vpnOf(Map<String, String> properties) {
+        RawActivationProperties raw = new RawActivationProperties(properties);
+        if (raw.text(ActivationProperty.VPN).isPresent()) {
+            return raw.parse(ActivationProperty.VPN, VpnName::of).map(VpnName::text);
+        }
+        try {
+            return Optional.of(scopeOfFactory(raw.text(ActivationProperty.CONNECTION_FACTORY_LOOKUP)
+                            .orElse(""))
+                    .vpnName());
+        } catch (InvalidPropertyException | RuntimeException unusableFactory) {
+            return Optional.empty();
+        }
+    }
+
     /** Resolves the queue that {@code dLQJNDIName} names. */
     NamedDestination deadMessageQueue(String name) throws InvalidPropertyException {
         return lookUp(new ActivationSettings.Destination(name, EndpointKind.QUEUE, true));
@@ -94,9 +111,7 @@ public final class DestinationResolver {
 
     /** Activation properties take precedence over the connection factory, which takes precedence over the default. */
     private ClientScope resolveScope(ActivationSettings.Identity identity) throws InvalidPropertyException {
-        ClientScope fallback = identity.connectionFactoryLookup().isEmpty()
-                ? DEFAULT_SCOPE
-                : scopeOfFactory(identity.connectionFactoryLookup());
+        ClientScope fallback = scopeOfFactory(identity.connectionFactoryLookup());
         String vpn = identity.vpn();
         return new ClientScope(
                 vpn == null ? fallback.vpnName() : vpn,
@@ -104,6 +119,9 @@ public final class DestinationResolver {
     }
 
     private ClientScope scopeOfFactory(String connectionFactory) throws InvalidPropertyException {
+        if (connectionFactory.isEmpty()) {
+            return DEFAULT_SCOPE;
+        }
         String problem = "connectionFactoryLookup = '" + connectionFactory + "': ";
         try {
             Object bound = naming.lookup(connectionFactory);

@@ -196,7 +196,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         Optional<ConsumerPause> before = reportedPause;
         reportedPause = status.isBound() ? flowPause.flatMap(FlowPause::current) : Optional.empty();
         reportedPause.map(ConsumerPause::describe).ifPresent(reason -> {
-            health().reportWaiting(name, "paused: " + reason);
+            health().reportWaiting(name, vpn(), "paused: " + reason);
             raiseAlarm(AlarmCode.ACTIVATION_PAUSED, reason);
             if (before.isEmpty()) {
                 reportPaused(reason);
@@ -212,7 +212,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         String reason =
                 cause + "; " + (interval.isZero() ? "an administrator must resume it" : "it resumes after " + interval);
         if (pause(EnumSet.of(ActivationState.RUNNING, ActivationState.STANDBY), reason, interval)) {
-            health().reportWaiting(name, "paused: " + reason);
+            health().reportWaiting(name, vpn(), "paused: " + reason);
             reportPaused(reason);
             raiseAlarm(AlarmCode.ACTIVATION_PAUSED, reason);
         }

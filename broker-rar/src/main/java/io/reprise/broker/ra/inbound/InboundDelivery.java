@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.transaction.xa.XAResource;
@@ -76,7 +77,7 @@ public final class InboundDelivery {
         ApplicationNaming applicationNaming = new ApplicationNaming(naming);
         DestinationResolver resolver = new DestinationResolver(applicationNaming);
         if (artemis != null && ArtemisSettings.namesAnArtemisServer(spec.rawValues(), resolver)) {
-            startInDefaultVpn(
+            startWithoutEndpoint(
                     factory,
                     spec,
                     new RemoteActivation(
@@ -103,11 +104,12 @@ public final class InboundDelivery {
             activate(factory, spec);
         } catch (InvalidPropertyException | RuntimeException e) {
             String problem = Objects.requireNonNullElse(e.getMessage(), e.toString());
-            startInDefaultVpn(factory, spec, new InvalidActivation(name(factory), problem, environment));
+            Optional<String> vpn = new DestinationResolver(naming).vpnOf(spec.rawValues());
+            startWithoutEndpoint(factory, spec, new InvalidActivation(name(factory), vpn, problem, environment));
         }
     }
 
-    private void startInDefaultVpn(MessageEndpointFactory factory, ActivationSpec spec, Activation activation) {
+    private void startWithoutEndpoint(MessageEndpointFactory factory, ActivationSpec spec, Activation activation) {
         if (add(new Key(factory, spec), new Entry(activation, Broker.DEFAULT_VPN))) {
             activation.start();
         }

@@ -15,17 +15,19 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stands in for a bean whose activation properties are invalid. Failing the deployment would abort WildFly's boot, or its next
  * reload, and with it every other application. The problem is reported in the log, the health check, an alarm and the list of
- * activations instead. The last two use the default VPN, because the bean's own may be what is invalid.
+ * activations instead. The last two use the default VPN if the bean's own is unknown.
  */
 final class InvalidActivation implements Activation, ManagedActivation {
     private static final Logger LOG = SafeLogger.of(InvalidActivation.class);
 
     private final String name;
+    private final Optional<String> vpn;
     private final String problem;
     private final AdapterEnvironment environment;
     private final Instant since;
@@ -33,8 +35,9 @@ final class InvalidActivation implements Activation, ManagedActivation {
     private String registeredName = "";
     private boolean stopped;
 
-    InvalidActivation(String name, String problem, AdapterEnvironment environment) {
+    InvalidActivation(String name, Optional<String> vpn, String problem, AdapterEnvironment environment) {
         this.name = name;
+        this.vpn = vpn;
         this.problem = problem;
         this.environment = environment;
         this.since = environment.clock().instant();
@@ -46,6 +49,10 @@ final class InvalidActivation implements Activation, ManagedActivation {
         environment.engine().whenAvailable(this::report);
     }
 
+    private String listedIn() {
+        return vpn.orElse(Broker.DEFAULT_VPN);
+    }
+
     private synchronized void report(SharedAdapterState shared) {
         if (stopped) {
             return;
@@ -53,8 +60,8 @@ final class InvalidActivation implements Activation, ManagedActivation {
         sharedState = shared;
         registeredName = shared.activations().register(name, this);
         shared.health().activated();
-        shared.health().reportInvalid(name, problem);
-        shared.alarms().raise(AlarmCode.ACTIVATION_INVALID, Broker.DEFAULT_VPN, name, problem, since);
+        shared.health().reportInvalid(name, vpn, problem);
+        shared.alarms().raise(AlarmCode.ACTIVATION_INVALID, listedIn(), name, problem, since);
     }
 
     @Override
@@ -67,7 +74,7 @@ final class InvalidActivation implements Activation, ManagedActivation {
                     .alarms()
                     .clear(
                             AlarmCode.ACTIVATION_INVALID,
-                            Broker.DEFAULT_VPN,
+                            listedIn(),
                             name,
                             environment.clock().instant());
             sharedState = null;
@@ -77,17 +84,7 @@ final class InvalidActivation implements Activation, ManagedActivation {
     @Override
     public ActivationView view(String displayName) {
         return new ActivationView(
-                displayName,
-                Broker.DEFAULT_VPN,
-                EndpointKind.QUEUE,
-                "",
-                0,
-                0,
-                ActivationState.GIVEN_UP,
-                problem,
-                since,
-                0,
-                0);
+                displayName, listedIn(), EndpointKind.QUEUE, "", 0, 0, ActivationState.GIVEN_UP, problem, since, 0, 0);
     }
 
     @Override

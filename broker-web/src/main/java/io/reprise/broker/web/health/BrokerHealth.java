@@ -4,11 +4,13 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ThreadFailures;
+import io.reprise.broker.model.spi.management.HealthByVpn;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.web.broker.BrokerSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -21,9 +23,22 @@ record BrokerHealth(BrokerSource source) {
 
     /** Adds a failed check for each missing component. A broker that is not running yields one failed check. */
     List<HealthCheck> checks() {
+        return checks(BrokerSpi::health);
+    }
+
+    /** Returns the checks of these VPNs and of the server, without any failure that belongs to another VPN. */
+    List<HealthCheck> checksOf(Predicate<String> vpns) {
+        return concerning(
+                checks(broker -> broker.health().stream()
+                        .map(check -> HealthByVpn.of(broker).narrow(check, vpns))
+                        .toList()),
+                vpns);
+    }
+
+    private List<HealthCheck> checks(Function<BrokerSpi, List<HealthCheck>> reported) {
         try {
             BrokerSpi broker = source.broker();
-            List<HealthCheck> checks = new ArrayList<>(broker.health());
+            List<HealthCheck> checks = new ArrayList<>(reported.apply(broker));
             REQUIRED.forEach(name -> requireReport(checks, name));
             broker.vpnNames().forEach(vpn -> requireReport(checks, COMMITTER + vpn));
             return checks;
@@ -65,13 +80,20 @@ record BrokerHealth(BrokerSource source) {
                         .allMatch(check -> check.up() || isConfined(check, vpn -> failing.contains(COMMITTER + vpn)));
     }
 
-    static List<HealthCheck> confinedTo(List<HealthCheck> checks, Predicate<String> vpns) {
+    /** Returns what a user with roles for only these VPNs may see. The details of other checks can name other teams. */
+    static List<HealthCheck> visibleIn(List<HealthCheck> checks, Predicate<String> vpns) {
+        return concerning(checks, vpns).stream()
+                .map(check -> check.name().startsWith(COMMITTER) || isConfined(check, vpns)
+                        ? check
+                        : new HealthCheck(check.name(), check.up(), check.up() ? "" : "ask the server's administrator"))
+                .toList();
+    }
+
+    private static List<HealthCheck> concerning(List<HealthCheck> checks, Predicate<String> vpns) {
         return checks.stream()
                 .filter(check -> check.name().startsWith(COMMITTER)
                         ? vpns.test(check.name().substring(COMMITTER.length()))
                         : !isConfined(check, vpns.negate()))
-                .map(check ->
-                        check.name().startsWith(COMMITTER) ? check : new HealthCheck(check.name(), check.up(), ""))
                 .toList();
     }
 
@@ -80,12 +102,8 @@ record BrokerHealth(BrokerSource source) {
     }
 
     /** Returns the checks that a VPN needs to be ready. Throws {@code NOT_FOUND} once it is known not to exist. */
-    List<HealthCheck> checksOf(String vpn) {
-        List<HealthCheck> checks = checks().stream()
-                .filter(check -> check.name().startsWith(COMMITTER)
-                        ? check.name().equals(COMMITTER + vpn)
-                        : !isConfined(check, other -> !other.equals(vpn)))
-                .toList();
+    List<HealthCheck> checksOfVpn(String vpn) {
+        List<HealthCheck> checks = checksOf(vpn::equals);
         if (checks.stream()
                 .filter(HealthCheck::affectsReadiness)
                 .allMatch(check -> check.up() && !check.name().startsWith(COMMITTER))) {

@@ -23,6 +23,8 @@ import java.util.Map;
  */
 @Path("health")
 public final class HealthResource {
+    private static final String[] READERS = {Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR, Roles.CLIENT};
+
     private final BrokerHealth health;
 
     public HealthResource(BrokerSource source) {
@@ -50,7 +52,7 @@ public final class HealthResource {
     @Path("ready/{vpn}")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR, Roles.CLIENT})
     public Response vpnReady(@PathParam("vpn") String vpn) {
-        List<HealthCheck> checks = health.checksOf(vpn);
+        List<HealthCheck> checks = health.checksOfVpn(vpn);
         return response(
                 checks.stream().filter(HealthCheck::affectsReadiness).allMatch(HealthCheck::up), visible(checks));
     }
@@ -59,16 +61,21 @@ public final class HealthResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR, Roles.CLIENT})
     @AnyVpn
     public Response all() {
-        List<HealthCheck> checks = health.checks();
-        return response(BrokerHealth.isHealthy(checks), visible(checks));
+        if (RequestRoles.onServer(READERS)) {
+            List<HealthCheck> checks = health.checks();
+            return response(BrokerHealth.isHealthy(checks), checks);
+        }
+        List<HealthCheck> own = health.checksOf(HealthResource::isVisible);
+        // The user's roles may name only VPNs that do not exist yet.
+        return response(own.stream().allMatch(HealthCheck::up) || BrokerHealth.isHealthy(own), visible(own));
     }
 
-    /** A user with roles for single VPNs sees their checks, and those of the server without details. */
     private static List<HealthCheck> visible(List<HealthCheck> checks) {
-        String[] roles = {Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR, Roles.CLIENT};
-        return RequestRoles.onServer(roles)
-                ? checks
-                : BrokerHealth.confinedTo(checks, vpn -> RequestRoles.inVpn(vpn, roles));
+        return RequestRoles.onServer(READERS) ? checks : BrokerHealth.visibleIn(checks, HealthResource::isVisible);
+    }
+
+    private static boolean isVisible(String vpn) {
+        return RequestRoles.inVpn(vpn, READERS);
     }
 
     private static Response response(boolean up, List<HealthCheck> checks) {

@@ -47,6 +47,13 @@ public final class ReservedChanges {
         checkQuota(quota, before.values().get(quota), after.values().get(quota));
     }
 
+    /** The quota is lost with the log, so the VPN's administrator could not create it again. */
+    public static void checkDeletion(ReplayLogSettings log) {
+        if (log.values().get(ReplayLogAttributes.MAX_SPOOL_USAGE) > 0) {
+            requireServerAdministrator("Deleting a replay log that has a quota, like creating one,");
+        }
+    }
+
     /** A webhook could send another team's secret to a host of this team. */
     public static void check(ObjectName name, AttributeValues after) {
         if (name.kind() == ObjectKind.REST_CONSUMER
@@ -58,6 +65,11 @@ public final class ReservedChanges {
     /** Checks the plan of an import. The attributes that a merge leaves alone are only in {@code current}. */
     public static void check(ImportPlan plan, Definitions current, Definitions document) {
         for (PlannedChange change : plan.changes()) {
+            if (change.action() == PlannedAction.DELETE && change.collection().equals(DefinitionNames.REPLAY_LOGS)) {
+                vpnOf(change, current)
+                        .flatMap(vpn -> vpn.replayLogs().stream())
+                        .forEach(log -> checkDeletion(log.settings()));
+            }
             if (change.action() != PlannedAction.CREATE && change.action() != PlannedAction.CHANGE) {
                 continue;
             }

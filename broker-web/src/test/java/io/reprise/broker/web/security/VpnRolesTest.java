@@ -60,6 +60,7 @@ class VpnRolesTest {
     merge             | 'other','replayLogs':[{'replayLogName':'log','maxSpoolUsage':11}]   | 403
     merge&prune=true  | 'other','replayLogs':[{'replayLogName':'new','maxSpoolUsage':11}]   | 403
     merge             | 'other','restDeliveryPoints':[{'restDeliveryPointName':'p','restConsumers':[{'restConsumerName':'c','remotePort':81}]}] | 403
+    merge&prune=true  | 'other','replayLogs':[]                                             | 403
     merge&dryRun=true | 'default','queues':[{'queueName':'q','unknown':1}]                  | 403
     """)
     void importHasTheSameLimits(String onConflict, String vpn, int status) {
@@ -72,6 +73,20 @@ class VpnRolesTest {
 
             assertThat(answer.status()).as(answer.text()).isEqualTo(status);
         }
+    }
+
+    @Test
+    void administratorOfAVpnDeletesOnlyAReplayLogThatItCanCreateAgain() {
+        HttpCalls owner = server.as(OWNER);
+        String log = VPN + "/replayLogs/log";
+
+        TestResponse refusal = owner.delete(log);
+
+        assertThat(refusal.status()).isEqualTo(403);
+        assertThat(refusal.sempDescription()).contains("replay log", "whole server");
+        assertThat(server.as("admin").delete(log).status()).isEqualTo(200);
+        assertThat(owner.json("PUT", log, "{'maxSpoolUsage':0}").status()).isEqualTo(200);
+        assertThat(owner.delete(log).status()).isEqualTo(200);
     }
 
     @Test

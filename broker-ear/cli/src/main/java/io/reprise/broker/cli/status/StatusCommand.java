@@ -1,5 +1,6 @@
 package io.reprise.broker.cli.status;
 
+import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Response;
 import io.reprise.broker.cli.connection.Semp;
 import io.reprise.broker.cli.connection.Session;
@@ -24,7 +25,8 @@ import picocli.CommandLine.Command;
                 "Show health, versions, the format level, alarms, and the totals, endpoints in trouble and advice of each VPN, or of the one that --vpn names. Exits with 4 if the broker or the VPN is not ready, or if a bean cannot consume.")
 public record StatusCommand(Session session) implements Callable<Integer> {
 
-    private static final List<String> SEVERITIES = List.of("critical", "warning", "info");
+    private static final String COMMITTER = "committer.";
+private static final List<String> SEVERITIES = List.of("critical", "warning", "info");
 
     @Override
     public Integer call() {
@@ -33,7 +35,7 @@ public record StatusCommand(Session session) implements Callable<Integer> {
                 .filter(body -> body.containsKey("checks"))
                 .orElseThrow(response::failure);
         boolean ready = response.status() == 200
-                && !isDown(health, "committer." + session.semp().vpn());
+                && !isDown(health, COMMITTER + session.semp().vpn());
         Map<String, Object> fields = new LinkedHashMap<>(health);
         try {
             fields.putAll(Fields.child(session.http().get("/SEMP/v2/monitor/about"), "data"));
@@ -41,7 +43,7 @@ public record StatusCommand(Session session) implements Callable<Integer> {
             fields.put("alarms", alarms());
             List<String> names = VpnStatuses.names(session);
             String selected = names.contains(session.vpn()) ? session.vpn() : names.get(0);
-            ready &= !isDown(health, "committer." + selected);
+            ready &= !isDown(health, COMMITTER + selected);
             List<JsonObject> vpns = new ArrayList<>();
             for (String name : names) {
                 vpns.add(readVpn(name, health, ready && name.equals(selected)));
@@ -69,7 +71,7 @@ public record StatusCommand(Session session) implements Callable<Integer> {
         Map<String, Object> entry = new LinkedHashMap<>(Map.of("msgVpnName", name));
         try {
             VpnStatuses.read(vpn, entry);
-            if (!isDown(health, "database") && !isDown(health, "committer." + name)) {
+            if (!isDown(health, "database") && !isDown(health, COMMITTER + name)) {
                 ProductionAdvice.read(vpn, session.terminal()).ifPresent(advice -> entry.put("advice", advice));
             }
         } catch (CommandFailure failure) {
@@ -99,9 +101,23 @@ public record StatusCommand(Session session) implements Callable<Integer> {
         if (Fields.text(status, "status").equals("UP")) {
             return "Reprise is UP.";
         }
-        return session.http().send("GET", "/health/ready", Map.of(), null).status() == 200
+        return isReady("") || areVisibleVpnsReady(status)
                 ? "Reprise is UP, but a check below needs attention."
                 : "Reprise is DOWN.";
+    }
+
+    /** The server's own readiness can fail for a VPN that the user may not see. */
+    private boolean areVisibleVpnsReady(JsonObject health) {
+        List<String> vpns = Fields.rows(health, "checks").stream()
+                .map(check -> Fields.text(check, "name"))
+                .filter(name -> name.startsWith(COMMITTER))
+                .map(name -> name.substring(COMMITTER.length()))
+                .toList();
+        return !vpns.isEmpty() && vpns.stream().allMatch(vpn -> isReady("/" + BrokerHttp.encode(vpn)));
+    }
+
+    private boolean isReady(String path) {
+        return session.http().send("GET", "/health/ready" + path, Map.of(), null).status() == 200;
     }
 
     private void describe(JsonObject status) {

@@ -60,6 +60,7 @@ record ReplayLogSpool(ReplayLogCall call, ReplayLogAdministration vpn) implement
 
     @Override
     public void delete(long version) {
+        find().ifPresent(log -> ReservedChanges.checkDeletion(log.settings()));
         vpn.deleteReplayLog(call.name(), version);
     }
 
