@@ -140,6 +140,11 @@ public final class ArtemisServer {
         return !declared.isEmpty() && declared.stream().allMatch(Destination::bridged);
     }
 
+    /** Reads the names of the queues that a deployment declares. Throws if the model cannot be read. */
+    public static Stream<String> queuesDeclaredBy(String deployment) {
+        return declaredBy(deployment, "jms-queue");
+    }
+
     private static Stream<String> declaredBy(String deployment, String type) {
         return deployed("server=*/" + type)
                 .filter(resource -> resource.deployment().equals(deployment))

@@ -28,6 +28,7 @@ public final class BeanAdvice {
         checklist.register("defaults of beans", advice::checkDefaults);
         checklist.registerForVpn("beans", advice::check);
         if (ServerServices.isInServer()) {
+            checklist.registerForVpn("declared queues", new DeclarationAdvice(broker));
             checklist.register("pools", (vpn, report) -> new PoolAdvice(advice.beans(), report).check());
             checklist.registerForVpn(
                     "pools of beans", (vpn, report) -> new PoolAdvice(advice.beans(), report).checkVpn(vpn));

@@ -41,6 +41,9 @@ public enum AdviceCode {
             "redelivery.md#the-same-settings-for-all-beans"),
     BEAN_SENDS_TO_DEFAULT_VPN(
             "Send through the connection factory of the bean's VPN.", "security.md#a-vpn-for-each-team"),
+    DECLARED_QUEUE_MISSING(
+            "Declarations belong to the VPN default. Create the queue with 'reprise queue create NAME --vpn VPN'.",
+            "security.md#a-vpn-for-each-team"),
     REALM_WITHOUT_USERNAME("Let the realm supply the attribute reprise-username.", "logins.md#aliases"),
     WEAK_TOKENS(
             "Use tokens that expire, keys of 2,048 bits or more, and HTTPS to the provider.",
