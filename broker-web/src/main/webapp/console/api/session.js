@@ -48,6 +48,12 @@ export const can = (permission, vpn = route.value.vpn) => canOnServer(permission
 /** The VPNs that the user's roles name. */
 export const ownVpns = () => (session.value.roles ?? []).flatMap((role) => /@(.+)/.exec(role)?.[1] ?? []);
 
+/**
+ * The role to ask for. A user who has roles for single VPNs should get no more than this one.
+ * @param {string} role
+ */
+export const roleHere = (role) => (ownVpns().length > 0 ? `${role}@${route.value.vpn}` : role);
+
 export async function restoreSession() {
   let failure;
   try {

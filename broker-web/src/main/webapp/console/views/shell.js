@@ -2,7 +2,7 @@ import { h } from "preact";
 import { useErrorBoundary, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { request } from "../api/http.js";
 import { list, read } from "../api/semp.js";
-import { can, canOnServer, ownVpns, session, signOut } from "../api/session.js";
+import { can, canOnServer, ownVpns, roleHere, session, signOut } from "../api/session.js";
 import { usePolling } from "../state/polling.js";
 import { link, route } from "../state/route.js";
 import { useStore } from "../state/store.js";
@@ -88,7 +88,8 @@ function Content({ id, name }) {
   if (error) return h(Page, { title: section.title }, placeholder("warning", "This page failed", String(error)));
   if (isAllowed(section)) return h(section.view, { name });
   const role = section.needs === "message" ? "reprise-client" : "reprise-monitor";
-  return h(Page, { title: section.title }, forbidden(`Ask an administrator for the role ${role}.`));
+  const missing = section.serverWide ? role : roleHere(role);
+  return h(Page, { title: section.title }, forbidden(`Ask an administrator for the role ${missing}.`));
 }
 
 /** @param {string[]} names */

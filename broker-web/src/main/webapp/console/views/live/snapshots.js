@@ -1,6 +1,6 @@
 import { h } from "preact";
 import { act, containing, inVpn, read } from "../../api/semp.js";
-import { can } from "../../api/session.js";
+import { can, roleHere } from "../../api/session.js";
 import { usePolling } from "../../state/polling.js";
 import { link, route } from "../../state/route.js";
 import { button, Search } from "../../ui/controls.js";
@@ -67,7 +67,7 @@ export function Snapshot({ subject }) {
         { title: "History and live updates" },
         can("message")
           ? h(Feed, { topic: subject, history: HISTORY })
-          : forbidden("Subscribing needs the role reprise-client."),
+          : forbidden(`Subscribing needs the role ${roleHere("reprise-client")}.`),
       ),
     ),
   );

@@ -2,7 +2,7 @@ import { h } from "preact";
 import { useState } from "preact/hooks";
 import { DEFAULT_DEAD_MESSAGE_QUEUE, QUEUES, TOPIC_ENDPOINTS } from "../../api/kinds.js";
 import { act, child, inVpn, list, literal } from "../../api/semp.js";
-import { can } from "../../api/session.js";
+import { can, roleHere } from "../../api/session.js";
 import { usePolling } from "../../state/polling.js";
 import { route, setQuery } from "../../state/route.js";
 import { button, Field, valueOf } from "../../ui/controls.js";
@@ -108,7 +108,7 @@ export function DeadLetters({ queue, origin }) {
         "Messages appear here when they expire, are rejected or reach their delivery limit.",
       ),
     }),
-    total > 0 && !can("browse") && hint("Exceptions are shown to users with the role reprise-browse."),
+    total > 0 && !can("browse") && hint(`Exceptions are shown to users with the role ${roleHere("reprise-browse")}.`),
     openMessage(path, (message) => retryActions(path, message)),
   );
   return [h(Causes, { path, origin }), messages];

@@ -1,6 +1,6 @@
 import { h } from "preact";
 import { request } from "../../api/http.js";
-import { can } from "../../api/session.js";
+import { can, roleHere } from "../../api/session.js";
 import { usePolling } from "../../state/polling.js";
 import { Form, saveFile } from "../../ui/controls.js";
 import { bytes, hexDump, indentJson } from "../../ui/format.js";
@@ -64,7 +64,7 @@ function decodeText(data, truncated) {
  * @param {{path: string, changing?: boolean}} props `changing` keeps the preview up to date
  */
 export function Payload(props) {
-  return can("browse") ? h(Preview, props) : notice("neutral", "Payloads and exceptions need the role reprise-browse.");
+  return can("browse") ? h(Preview, props) : notice("neutral", `Payloads and exceptions need the role ${roleHere("reprise-browse")}.`);
 }
 
 /** @param {{path: string, changing?: boolean}} props */

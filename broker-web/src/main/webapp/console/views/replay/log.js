@@ -2,7 +2,7 @@ import { h } from "preact";
 import { useState } from "preact/hooks";
 import { LOG_FILTERS, REPLAY_LOGS } from "../../api/kinds.js";
 import { act, inVpn, list } from "../../api/semp.js";
-import { can } from "../../api/session.js";
+import { can, canOnServer } from "../../api/session.js";
 import { usePolling } from "../../state/polling.js";
 import { link } from "../../state/route.js";
 import { button, Field, linkButton } from "../../ui/controls.js";
@@ -96,7 +96,7 @@ function usage(log) {
     !log.egressEnabled && badge("warning", "Replays disabled"),
     can("operate") && button("Trim", () => openDialog(h(Trim, { path: pathOf(log) }))),
     editButton(logs(), log),
-    deleteButton(logs(), log),
+    (quota === 0 || canOnServer("configure")) && deleteButton(logs(), log),
   ];
   const range = log.spooledMsgCount > 0 ? ` since ${time(log.oldestSpooledTime)}` : "";
   return h(
