@@ -284,6 +284,20 @@ class IncidentCommandsIT {
     }
 
     @Test
+    void aPublishThatMissesTheQueueOfItsNameMentionsTheOption() {
+        createVpn("incident-topic", "");
+
+        Cli.Result missed = cli.run("publish q a");
+
+        assertThat(missed.ok()).contains("to topic q");
+        assertThat(missed.err()).contains("queue 'q', add --queue");
+        assertThat(cli.run("publish unheard a").err()).isEmpty();
+        assertThat(cli.run("publish --queue q a").err()).isEmpty();
+        cli.run("queue subscribe q q").ok();
+        assertThat(cli.run("publish q a").err()).isEmpty();
+    }
+
+    @Test
     void aDeadLetterIsCorrectedAndLeavesTheSnapshotAlone() {
         createVpn("incident-edit", ",'maxMsgHistoryUsage':1");
         cli.run("queue subscribe q price").ok();

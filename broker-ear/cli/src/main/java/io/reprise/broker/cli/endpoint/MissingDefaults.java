@@ -7,6 +7,7 @@ import io.reprise.broker.model.management.RetryDefaults;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -66,13 +67,20 @@ public record MissingDefaults(Endpoint endpoint, long limit, Map<String, Object>
         semp.change(endpoint.path(), attributes);
     }
 
-    /** Names the endpoint, and says what becomes of its limit. */
+    /** Names the endpoint, and says what becomes of its limit and its other attributes. */
     public String describe() {
+        String others = attributes.entrySet().stream()
+                .filter(attribute -> !attribute.getKey().equals(LIMIT))
+                .map(attribute -> attribute.getKey() + "=" + attribute.getValue())
+                .collect(Collectors.joining(", "));
+        return endpoint.describe() + ". " + describeLimit() + (others.isEmpty() ? "" : " It gets " + others + ".");
+    }
+
+    private String describeLimit() {
         if (limit == 0) {
-            return endpoint.describe() + ". It has no delivery limit, which may be intended; set " + LIMIT
-                    + " to give it one.";
+            return "It has no delivery limit, which may be intended; set " + LIMIT + " to give it one.";
         }
-        return endpoint.describe() + ". Its delivery limit "
+        return "Its delivery limit "
                 + (attributes.containsKey(LIMIT)
                         ? "goes from " + limit + " to " + attributes.get(LIMIT)
                         : "stays " + limit)

@@ -93,6 +93,9 @@ public final class PublishCommand implements Runnable {
         validate();
         if (messageFile != null) {
             new FilePublisher(session, messageFile, destination.isEmpty() ? null : requireTarget()).run();
+            if (!toQueue && !destination.isEmpty()) {
+                new QueueHint(session).offer(destination);
+            }
             return;
         }
         if (file != null) {
@@ -111,6 +114,9 @@ public final class PublishCommand implements Runnable {
                 result,
                 "Published " + Fields.messages(result, "publishedMsgCount") + " to " + (toQueue ? "queue " : "topic ")
                         + destination + ".");
+        if (!toQueue && !retain && published > 0) {
+            new QueueHint(session).offer(destination);
+        }
         if (timeToLive != null && !timeToLive.isZero() && published > 0) {
             new IgnoredTtl(session).warn(target());
         }

@@ -34,6 +34,10 @@ final class ProductionServer {
         planProperty(state, ProductionProperty.RECOVERY_PERIOD, state.text(ANY_RECOVERY_PERIOD));
         ProductionProperty.OF_BROKER.forEach(property -> planProperty(state, property, property.name()));
         planHeap(target.wildFly().javaOptionsFile());
+        if (state.isClusterNode()) {
+            target.leave(
+                    "run this command on each node that has not had it. The nodes share the VPNs' settings, but not WildFly's");
+        }
     }
 
     private void planIdentifier(NodeIdentifier identifier) throws IOException {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
 public record StatusCommand(Session session) implements Callable<Integer> {
 
     private static final String COMMITTER = "committer.";
-private static final List<String> SEVERITIES = List.of("critical", "warning", "info");
+    private static final List<String> SEVERITIES = List.of("critical", "warning", "info");
 
     @Override
     public Integer call() {
@@ -117,7 +117,10 @@ private static final List<String> SEVERITIES = List.of("critical", "warning", "i
     }
 
     private boolean isReady(String path) {
-        return session.http().send("GET", "/health/ready" + path, Map.of(), null).status() == 200;
+        return session.http()
+                        .send("GET", "/health/ready" + path, Map.of(), null)
+                        .status()
+                == 200;
     }
 
     private void describe(JsonObject status) {
