@@ -37,6 +37,25 @@ public final class PageShell {
                 .with(Map.of("JAVA_OPTS", System.getProperty("test.jit.args", "")));
     }
 
+    /** Lets {@code jboss-cli.sh} wait for a busy machine when it connects. It prefers the configuration in its working folder. */
+    public PageShell withLongConnectTimeout() {
+        try {
+            String stock = Files.readString(WildFlyHome.fromBuild().folder().resolve("bin/jboss-cli.xml"));
+            Files.writeString(
+                    folder.resolve("jboss-cli.xml"),
+                    stock.replace("</jboss-cli>", "<connection-timeout>60000</connection-timeout></jboss-cli>"));
+            return this;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns a script that runs the commands unchanged in a terminal, and answers up to two questions with yes. */
+    public static String confirming(String commands) {
+        return "printf 'y\\ny\\n' | SHELL=/bin/bash script -qec 'set -euo pipefail; stty -onlcr; "
+                + commands.replace("'", "'\\''") + "' /dev/null";
+    }
+
     /** Points the system's MariaDB clients at a server, as the option files do on a database host. */
     public PageShell withDatabase(EmbeddedMariaDb server) throws IOException {
         Path tools = Files.createTempDirectory(folder, "tools");

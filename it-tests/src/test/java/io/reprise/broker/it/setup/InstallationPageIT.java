@@ -3,18 +3,22 @@ package io.reprise.broker.it.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.manual.ManualPage;
+import io.reprise.broker.it.manual.PageShell;
+import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.setup.ShippedServer.ProgramResult;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.TestSchema;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -36,9 +40,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class InstallationPageIT {
     private static final String CONTROLLER = " --controller=127.0.0.1:" + ShippedServer.MANAGEMENT_PORT;
+    private static final ManualPage CLUSTER = ManualPage.named("cluster.md");
     private static final String PASSWORD = "change-me";
 
     private final ManualPage page = ManualPage.named("installation.md");
+    private final Map<String, String> variables = new HashMap<>(Map.of("REPRISE_PASSWORD", Installation.PASSWORD));
     private ShippedServer server;
     private Path archive;
     private TestSchema schema;
@@ -101,32 +107,72 @@ class InstallationPageIT {
 
     @Test
     @Tag("campaign")
-    void messagesSurviveTheStepsThatMakeTheServerAClusterNode() throws Exception {
+    void messagesSurviveTheStepsToAClusterWithProductionSettings(@TempDir Path secondHome) throws Exception {
         run("configure offline/reprise-setup.cli");
         server.start("");
         deployWithMessagesAndApplication();
         server.close();
-        ManualPage cluster = ManualPage.named("cluster.md");
-        int port = FreePort.any();
+        int firstPort = FreePort.any();
+        int secondOffset = ShippedServer.freeOffset();
+        variables.put("PATH", archive + ":" + System.getenv("PATH"));
+        variables.put("REPRISE_USER", Installation.USER);
+        variables.put("REPRISE_URL", ShippedServer.HTTP_URI.toString());
 
-        run(cluster, "keytool");
+        try (ShippedServer second = ShippedServer.unpackInto(secondHome)) {
+            for (String installed : List.of("standalone/configuration", "standalone/data/content")) {
+                FileTree.delete(secondHome.resolve(installed));
+                FileTree.copy(ShippedServer.HOME.resolve(installed), secondHome.resolve(installed));
+            }
+            run(CLUSTER, "keytool");
+            configureNode(server, firstPort, firstPort);
+            configureNode(second, FreePort.any(), firstPort);
+            startNode(server, "node1", ShippedServer.PORT_OFFSET);
+            startNode(second, "node2", secondOffset);
+            assertThat(run(CLUSTER, "reprise nodes"))
+                    .containsPattern("node1 .*member")
+                    .containsPattern("node2 .*member");
+
+            assertEachNodeNeedsProductionSettings(second, secondOffset);
+            assertThat(Installation.client().depth("orders")).isEqualTo(2);
+        }
+    }
+
+    private void configureNode(ShippedServer node, int port, int contactPort) throws IOException {
         Files.writeString(
                 archive.resolve("reprise.properties"),
-                onThisMachine(cluster.code("properties").get(0))
-                                .replaceFirst("members=.*", "members=127.0.0.1[" + port + "]")
+                onThisMachine(CLUSTER.code("properties").get(0))
+                                .replaceFirst("members=.*", "members=127.0.0.1[" + contactPort + "]")
                                 .replace("10.0.0.1", "127.0.0.1")
                         + "reprise.cluster.port=" + port + "\n",
                 StandardOpenOption.APPEND);
-        run(cluster, "reprise-cluster.cli");
-        server.start(
+        runOn(node, CLUSTER.commands("reprise-cluster.cli"));
+    }
+
+    private static void startNode(ShippedServer node, String name, int portOffset) {
+        String command = CLUSTER.commands("standalone.sh").replace("node1", name)
+                + " -Djboss.socket.binding.port-offset=" + portOffset;
+        node.start(
                 "",
-                Stream.of(cluster.commands("standalone.sh").split("\\s"))
+                Stream.of(command.split("\\s"))
                         .filter(word -> word.startsWith("-D"))
                         .toArray(String[]::new));
-        Installation.client().awaitReady(Duration.ofMinutes(1));
+        new RepriseClient(
+                        URI.create("http://127.0.0.1:" + (8080 + portOffset)), Installation.USER, Installation.PASSWORD)
+                .awaitReady(Duration.ofMinutes(1));
+    }
 
-        assertThat(run(cluster, "reprise nodes")).containsPattern("node1 .*member");
-        assertThat(Installation.client().depth("orders")).isEqualTo(2);
+    /** Begins with the node that does not own the VPN. */
+    private void assertEachNodeNeedsProductionSettings(ShippedServer second, int portOffset) {
+        String install = "reprise server install --production --yes";
+        String onSecond = install + " --controller=127.0.0.1:" + (9990 + portOffset);
+
+        assertThat(runOn(second, onSecond + " --dry-run"))
+                .contains("run this command on each node")
+                .containsPattern("would change.*queue orders.*redeliveryDelayEnabled=true");
+        assertThat(runOn(second, onSecond)).contains("will close 'default'", "run this command on each node");
+        assertThat(runOn(server, install + CONTROLLER))
+                .contains("will set reprise.outageExceptions", "keeps its retry defaults", "keeps its replay log")
+                .doesNotContain("will close", "queue orders");
     }
 
     private void assertUninstallsAsShown() throws IOException {
@@ -189,14 +235,16 @@ class InstallationPageIT {
     /** Runs the block that contains the text. The test starts the server itself, and answers the installer's questions. */
     private String run(ManualPage from, String text) {
         String script = onThisMachine(from.commands(text))
-                .replace("reprise nodes", "./reprise nodes --user alice --url " + ShippedServer.HTTP_URI)
                 .replaceAll(".*standalone.sh.*", "")
-                .replace("--db-url", "--db-user " + schema.user() + " --db-url")
-                .replace("/opt/wildfly", "\"$JBOSS_HOME\" --yes" + CONTROLLER)
+                .replace("--db-user reprise", "--db-user " + schema.user())
+                .replace("/opt/wildfly", "\"$JBOSS_HOME\"" + CONTROLLER)
                 .replace("--connect", "--connect" + CONTROLLER)
                 .replace("configure reprise-setup.cli", "configure reprise-setup.cli --" + CONTROLLER);
-        ProgramResult result =
-                server.run(archive, Map.of("REPRISE_PASSWORD", Installation.PASSWORD), "/bin/sh", "-ec", script);
+        return runOn(server, script.contains("reprise server") ? PageShell.confirming(script) : script);
+    }
+
+    private String runOn(ShippedServer node, String script) {
+        ProgramResult result = node.run(archive, variables, "/bin/sh", "-ec", script);
         result.assertSuccess();
         return result.output();
     }

@@ -74,6 +74,7 @@ class MoveLedgerIT {
         Path folder = new UnpackedArchive(parent).folder();
         Shop.archive().as(ZipExporter.class).exportTo(folder.resolve("shop.war").toFile());
         shell = new PageShell(folder)
+                .withLongConnectTimeout()
                 .withPrograms(folder)
                 .with(Map.of(
                         "JBOSS_HOME",
@@ -334,10 +335,9 @@ class MoveLedgerIT {
     /** Returns the page's block with this server's ports, and with the confirmations that a person would type. */
     private String onThisServer(String command) {
         String controller = " --controller=127.0.0.1:" + ShippedServer.MANAGEMENT_PORT;
-        return PAGE.commands(command)
+        String commands = PAGE.commands(command)
                 .replace("localhost:3306", "127.0.0.1:" + database.port())
-                .replaceAll("server (un)?install|--connect", "$0" + controller)
-                .replace("--connect", "--connect --timeout=60000")
-                .replaceAll("server (un)?install|--back", "$0 --yes");
+                .replaceAll("server (un)?install|--connect", "$0" + controller);
+        return command.matches(".*(install|--back)") ? PageShell.confirming(commands) : commands;
     }
 }

@@ -8,28 +8,33 @@ import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.database.MariaDbSettings;
 import io.reprise.broker.it.manual.ManualPage;
 import io.reprise.broker.it.manual.PageShell;
+import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.it.shop.MailService;
-import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.TestSchema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/production.md from a stock WildFly to two teams' applications, which then meet an outage and restarts of the database. */
+/** Follows docs/production.md from a stock WildFly to two teams' applications, which then meet each other's faults, an outage, and the loss of the database. */
 @Tag("system")
 @Timeout(600)
 class ProductionPageIT {
@@ -38,25 +43,10 @@ class ProductionPageIT {
     private static final Pattern ADVICE = Pattern.compile("\"adviceName\": ?\"([^\"]+)\"");
     private static final String PASSWORD = Installation.PASSWORD;
     private static final int BATCH = 5;
-    private static final int DENIED = 3;
-    private static final Team SHOP = new Team("shop", "default", "orders", "sam", ShopTeamBean.class);
-    private static final Team HR = new Team("hr", "hr", "hires", "hanna", HrTeamBean.class);
-    private static final List<Team> TEAMS = List.of(SHOP, HR);
 
-    /** @param name of its application, schema and database user */
-    private record Team(String name, String vpn, String queue, String user, Class<?> bean) {
-        Cli cli() {
-            return Cli.at(ShippedServer.HTTP_URI, user, PASSWORD);
-        }
-
-        RepriseClient broker() {
-            return Installation.client().ofVpn(vpn);
-        }
-
-        List<String> items(int from, int to) {
-            return IntStream.range(from, to).mapToObj(item -> name + "-" + item).toList();
-        }
-    }
+    private static final Properties ORIGINAL_PROPERTIES =
+            (Properties) System.getProperties().clone();
+    private static final List<Team> TEAMS = List.of(Team.values());
 
     @TempDir
     Path folder = Path.of("");
@@ -65,52 +55,63 @@ class ProductionPageIT {
     private PageShell shell;
     private int sent;
 
+    /** The server must have the version of the page's tools. */
+    @BeforeAll
+    static void useTheSystemsMariaDb() {
+        System.setProperty("reprise.test.mariadb", "/usr");
+    }
+
+    @AfterAll
+    static void restoreProperties() {
+        System.setProperties(ORIGINAL_PROPERTIES);
+    }
+
     @Test
     void twoTeamsSurviveFailuresAndStayApart() throws Exception {
         assertThat(PAGE.code("cli")).isEmpty();
         assertThat(PAGE.code("sh").stream().flatMap(String::lines))
                 .filteredOn(line -> line.contains("jboss-cli"))
                 .allMatch(line -> line.matches(".*--command='deploy \\w+\\.war'"));
-        try (EmbeddedMariaDb replica = EmbeddedMariaDb.start(withOptions(serverSettings("db2"), "server_id"));
+        try (EmbeddedMariaDb replica = EmbeddedMariaDb.start(withOptions(serverSettings("db2"), options("server_id")));
                 EmbeddedMariaDb database = EmbeddedMariaDb.start(serverSettings("db1"));
                 MailService mail = new MailService()) {
             primary = database;
             prepare();
             follow("server install");
+            LocalDateTime intact;
             try (PageShell.Running server = startWildFly(mail)) {
-                eventually().untilAsserted(() -> assertThat(server.output()).contains("WFLYSRV0025"));
-                Installation.client().awaitReady(LIMIT);
+                awaitReady(server);
                 follow("deploy shop.war");
                 follow("deploy hr.war");
 
                 surviveOutage(mail);
+                TeamFaults.assertEachStaysInItsVpn();
                 assertThat(advice()).containsOnly("no-replica", "no-recent-restore-point");
                 surviveCrashDuringTransactions(mail);
                 clearAdvice(replica);
-                assertKeptOut(SHOP, HR);
-                assertKeptOut(HR, SHOP);
-                TEAMS.forEach(this::assertEachItemConfirmedOnce);
+                intact = loseTheDatabase();
             }
+            rollForward(intact, mail);
         }
     }
 
     /** Creates what the page takes for granted. The variables answer the commands' prompts. */
     private void prepare() throws IOException, SQLException {
         TestSchema root = rootOf(primary);
-        root.execute("GRANT ALL ON reprise.* TO broker IDENTIFIED BY 'broker-password'");
+        createUsers(root);
         for (Team team : TEAMS) {
-            root.execute("CREATE DATABASE " + team.name());
-            root.execute("CREATE TABLE " + team.name() + ".work (item VARCHAR(40))");
-            root.execute("GRANT ALL ON %1$s.* TO %1$s IDENTIFIED BY 'team-password'".formatted(team.name()));
+            root.execute("CREATE DATABASE " + team.application());
+            root.execute("CREATE TABLE " + team.application() + ".work (item VARCHAR(40))");
             ShrinkWrap.create(WebArchive.class)
-                    .addClasses(TeamWork.class, team.bean())
+                    .addClasses(TeamWork.class, team.bean)
                     .as(ZipExporter.class)
-                    .exportTo(folder.resolve(team.name() + ".war").toFile());
+                    .exportTo(folder.resolve(team.application() + ".war").toFile());
         }
-        root.execute("GRANT EXECUTE ON reprise.* TO shop");
+
         ShippedServer.unpackInto(folder.resolve("wildfly"));
         shell = new PageShell(folder)
                 .withDatabase(primary)
+                .withLongConnectTimeout()
                 .withPrograms(new UnpackedArchive(folder).folder())
                 .with(Map.of(
                         "JBOSS_HOME",
@@ -131,6 +132,14 @@ class ProductionPageIT {
                         "team-password"));
     }
 
+    private static void createUsers(TestSchema root) throws SQLException {
+        root.execute("GRANT ALL ON reprise.* TO broker IDENTIFIED BY 'broker-password'");
+        for (Team team : TEAMS) {
+            root.execute("GRANT ALL ON %1$s.* TO %1$s IDENTIFIED BY 'team-password'".formatted(team.application()));
+        }
+        root.execute("GRANT EXECUTE ON reprise.* TO shop");
+    }
+
     private PageShell.Running startWildFly(MailService mail) throws IOException {
         return shell.start(String.join(
                 " ",
@@ -149,23 +158,27 @@ class ProductionPageIT {
         String controller = " --controller=127.0.0.1:" + ShippedServer.MANAGEMENT_PORT;
         System.out.println(shell.run(PAGE.commands(text)
                 .replace("db:3306", "127.0.0.1:" + primary.port())
-                .replace("server install", "server install --db-user broker" + controller)
+                .replace("server install", "server install" + controller)
+                .replace("--db-user reprise", "--db-user broker")
                 .replace("server datasource", "server datasource" + controller)
-                .replace("add-user.sh", "add-user.sh -p " + PASSWORD)
-                .replace("jboss-cli.sh", "jboss-cli.sh --timeout=60000" + controller)));
+                .replaceAll("a-Password-of-\\w+-1", PASSWORD)
+                .replace("jboss-cli.sh", "jboss-cli.sh" + controller)));
     }
 
     private void surviveOutage(MailService mail) throws IOException {
-        send(BATCH);
-        for (Team team : TEAMS) {
-            eventually()
-                    .untilAsserted(() -> assertThat(team.cli()
-                                    .run("queue show " + team.queue(), "--vpn", team.vpn())
-                                    .ok())
-                            .contains("consumer-paused"));
-        }
+        sendUntilPaused(Team.SHOP);
+        TeamFaults.assertConcernsOnly(Team.SHOP, "activation-paused");
+        sendUntilPaused(Team.HR);
+        sent += BATCH;
         mail.start();
         awaitRows(rootOf(primary));
+    }
+
+    private void sendUntilPaused(Team team) {
+        send(team, BATCH);
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(team.run("queue show " + team.queue).ok()).contains("consumer-paused"));
     }
 
     /** The stalled service holds a transaction of each team open, with its row inserted. */
@@ -185,8 +198,7 @@ class ProductionPageIT {
         follow("--all-databases");
         new PageShell(folder)
                 .withDatabase(replica)
-                .run(PAGE.commands("START SLAVE")
-                        .replace("'db1'", "'127.0.0.1', MASTER_SSL = 0, MASTER_PORT = " + primary.port()));
+                .run(PAGE.commands("START SLAVE").replace("'db1'", "'127.0.0.1', MASTER_PORT = " + primary.port()));
         TestSchema copy = new TestSchema(replica.jdbcUrl(), primary.user(), primary.password());
         send(BATCH);
         awaitRows(copy);
@@ -203,22 +215,53 @@ class ProductionPageIT {
         assertThat(advice()).isEmpty();
     }
 
-    private static void assertKeptOut(Team team, Team other) {
-        String vpn = " --vpn " + other.vpn();
-        for (String command : List.of(
-                "consume confirmations --timeout 1s",
-                "queue browse confirmations",
-                "queue purge confirmations --yes",
-                "replay start " + other.queue() + " --from beginning --yes",
-                "publish --queue " + other.queue())) {
-            Cli.Result result = team.cli().pipe("foreign", command + vpn);
-            assertThat(result.exitCode()).as("%s: %s", command, result).isEqualTo(DENIED);
+    /** Both teams lose their rows and confirmations by mistake, and then the data folder is lost. Returns a time before that. */
+    private LocalDateTime loseTheDatabase() throws SQLException, IOException {
+        send(BATCH);
+        awaitRows(rootOf(primary));
+        LocalDateTime intact = LocalDateTime.now(ZoneOffset.UTC).withNano(0).plusSeconds(1);
+        await().until(() -> LocalDateTime.now(ZoneOffset.UTC).isAfter(intact));
+        for (Team team : TEAMS) {
+            assertEachItemConfirmedOnce(team);
+            rootOf(primary).execute("DELETE FROM " + team.application() + ".work");
+        }
+        primary.kill();
+        FileTree.delete(folder.resolve("db1"));
+        return intact;
+    }
+
+    private void rollForward(LocalDateTime time, MailService mail) throws Exception {
+        ManualPage backup = ManualPage.named("backup.md");
+        FileTree.copy(folder.resolve("db1-logs"), folder.resolve("binlogs"));
+        try (EmbeddedMariaDb replacement =
+                EmbeddedMariaDb.start(serverSettings("db3").onPort(primary.port()))) {
+            createUsers(rootOf(replacement));
+            new PageShell(folder)
+                    .withDatabase(replacement)
+                    .with(Map.of("TZ", "UTC"))
+                    .run(backup.commands("CHANGE MASTER")
+                            + backup.commands("--stop-datetime")
+                                    .replace(
+                                            "2026-03-14 10:29:00",
+                                            time.format(DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss"))));
+            try (PageShell.Running server = startWildFly(mail)) {
+                awaitReady(server);
+                send(BATCH);
+                awaitRows(rootOf(replacement));
+                TEAMS.forEach(this::assertEachItemConfirmedOnce);
+                assertThat(server.output()).contains("VPN 'default' was restored", "VPN 'hr' was restored");
+            }
         }
     }
 
+    private static void awaitReady(PageShell.Running server) {
+        eventually().untilAsserted(() -> assertThat(server.output()).contains("WFLYSRV0025"));
+        Installation.client().awaitReady(LIMIT);
+    }
+
     private void assertEachItemConfirmedOnce(Team team) {
-        String vpn = " --vpn " + team.vpn();
-        assertThat(team.cli().run("dead list " + team.queue() + " --json" + vpn).ok())
+        String vpn = " --vpn " + team.vpn;
+        assertThat(team.cli().run("dead list " + team.queue + " --json" + vpn).ok())
                 .isEqualToIgnoringWhitespace("[]");
         assertThat(team.broker().depth("confirmations")).isEqualTo(sent);
         assertThat(team.cli()
@@ -229,22 +272,24 @@ class ProductionPageIT {
     }
 
     private void send(int count) {
-        for (Team team : TEAMS) {
-            team.cli()
-                    .pipe(
-                            String.join("\n", team.items(sent, sent + count)),
-                            "publish --queue " + team.queue() + " --vpn " + team.vpn())
-                    .ok();
-        }
+        TEAMS.forEach(team -> send(team, count));
         sent += count;
+    }
+
+    private void send(Team team, int count) {
+        team.cli()
+                .pipe(
+                        String.join("\n", team.items(sent, sent + count)),
+                        "publish --queue " + team.queue + " --vpn " + team.vpn)
+                .ok();
     }
 
     private void awaitRows(TestSchema server) {
         for (Team team : TEAMS) {
             eventually()
-                    .untilAsserted(() -> assertThat(server.column("SELECT item FROM " + team.name() + ".work"))
+                    .untilAsserted(() -> assertThat(server.column("SELECT item FROM " + team.application() + ".work"))
                             .containsExactlyInAnyOrderElementsOf(team.items(0, sent)));
-            team.broker().awaitDrained(team.queue(), LIMIT);
+            team.broker().awaitDrained(team.queue, LIMIT);
         }
     }
 
@@ -253,7 +298,7 @@ class ProductionPageIT {
         Cli administrator = Cli.at(ShippedServer.HTTP_URI, Installation.USER, PASSWORD);
         List<String> reports = TEAMS.stream()
                 .map(team ->
-                        administrator.run("status --json --vpn " + team.vpn()).out())
+                        administrator.run("status --json --vpn " + team.vpn).out())
                 .toList();
         assertThat(reports).allMatch(report -> report.contains("\"advice\""));
         return ADVICE.matcher(reports.toString())
@@ -262,8 +307,13 @@ class ProductionPageIT {
                 .toList();
     }
 
-    private MariaDbSettings serverSettings(String host) {
-        return withOptions(MariaDbSettings.kept(folder.resolve(host)), "log_bin");
+    private MariaDbSettings serverSettings(String host) throws IOException {
+        String logs = Files.createDirectory(folder.resolve(host + "-logs")).toString();
+        return withOptions(
+                MariaDbSettings.kept(folder.resolve(host)),
+                options("log_bin").stream()
+                        .map(line -> line.replace("/var/log/mysql", logs))
+                        .toList());
     }
 
     /** Returns the lines of the page's option file that has this text. */
@@ -271,9 +321,9 @@ class ProductionPageIT {
         return PAGE.code("ini", text).lines().skip(1).toList();
     }
 
-    private static MariaDbSettings withOptions(MariaDbSettings settings, String text) {
+    private static MariaDbSettings withOptions(MariaDbSettings settings, List<String> options) {
         MariaDbSettings result = settings;
-        for (String line : options(text)) {
+        for (String line : options) {
             result = result.with("--" + line.replace(" ", ""));
         }
         return result;

@@ -263,7 +263,7 @@ public final class ShippedServer implements AutoCloseable {
     }
 
     /** Starts from the process id, so that parallel test JVMs differ, and stays below the ephemeral ports. */
-    private static int freeOffset() {
+    static int freeOffset() {
         for (int offset = 100 + 2 * (int) (ProcessHandle.current().pid() % 9_000); offset < 22_000; offset += 211) {
             int candidate = offset;
             if (PORTS.stream().allMatch(port -> FreePort.reserve(port + candidate))) {

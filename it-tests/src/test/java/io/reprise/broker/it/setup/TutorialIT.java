@@ -65,6 +65,7 @@ class TutorialIT {
     private PageShell shellWithPrerequisites(Path project, EmbeddedMariaDb database) throws IOException {
         return new PageShell(project)
                 .withDatabase(database)
+                .withLongConnectTimeout()
                 .withPrograms(new UnpackedArchive(folder).folder())
                 .with(Map.of(
                         "JBOSS_HOME",
@@ -73,7 +74,7 @@ class TutorialIT {
                         String.join(" ", JavaProcess.serverOptions()) + " -Djava.net.preferIPv4Stack=true"));
     }
 
-    /** Replaces the default addresses with the test's own, and allows for a busy machine. */
+    /** Replaces the default addresses with the test's own. */
     private static String onThisMachine(String commands, EmbeddedMariaDb database) {
         String controller = " --controller=127.0.0.1:" + ShippedServer.MANAGEMENT_PORT;
         return commands.replace("localhost:3306", "127.0.0.1:" + database.port())
@@ -84,7 +85,7 @@ class TutorialIT {
                         "standalone.sh -Djboss.socket.binding.port-offset=" + ShippedServer.PORT_OFFSET)
                 .replace("server install", "server install" + controller)
                 .replace("server datasource", "server datasource" + controller)
-                .replace("jboss-cli.sh", "jboss-cli.sh --timeout=60000" + controller)
+                .replace("jboss-cli.sh", "jboss-cli.sh" + controller)
                 .replace("mvn ", LocalRepository.MVN);
     }
 
