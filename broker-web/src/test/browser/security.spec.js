@@ -82,6 +82,16 @@ for (const user of ["browse", "guest"]) {
   });
 }
 
+test("a team's user is told to ask for the role of that VPN", async ({ ui, page }) => {
+  await page.route("**/console/session", async (route) => {
+    const response = await route.fetch();
+    const session = await response.json();
+    await route.fulfill({ response, json: { ...session, roles: session.roles?.map((role) => `${role}@default`) } });
+  });
+  await ui.signIn("browse");
+  await ui.sees("Ask an administrator for the role reprise-monitor@default.");
+});
+
 test("markup in names, topics, payloads and exceptions stays text", async ({ ui, page }) => {
   const markup = '<img src=x onerror="alert(1)"><b>bold</b>&amp;';
   const name = '" onfocus="alert(1)" #%2F,ü';

@@ -8,6 +8,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -15,10 +16,10 @@ import java.util.stream.Collectors;
 /**
  * The example request that the OpenAPI document gives for an operation.
  *
- * @param path relative to {@code /reprise/}, including the required query parameters
+ * @param template the path as the document gives it
  * @param body empty if there is none
  */
-record ExampleRequest(Operation operation, String verb, String path, String body) {
+record ExampleRequest(Operation operation, String verb, String template, String body) {
     /** Replaces the placeholder for a message id, which only the server knows. */
     private static final String DUMMY_MESSAGE_ID = "rmid1:00000-00000000001-00000000-00000001";
 
@@ -35,8 +36,8 @@ record ExampleRequest(Operation operation, String verb, String path, String body
         List<ExampleRequest> result = new ArrayList<>();
         document.getPaths()
                 .forEach((path, item) -> item.readOperationsMap()
-                        .forEach((verb, operation) -> result.add(new ExampleRequest(
-                                operation, verb.name(), examplePath(path, operation), body(operation)))));
+                        .forEach((verb, operation) ->
+                                result.add(new ExampleRequest(operation, verb.name(), path, body(operation)))));
         return result;
     }
 
@@ -53,9 +54,19 @@ record ExampleRequest(Operation operation, String verb, String path, String body
         return operation.getExtensions().containsKey("x-streams");
     }
 
+    /** Relative to {@code /reprise/}, including the required query parameters. */
+    String path() {
+        return examplePath(Map.of());
+    }
+
+    /** Returns the path with another value for a parameter of the path or query. */
+    String pathWith(String parameter, String value) {
+        return examplePath(Map.of(parameter, value));
+    }
+
     /** Returns the path with an additional query parameter. */
     String pathWith(String parameter) {
-        return path + (path.contains("?") ? "&" : "?") + parameter;
+        return path() + (path().contains("?") ? "&" : "?") + parameter;
     }
 
     /** Returns the names of the parameters in the given location: {@code query}, {@code header} or {@code path}. */
@@ -75,14 +86,18 @@ record ExampleRequest(Operation operation, String verb, String path, String body
                 .filter(parameter -> parameter.getIn().equals(in));
     }
 
-    private static String examplePath(String path, Operation operation) {
-        String result = path.substring(1);
+    private String examplePath(Map<String, Object> values) {
+        String result = template.substring(1);
         for (Parameter parameter : parameters(operation, "path").toList()) {
-            result = result.replace("{" + parameter.getName() + "}", encoded(parameter.getExample()));
+            result = result.replace(
+                    "{" + parameter.getName() + "}",
+                    encoded(values.getOrDefault(parameter.getName(), parameter.getExample())));
         }
         String query = parameters(operation, "query")
-                .filter(parameter -> Boolean.TRUE.equals(parameter.getRequired()))
-                .map(parameter -> parameter.getName() + "=" + encoded(parameter.getExample()))
+                .filter(parameter ->
+                        Boolean.TRUE.equals(parameter.getRequired()) || values.containsKey(parameter.getName()))
+                .map(parameter -> parameter.getName() + "="
+                        + encoded(values.getOrDefault(parameter.getName(), parameter.getExample())))
                 .collect(Collectors.joining("&"));
         return query.isEmpty() ? result : result + "?" + query;
     }

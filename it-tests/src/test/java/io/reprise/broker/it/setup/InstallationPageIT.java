@@ -15,7 +15,6 @@ import java.net.URI;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -138,14 +137,17 @@ class InstallationPageIT {
     }
 
     private void configureNode(ShippedServer node, int port, int contactPort) throws IOException {
+        Path file = archive.resolve("reprise.properties");
+        String withoutCluster = Files.readString(file);
         Files.writeString(
-                archive.resolve("reprise.properties"),
-                onThisMachine(CLUSTER.code("properties").get(0))
+                file,
+                withoutCluster
+                        + onThisMachine(CLUSTER.code("properties").get(0))
                                 .replaceFirst("members=.*", "members=127.0.0.1[" + contactPort + "]")
                                 .replace("10.0.0.1", "127.0.0.1")
-                        + "reprise.cluster.port=" + port + "\n",
-                StandardOpenOption.APPEND);
+                        + "reprise.cluster.port=" + port + "\n");
         runOn(node, CLUSTER.commands("reprise-cluster.cli"));
+        Files.writeString(file, withoutCluster);
     }
 
     private static void startNode(ShippedServer node, String name, int portOffset) {
@@ -163,13 +165,14 @@ class InstallationPageIT {
 
     /** Begins with the node that does not own the VPN. */
     private void assertEachNodeNeedsProductionSettings(ShippedServer second, int portOffset) {
-        String install = "reprise server install --production --yes";
+        String install = "reprise server install --production";
         String onSecond = install + " --controller=127.0.0.1:" + (9990 + portOffset);
 
         assertThat(runOn(second, onSecond + " --dry-run"))
                 .contains("run this command on each node")
                 .containsPattern("would change.*queue orders.*redeliveryDelayEnabled=true");
-        assertThat(runOn(second, onSecond)).contains("will close 'default'", "run this command on each node");
+        assertThat(runOn(second, PageShell.confirming(onSecond)))
+                .contains("will close 'default'", "run this command on each node");
         assertThat(runOn(server, install + CONTROLLER))
                 .contains("will set reprise.outageExceptions", "keeps its retry defaults", "keeps its replay log")
                 .doesNotContain("will close", "queue orders");
@@ -245,6 +248,7 @@ class InstallationPageIT {
 
     private String runOn(ShippedServer node, String script) {
         ProgramResult result = node.run(archive, variables, "/bin/sh", "-ec", script);
+        System.out.println(result.output());
         result.assertSuccess();
         return result.output();
     }

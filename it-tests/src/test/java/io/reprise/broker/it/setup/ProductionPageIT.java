@@ -86,6 +86,7 @@ class ProductionPageIT {
 
                 surviveOutage(mail);
                 TeamFaults.assertEachStaysInItsVpn();
+                assertThat(server.output()).containsOnlyOnce("Starting deployment of \"shop.war\"");
                 assertThat(advice()).containsOnly("no-replica", "no-recent-restore-point");
                 surviveCrashDuringTransactions(mail);
                 clearAdvice(replica);

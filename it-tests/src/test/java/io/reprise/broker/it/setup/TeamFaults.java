@@ -25,6 +25,7 @@ final class TeamFaults {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final int DENIED = 3;
     private static final int UNAVAILABLE = 4;
+    private static final int NOT_FOUND = 5;
 
     private TeamFaults() {}
 
@@ -32,6 +33,7 @@ final class TeamFaults {
         assertAll(
                 () -> usesTheOthersQueues(SHOP, HR),
                 () -> usesTheOthersQueues(HR, SHOP),
+                TeamFaults::hrRecoversTheShop,
                 TeamFaults::hrDeclaresAQueueThatItDoesNotConsume,
                 TeamFaults::hrDeletesItsReplayLog,
                 TeamFaults::hrDeploysAnInvalidBean,
@@ -47,6 +49,23 @@ final class TeamFaults {
                 "publish --queue " + other.queue)) {
             team.cli().pipe("foreign", command + " --vpn " + other.vpn).failed(DENIED);
         }
+    }
+
+    private static void hrRecoversTheShop() {
+        Cli administrator = Cli.at(ShippedServer.HTTP_URI, Installation.USER, Installation.PASSWORD);
+        String create = "restore-point create x --queue hires --exec true --application ";
+
+        HR.run(create + "shop.war").failed(NOT_FOUND);
+        for (String other : List.of("typo.war", "reprise-mariadb-driver.jar")) {
+            assertThat(HR.run(create + other).failed(NOT_FOUND))
+                    .contains("hr.war")
+                    .doesNotContainIgnoringCase("shop");
+        }
+
+        administrator.run(create + "shop.war --vpn hr").ok();
+        assertThat(HR.run("recover x --exec true --yes").failed(DENIED)).doesNotContainIgnoringCase("shop");
+        assertThat(HR.run("restore-point list").ok()).doesNotContainIgnoringCase("shop");
+        administrator.run("restore-point delete x --yes --vpn hr").ok();
     }
 
     private static void hrDeclaresAQueueThatItDoesNotConsume() {
