@@ -3,6 +3,7 @@ package io.reprise.broker.web.security;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.access.IdentityBuilder;
 import io.undertow.security.idm.Account;
 import io.undertow.servlet.handlers.ServletRequestContext;
 import java.security.Principal;
@@ -50,14 +51,12 @@ public record User(String name, Set<String> roles, boolean inexactName, List<Str
     }
 
     ClientIdentity identity(String vpn) {
-        return new ClientIdentity(
-                name,
-                ClientIdentity.IN_SERVER,
-                has(Roles.ADMIN, vpn),
-                inexactName,
-                aliases,
-                false,
-                roles.contains(Roles.inVpn(Roles.CLIENT, vpn)));
+        return new IdentityBuilder(name, ClientIdentity.IN_SERVER)
+                .aliases(aliases)
+                .administrator(has(Roles.ADMIN, vpn))
+                .inexactName(inexactName)
+                .vpnRole(roles.contains(Roles.inVpn(Roles.CLIENT, vpn)))
+                .build();
     }
 
     private boolean has(String role, String vpn) {

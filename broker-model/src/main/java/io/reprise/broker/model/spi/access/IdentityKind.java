@@ -27,13 +27,12 @@ public final class IdentityKind {
     }
 
     public static ClientIdentity identity(String username, String address, int kind, List<String> aliases) {
-        return new ClientIdentity(
-                username,
-                address,
-                kind == ADMINISTRATOR,
-                (kind & ~VPN_ROLE) == INEXACT_CLIENT,
-                aliases,
-                kind == ANONYMOUS_DEFAULT,
-                (kind & VPN_ROLE) != 0);
+        return new IdentityBuilder(username, address)
+                .aliases(aliases)
+                .administrator(kind == ADMINISTRATOR)
+                .inexactName((kind & ~VPN_ROLE) == INEXACT_CLIENT)
+                .anonymousDefault(kind == ANONYMOUS_DEFAULT)
+                .vpnRole((kind & VPN_ROLE) != 0)
+                .build();
     }
 }
