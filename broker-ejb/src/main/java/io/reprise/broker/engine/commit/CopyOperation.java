@@ -174,6 +174,6 @@ public final class CopyOperation extends Operation {
                 .movedTo(
                         placement,
                         expirationMillis,
-                        new Alias(original.rootMsgId(), false, endpoint.id(), endpoint.name(), null));
+                        Alias.ofCopy(original.rootMsgId(), endpoint.id(), endpoint.name()));
     }
 }

@@ -40,6 +40,11 @@ public record Alias(
         this(rootMsgId, dead, sourceId, sourceName, firstDeath, failure, List.of());
     }
 
+    /** Links a message that has never been dead-lettered. */
+    public static Alias ofCopy(long rootMsgId, long endpointId, String endpointName) {
+        return new Alias(rootMsgId, false, endpointId, endpointName, null);
+    }
+
     /**
      * Returns whether the source endpoint is itself a dead message queue of this message. Earlier versions did not
      * store the endpoints before it.

@@ -101,6 +101,26 @@ public record MessageSlot(
         return with(msgId, subject, placements, body, alias, otherKeys);
     }
 
+    public MessageSlot asDirect() {
+        return new MessageSlot(
+                msgId,
+                topic,
+                sizeBytes,
+                priority,
+                persistent,
+                logged,
+                spooledTimeMillis,
+                senderExpirationMillis,
+                subject,
+                placements,
+                body,
+                dmqEligible,
+                deliveryTimeMillis,
+                true,
+                alias,
+                keys);
+    }
+
     /** Returns the <em>hole</em> that an erasure leaves: this metadata without the body, the keys and a dead letter's exception. */
     public MessageSlot erased() {
         Alias link = alias == null

@@ -241,9 +241,14 @@ final class DeadLetters {
                 || !eligible && (settings.respectDmqEligibleEnabled() || target == null);
     }
 
-    /** Admits a message, possibly evicting the oldest. Returns null, or the reason for the refusal. */
+    /** Admits a message to the endpoint on which it first failed. Returns null, or the reason for the refusal. */
     @Nullable
-    String tryAdmit(EndpointConfig target, int sizeBytes, boolean dead, Draft draft) {
+    String tryAdmitRetry(EndpointConfig source, int sizeBytes, Draft draft) {
+        return tryAdmit(source, sizeBytes, false, draft);
+    }
+
+    /** Admits a message, possibly evicting the oldest. Returns null, or the reason for the refusal. */
+    private @Nullable String tryAdmit(EndpointConfig target, int sizeBytes, boolean dead, Draft draft) {
         EndpointState targetState = draft.state().endpoint(target.id());
         if (targetState == null) {
             return target.label() + " is being created";

@@ -124,7 +124,7 @@ final class EditOperation extends Operation {
                 && core.replayLogQuota().check(corrected.sizeBytes(), draft) != ReplayLogQuota.Verdict.FITS) {
             return "the replay log is full";
         }
-        return new DeadLetters(core).tryAdmit(source, corrected.sizeBytes(), false, draft);
+        return new DeadLetters(core).tryAdmitRetry(source, corrected.sizeBytes(), draft);
     }
 
     private boolean refuse(String reason) {
@@ -150,37 +150,32 @@ final class EditOperation extends Operation {
     /** Returns the message's id on the endpoint. */
     private long place(EndpointConfig source, Draft draft) {
         Message message = corrected.message();
-        long expirationMillis = AdmissionCheck.deadline(draft.nowMillis(), message.ttlMillis());
-        BodyLocation body = draft.appendContent(corrected.content(), corrected.crc32c());
+        MessageSlot slot = storeBody(source, draft);
+        long expirationMillis = slot.senderExpirationMillis();
         // Marked as direct, a topic's message takes no position on its topic.
-        long rootMsgId = add(
-                slot(body, expirationMillis, isLogged(source), !message.topic().isQueueTopic(), draft), draft);
+        long rootMsgId = add(message.topic().isQueueTopic() ? slot : slot.asDirect(), draft);
         Placement placement = AdmissionCheck.placement(
                 source,
                 PartitionKey.on(source, KeyHash.of(message), 0),
                 original.priority(),
                 expirationMillis,
                 draft.nowMillis());
-        return add(
-                slot(body, expirationMillis, false, false, draft)
-                        .withKeys(keysOn(source))
-                        .movedTo(
-                                placement,
-                                expirationMillis,
-                                new Alias(rootMsgId, false, source.id(), source.name(), null)),
-                draft);
+        Alias link = Alias.ofCopy(rootMsgId, source.id(), source.name());
+        return add(slot.withKeys(keysOn(source)).movedTo(placement, expirationMillis, link), draft);
     }
 
-    private MessageSlot slot(BodyLocation body, long expirationMillis, boolean logged, boolean direct, Draft draft) {
+    private MessageSlot storeBody(EndpointConfig source, Draft draft) {
+        BodyLocation body = draft.appendContent(corrected.content(), corrected.crc32c());
+        boolean direct = false;
         return new MessageSlot(
                 0,
                 original.topic(),
                 corrected.sizeBytes(),
                 original.priority(),
                 original.persistent(),
-                logged,
+                isLogged(source),
                 draft.timeMillis(),
-                expirationMillis,
+                AdmissionCheck.deadline(draft.nowMillis(), corrected.message().ttlMillis()),
                 SubjectPosition.NONE,
                 List.of(),
                 body,

@@ -148,7 +148,7 @@ public final class StagingRelease extends Operation {
                 slot.priority(),
                 slot.senderExpirationMillis(),
                 draft.nowMillis());
-        Alias alias = new Alias(slot.rootMsgId(), false, endpoint.id(), endpoint.name(), null);
+        Alias alias = Alias.ofCopy(slot.rootMsgId(), endpoint.id(), endpoint.name());
         // Its sender can still replace or cancel a scheduled message.
         MessageKeys keys = new MessageKeys(
                 slot.keys().group(),

@@ -237,7 +237,7 @@ final class ImportOperation extends Operation {
                         source.id(),
                         source.name(),
                         new DeadLetterEvent(reason, source.name(), draft.nowMillis(), 0)))
-                .orElseGet(() -> new Alias(rootMsgId, false, endpoint.id(), endpoint.name(), null));
+                .orElseGet(() -> Alias.ofCopy(rootMsgId, endpoint.id(), endpoint.name()));
     }
 
     private MessageSlot add(MessageSlot slot, Draft draft) {
