@@ -23,7 +23,9 @@ public final class FeatureHost implements Singletons {
     private final List<Feature<?>> running = new ArrayList<>();
     private final List<VpnEpoch> epochs = new ArrayList<>();
     private final NodeApplications applications = new NodeApplications();
-    private final NodeCommits commits = new NodeCommits();
+    private final TransactionManagers transactionManagers = new TransactionManagers();
+    private final XaServers xaServers = new XaServers(transactionManagers);
+    private final NodeCommits commits = new NodeCommits(transactionManagers, xaServers);
     private volatile Instrumentation instrumentation = Instrumentation.NONE;
 
     /** @param vpns finds a VPN by name, or throws */
@@ -116,6 +118,14 @@ public final class FeatureHost implements Singletons {
 
     public NodeApplications applications() {
         return applications;
+    }
+
+    public TransactionManagers transactionManagers() {
+        return transactionManagers;
+    }
+
+    public XaServers xaServers() {
+        return xaServers;
     }
 
     public NodeCommits commits() {

@@ -12,6 +12,7 @@ import io.reprise.broker.model.management.TransactionState;
 import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.management.Transactions;
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.spi.management.ServerCommits.Progress;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.List;
 import java.util.Optional;
@@ -92,8 +93,25 @@ public final class EngineTransactions implements Transactions {
                     ErrorCode.NOT_ALLOWED,
                     "Branch " + xid + " is already " + branch.state().text());
         }
-        scope.host().commits().requireDecidable(xid, commit);
+        requireDecidable(xid, commit);
         vpn.complete(xid, commit, branch.resolved(commit)).orThrow();
+    }
+
+    /** An administrator must not contradict a transaction manager that is present. */
+    private void requireDecidable(BranchId branch, boolean commit) {
+        Progress progress = scope.host().transactionManagers().progressOf(branch);
+        if (progress == Progress.RUNNING) {
+            throw new BrokerException(
+                    ErrorCode.NOT_ALLOWED,
+                    "The transaction of branch " + branch
+                            + " is still running, and WildFly will decide it. If it waits for a database, end its session there");
+        }
+        if (progress == Progress.COMMITTED && !commit) {
+            throw new BrokerException(
+                    ErrorCode.NOT_ALLOWED,
+                    "WildFly has decided to commit the transaction of branch " + branch
+                            + ". Commit the branch, or wait for XA recovery");
+        }
     }
 
     @Override

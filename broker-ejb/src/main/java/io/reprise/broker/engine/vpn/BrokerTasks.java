@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
-import io.reprise.broker.engine.feature.NodeCommits;
+import io.reprise.broker.engine.feature.XaServers;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.maintenance.FaultTolerantTask;
 import io.reprise.broker.engine.store.RestoreDetector;
@@ -63,8 +63,8 @@ final class BrokerTasks {
         poll("Restore check", detector::runOnce, RESTORE_CHECK_INTERVAL, RESTORE_CHECK_INTERVAL);
     }
 
-    void reviewAnnouncements(NodeCommits commits) {
-        poll("Review of XA commits", commits::runOnce, ANNOUNCEMENT_PERIOD, ANNOUNCEMENT_PERIOD);
+    void reviewAnnouncements(XaServers servers) {
+        poll("Review of XA commits", servers::runOnce, ANNOUNCEMENT_PERIOD, ANNOUNCEMENT_PERIOD);
     }
 
     private void poll(String name, BackgroundTask task, Duration delay, Duration interval) {

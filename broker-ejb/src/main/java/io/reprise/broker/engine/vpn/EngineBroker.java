@@ -128,7 +128,7 @@ public final class EngineBroker implements BrokerSpi {
         shared.put(UpgradeSpi.class, upgrade);
         shared.put(StartProgress.class, (StartProgress) this::isStartAdvancing);
         shared.put(FeatureHost.class, features);
-        shared.put(ServerCommits.Registry.class, features.commits());
+        shared.put(ServerCommits.Registry.class, features.xaServers());
         shared.put(ApplicationServer.Registry.class, features.applications());
         shared.put(MemoryBudget.class, context.memory());
         shared.put(ThreadFailures.class, context.failures());
@@ -293,7 +293,7 @@ public final class EngineBroker implements BrokerSpi {
         try {
             vpns.watchOwners();
             tasks.monitorDatabase(() -> vpns.discover(STOP_TIMEOUT), upgrade, historyMonitor);
-            tasks.reviewAnnouncements(features.commits());
+            tasks.reviewAnnouncements(features.xaServers());
             requireCatalog().restoreDetector().ifPresent(tasks::detectRestores);
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, "VPN discovery was skipped: the server is stopping", e);
@@ -323,7 +323,7 @@ public final class EngineBroker implements BrokerSpi {
             }
         }
         upgrade.connected(catalog.levels());
-        features.commits().connected(catalog, context.settings().node(), context.clock());
+        features.xaServers().connected(catalog, context.settings().node(), context.clock());
         database = catalog;
         databaseDetail = "connected";
         if (closed.get()) {
@@ -597,7 +597,7 @@ public final class EngineBroker implements BrokerSpi {
         shared(VpnEndListeners.class, VpnEndListeners::new).brokerStopped();
         VpnCatalog catalog = database;
         if (catalog != null) {
-            features.commits().lastTask().ifPresent(tasks::runAtStop);
+            features.xaServers().lastTask().ifPresent(tasks::runAtStop);
             catalog.restoreDetector().ifPresent(detector -> tasks.runAtStop(detector::runLast));
             catalog.close();
         }

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.cluster.management;
 
 import io.reprise.broker.engine.cluster.Peers;
 import io.reprise.broker.engine.cluster.codec.ValueCodec;
-import io.reprise.broker.engine.feature.NodeCommits;
+import io.reprise.broker.engine.feature.TransactionManagers;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.forwarding.SinceLevel;
@@ -27,17 +27,18 @@ public record RemoteCommits(Peers peers, String node) implements ServerCommits {
             ValueCodec.of(Unfinished.class).list();
     private static final ValueCodec<Progress> PROGRESS = ValueCodec.of(Progress.class);
 
-    public static void connect(NodeCommits local, Peers peers) {
+    public static void connect(TransactionManagers managers, Peers peers) {
         peers.serve(
                 UNFINISHED_TOPIC,
-                vpn -> CompletableFuture.completedFuture(UNFINISHED.encode(local.unfinished(TEXT.decode(vpn)))));
+                vpn -> CompletableFuture.completedFuture(
+                        UNFINISHED.encode(managers.localUnfinished(TEXT.decode(vpn)))));
         peers.serve(
                 PROGRESS_TOPIC,
                 xid -> CompletableFuture.completedFuture(
-                        PROGRESS.encode(local.progressOf(BranchId.parse(TEXT.decode(xid))))));
-        local.join(() -> peers.members().stream()
+                        PROGRESS.encode(managers.localProgressOf(BranchId.parse(TEXT.decode(xid))))));
+        managers.join(() -> peers.members().stream()
                 .filter(peer -> !peer.node().equals(peers.node()))
-                .map(peer -> new NodeCommits.Member(
+                .map(peer -> new TransactionManagers.Member(
                         peer.node(), peer.transactionNodeId(), new RemoteCommits(peers, peer.node())))
                 .toList());
     }

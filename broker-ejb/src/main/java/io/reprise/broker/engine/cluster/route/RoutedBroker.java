@@ -61,7 +61,7 @@ public final class RoutedBroker implements BrokerSpi {
         features.routeThrough(RoutingSpi.class, routing);
         features.routeThrough(RedeliverySpi.class, new RoutedRedelivery(routes));
         features.routeThrough(Replay.class, RoutedManagement.replay(routes));
-        RemoteCommits.connect(features.commits(), routes.peers());
+        RemoteCommits.connect(features.transactionManagers(), routes.peers());
         RemoteApplications.connect(features.applications(), routes.peers());
         routes.peers().serve(VPNS_CHANGED, request -> {
             routes.engine().discoverVpns();
