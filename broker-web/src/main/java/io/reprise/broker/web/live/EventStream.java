@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class EventStream implements LiveConnection, WriteListener {
     private static final System.Logger LOG = SafeLogger.of(EventStream.class);
 
-    /** The number of events after which the stream yields its thread to other streams. */
-    private static final int MAX_EVENTS_PER_RUN = 64;
-
     private final StreamFrames frames;
     private final LiveConnections connections;
     private final SerialWork work;
@@ -117,23 +114,34 @@ final class EventStream implements LiveConnection, WriteListener {
     }
 
     private void write(LiveSubscription source, ServletOutputStream sink) throws IOException {
-        for (int written = 0; written < MAX_EVENTS_PER_RUN; written++) {
-            if (!sink.isReady()) {
-                closeIf(!source.endReason().isEmpty(), source);
-                return;
-            }
-            memory.sent();
-            byte[] next = next(source);
-            if (next == null) {
-                flush(sink);
-                closeIf(source.isEnded(), source);
-                return;
-            }
-            memory.sending(next.length);
-            sink.write(next);
-            unflushed = true;
+        if (!isReady(source, sink)) {
+            return;
         }
-        work.signal();
+        FrameBatch batch = FrameBatch.take(() -> next(source));
+        if (!batch.isEmpty()) {
+            memory.sending(batch.sizeBytes());
+            sink.write(batch.joined());
+            unflushed = true;
+            if (!isReady(source, sink)) {
+                return;
+            }
+        }
+        if (batch.isFull()) {
+            work.signal();
+        } else {
+            flush(sink);
+            closeIf(source.isEnded(), source);
+        }
+    }
+
+    /** Returns whether the connection has taken all that was written. If not, the container calls {@link #onWritePossible} later. */
+    private boolean isReady(LiveSubscription source, ServletOutputStream sink) {
+        if (!sink.isReady()) {
+            closeIf(!source.endReason().isEmpty(), source);
+            return false;
+        }
+        memory.sent();
+        return true;
     }
 
     private byte @Nullable [] next(LiveSubscription source) {
@@ -142,7 +150,7 @@ final class EventStream implements LiveConnection, WriteListener {
             return EventText.heartbeat();
         }
         StreamFrame frame = memory.hasRoom() ? frames.next(source) : null;
-        return frame == null ? null : EventText.of(frame);
+        return frame == null ? null : frame.asEvent();
     }
 
     private void flush(ServletOutputStream sink) throws IOException {

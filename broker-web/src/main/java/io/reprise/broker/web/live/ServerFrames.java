@@ -3,17 +3,16 @@ package io.reprise.broker.web.live;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.request.JsonFields;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the {@code message} and {@code status} frames that are sent to a WebSocket client. Stateless. */
+/** Builds the {@code message} and {@code status} frames that are sent to a WebSocket client, in UTF-8. Stateless. */
 final class ServerFrames {
     private ServerFrames() {}
 
     /** Returns the frame for a message or status of a subscription. */
-    static String subscriptionFrame(String subscription, StreamFrame frame) {
+    static byte[] subscriptionFrame(String subscription, StreamFrame frame) {
         Map<String, Object> json = new LinkedHashMap<>();
         boolean message = !frame.data().isEmpty();
         json.put("type", message ? "message" : "status");
@@ -25,24 +24,24 @@ final class ServerFrames {
             json.put("position", frame.position());
         }
         json.putAll(frame.data());
-        return text(json);
+        return JsonText.writeObject(json);
     }
 
     /** Returns the reply to a client's frame, with that frame's {@code id}. */
-    static String of(JsonFields request, String subject, String status) {
+    static byte[] of(JsonFields request, String subject, String status) {
         Map<String, Object> json = statusFields(request);
         json.put("subject", subject);
         json.put("status", status);
-        return text(json);
+        return JsonText.writeObject(json);
     }
 
-    static String published(JsonFields request, ProduceResult result) {
+    static byte[] published(JsonFields request, ProduceResult result) {
         Map<String, Object> json = statusFields(request);
         json.putAll(result.toJson());
-        return text(json);
+        return JsonText.writeObject(json);
     }
 
-    static String refused(@Nullable JsonFields request, BrokerException refusal) {
+    static byte[] refused(@Nullable JsonFields request, BrokerException refusal) {
         Map<String, Object> json = statusFields(request);
         if (request != null) {
             request.rawValue("subject").ifPresent(subject -> json.put("subject", subject));
@@ -50,13 +49,13 @@ final class ServerFrames {
         json.put("status", "REFUSED");
         json.put("code", refusal.code().slug());
         json.put("detail", String.valueOf(refusal.getMessage()));
-        return text(json);
+        return JsonText.writeObject(json);
     }
 
-    static String heartbeat() {
+    static byte[] heartbeat() {
         Map<String, Object> json = statusFields(null);
         json.put("status", StreamFrame.ALIVE);
-        return text(json);
+        return JsonText.writeObject(json);
     }
 
     private static Map<String, Object> statusFields(@Nullable JsonFields request) {
@@ -66,9 +65,5 @@ final class ServerFrames {
             request.rawValue("id").ifPresent(id -> json.put("id", id));
         }
         return json;
-    }
-
-    private static String text(Map<String, Object> json) {
-        return new String(JsonText.writeObject(json), StandardCharsets.UTF_8);
     }
 }

@@ -9,18 +9,16 @@ import io.reprise.broker.web.request.JsonFields;
 import jakarta.websocket.CloseReason;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Serves one WebSocket client; see docs/live-http.md. Each subject or filter is a separate subscription, and the
- * subscriptions are polled round-robin. The next frame is fetched only after the previous one is sent, so a slow client
+ * subscriptions are polled round-robin. Frames are fetched only after the previous ones are sent, so a slow client
  * affects only its own subscriptions. Thread-safe; sends run in a {@link SerialWork}.
  */
 final class SocketConnection implements LiveConnection {
     private static final System.Logger LOG = SafeLogger.of(SocketConnection.class);
-
-    /** The number of frames after which the connection yields its thread to other connections. */
-    private static final int MAX_FRAMES_PER_RUN = 64;
 
     private final WebSocketSender sender;
     private final SocketVpn vpn;
@@ -31,8 +29,18 @@ final class SocketConnection implements LiveConnection {
     private final SocketSubscriptions subscriptions = new SocketSubscriptions();
     private final StreamMemory memory;
     private final SocketReplies replies;
-    private boolean sending;
+
+    /** Not guarded by the monitor, which is held during reads from the database, because an I/O thread ends a send. */
+    private final AtomicReference<Sending> sending = new AtomicReference<>(Sending.NO);
+
     private boolean closed;
+
+    private enum Sending {
+        NO,
+        YES,
+        /** The connection has more to do when the send has ended. */
+        WITH_MORE
+    }
 
     SocketConnection(
             WebSocketSender sender,
@@ -117,7 +125,7 @@ final class SocketConnection implements LiveConnection {
         }
     }
 
-    private void reply(String status) {
+    private void reply(byte[] status) {
         boolean queued;
         synchronized (this) {
             queued = closed || replies.add(status);
@@ -141,17 +149,9 @@ final class SocketConnection implements LiveConnection {
 
     private void step() {
         try {
-            for (int sent = 0; sent < MAX_FRAMES_PER_RUN; sent++) {
-                String frame = next();
-                if (frame == null) {
-                    closeIfEnded();
-                    return;
-                }
-                // Count the frame twice, because the container sends a UTF-8 copy of it.
-                memory.sending(2L * frame.length());
-                sender.send(frame, this::onSent, this::onDisconnected);
+            if (sending.updateAndGet(state -> state == Sending.NO ? state : Sending.WITH_MORE) == Sending.NO) {
+                sendWaiting();
             }
-            work.signal();
         } catch (RuntimeException failure) {
             LOG.log(System.Logger.Level.DEBUG, "a WebSocket connection failed", failure);
             close("it is incomplete");
@@ -162,39 +162,38 @@ final class SocketConnection implements LiveConnection {
         }
     }
 
-    /** Marks the next frame as being sent and returns it; null if there is none or a send is in progress. */
-    private synchronized @Nullable String next() {
-        if (closed || sending) {
+    /**
+     * Sends the waiting frames. If there are none and the broker has ended a subscription, closes the connection, so that the client
+     * reconnects and recovers all of them. A client that never reads its frames is closed by the idle timeout.
+     */
+    private void sendWaiting() {
+        FrameBatch batch;
+        String endReason;
+        synchronized (this) {
+            batch = FrameBatch.take(this::next);
+            endReason = subscriptions.endReason();
+        }
+        if (!batch.isEmpty()) {
+            sending.set(batch.isFull() || !endReason.isEmpty() ? Sending.WITH_MORE : Sending.YES);
+            memory.sending(batch.sizeBytes());
+            sender.send(batch.frames(), this::onSent, this::onDisconnected);
+        } else if (!endReason.isEmpty()) {
+            close(endReason);
+        }
+    }
+
+    private byte @Nullable [] next() {
+        if (closed) {
             return null;
         }
-        String frame = replies.next();
-        if (frame == null && memory.hasRoom()) {
-            frame = subscriptions.next();
-        }
-        sending = frame != null;
-        return frame;
+        byte[] reply = replies.next();
+        return reply == null && memory.hasRoom() ? subscriptions.next() : reply;
     }
 
     private void onSent() {
         memory.sent();
-        synchronized (this) {
-            sending = false;
-        }
-        work.signal();
-    }
-
-    /**
-     * Closes the connection if the broker has ended one of its subscriptions, so that the client reconnects and
-     * recovers all of them. Does nothing while a send is in progress, because the close would overtake that frame. A
-     * client that never reads it is closed by the idle timeout.
-     */
-    private void closeIfEnded() {
-        String reason;
-        synchronized (this) {
-            reason = sending ? "" : subscriptions.endReason();
-        }
-        if (!reason.isEmpty()) {
-            close(reason);
+        if (sending.getAndSet(Sending.NO) == Sending.WITH_MORE) {
+            work.signal();
         }
     }
 

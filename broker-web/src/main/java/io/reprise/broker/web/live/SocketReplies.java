@@ -10,7 +10,7 @@ final class SocketReplies {
     /** A client that keeps sending requests without reading the replies is disconnected at this limit. */
     private static final int MAX_PENDING_REPLIES = 1_000;
 
-    private final Deque<String> waiting = new ArrayDeque<>();
+    private final Deque<byte[]> waiting = new ArrayDeque<>();
     private final MemoryAccount memory;
     private boolean heartbeatDue;
 
@@ -19,12 +19,12 @@ final class SocketReplies {
     }
 
     /** Queues a reply. Returns false if the queue is full. */
-    boolean add(String reply) {
+    boolean add(byte[] reply) {
         if (waiting.size() >= MAX_PENDING_REPLIES) {
             return false;
         }
         waiting.addLast(reply);
-        memory.add(reply.length());
+        memory.add(reply.length);
         return true;
     }
 
@@ -32,15 +32,14 @@ final class SocketReplies {
         heartbeatDue = true;
     }
 
-    @Nullable
-    String next() {
+    byte @Nullable [] next() {
         if (heartbeatDue) {
             heartbeatDue = false;
             return ServerFrames.heartbeat();
         }
-        String reply = waiting.pollFirst();
+        byte[] reply = waiting.pollFirst();
         if (reply != null) {
-            memory.release(reply.length());
+            memory.release(reply.length);
         }
         return reply;
     }

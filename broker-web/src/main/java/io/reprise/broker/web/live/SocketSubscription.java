@@ -6,9 +6,8 @@ import org.jspecify.annotations.Nullable;
 /** One subscription of a WebSocket client, with its subject or filter as the client wrote it. */
 record SocketSubscription(String subject, LiveSubscription events, StreamFrames frames) {
 
-    @Nullable
-    String next() {
+    byte @Nullable [] next() {
         StreamFrame frame = frames.next(events);
-        return frame == null ? null : ServerFrames.subscriptionFrame(subject, frame);
+        return frame == null ? null : frame.asSocketFrame(subject);
     }
 }

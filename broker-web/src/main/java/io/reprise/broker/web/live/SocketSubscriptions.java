@@ -44,12 +44,11 @@ final class SocketSubscriptions {
         subscriptions.clear();
     }
 
-    @Nullable
-    String next() {
+    byte @Nullable [] next() {
         for (int remaining = subscriptions.size(); remaining > 0; remaining--) {
             SocketSubscription first = subscriptions.removeFirst();
             subscriptions.addLast(first);
-            String frame = first.next();
+            byte[] frame = first.next();
             if (frame != null) {
                 return frame;
             }
@@ -59,11 +58,12 @@ final class SocketSubscriptions {
 
     /** Returns why the broker ended a subscription that is fully read, or an empty string if there is none. */
     String endReason() {
-        return subscriptions.stream()
-                .filter(subscription -> subscription.events().isEnded())
-                .map(subscription -> subscription.events().endReason())
-                .filter(reason -> !reason.isEmpty())
-                .findFirst()
-                .orElse("");
+        for (SocketSubscription subscription : subscriptions) {
+            if (subscription.events().isEnded()
+                    && !subscription.events().endReason().isEmpty()) {
+                return subscription.events().endReason();
+            }
+        }
+        return "";
     }
 }

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts a subscription's events to frames. A status frame follows the initial messages and each resynchronisation. Not thread-safe. */
 final class StreamFrames {
+    private static final SharedFrames SHARED = new SharedFrames();
+
     private final long origin;
     private StartStatus status;
     private long positionMsgId = -1;
@@ -24,17 +26,18 @@ final class StreamFrames {
     StreamFrame next(LiveSubscription subscription) {
         for (LiveEvent event = subscription.poll(); event != null; event = subscription.poll()) {
             if (event instanceof LiveEvent.Received received) {
-                return message(received);
+                positionMsgId = received.covers().orElse(positionMsgId);
+                return SHARED.get(received, origin, () -> message(received));
             }
             if (event instanceof LiveEvent.Begun begun) {
-                return new StreamFrame(status.name(), advanceTo(begun.covers()), Map.of());
+                return statusAt(status.name(), begun.covers());
             }
             if (event instanceof LiveEvent.Recovered recovered) {
                 status = StartStatus.of(recovered.complete());
             }
         }
         long idle = subscription.idlePosition().orElse(-1);
-        return idle > positionMsgId ? new StreamFrame(StreamFrame.ALIVE, advanceTo(idle), Map.of()) : null;
+        return idle > positionMsgId ? statusAt(StreamFrame.ALIVE, idle) : null;
     }
 
     private StreamFrame message(LiveEvent.Received received) {
@@ -45,12 +48,16 @@ final class StreamFrames {
             data.put("discarded_before", received.discardedBefore());
         }
         String position =
-                received.covers().isPresent() ? advanceTo(received.covers().getAsLong()) : null;
+                received.covers().isPresent() ? position(received.covers().getAsLong()) : null;
         return new StreamFrame(received.type().name(), position, data);
     }
 
-    private String advanceTo(long msgId) {
+    private StreamFrame statusAt(String name, long msgId) {
         positionMsgId = msgId;
+        return new StreamFrame(name, position(msgId), Map.of());
+    }
+
+    private String position(long msgId) {
         return new ReplicationGroupMsgId(origin, msgId).format();
     }
 }

@@ -6,6 +6,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.undertow.SocketBackPressure;
+import io.reprise.broker.web.undertow.SocketWrites;
 import jakarta.websocket.CloseReason;
 import jakarta.websocket.Endpoint;
 import jakarta.websocket.EndpointConfig;
@@ -13,6 +14,7 @@ import jakarta.websocket.Session;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -87,14 +89,8 @@ final class SubjectSocket extends Endpoint {
         private static final int MAX_REASON_CHARACTERS = 40;
 
         @Override
-        public void send(String frame, Runnable onSent, Runnable onFailure) {
-            session.getAsyncRemote().sendText(frame, result -> {
-                if (result.isOK()) {
-                    onSent.run();
-                } else {
-                    onFailure.run();
-                }
-            });
+        public void send(List<byte[]> frames, Runnable onSent, Runnable onFailure) {
+            SocketWrites.sendTexts(session, frames, onSent, onFailure);
         }
 
         @Override

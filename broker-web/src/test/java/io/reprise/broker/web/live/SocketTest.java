@@ -256,6 +256,48 @@ class SocketTest {
     }
 
     @Test
+    void subscribersOfOneMessageEachGetTheirOwnSubscriptionAndType() throws Exception {
+        String[] texts = IntStream.range(0, 200)
+                .mapToObj(i -> i + "€".repeat(i % 20 == 7 ? 30_000 : i))
+                .toArray(String[]::new);
+        try (SocketClient exact = SocketClient.open(server.as("client"), "");
+                SocketClient wildcard = SocketClient.open(server.as("client"), "")) {
+            Map<String, SocketClient> clients = Map.of("/a", exact, "/*", wildcard);
+            for (var client : clients.entrySet()) {
+                client.getValue().send("{'type':'subscribe','subject':'" + client.getKey() + "'}");
+                assertThat(statusOf(client.getValue(), client.getKey())).isEqualTo("LIVE");
+            }
+            subjects.publish("/a", texts);
+
+            for (String text : texts) {
+                for (var client : clients.entrySet()) {
+                    JsonObject frame = client.getValue().nextEvent();
+                    assertThat(frame.getString("subscription")).isEqualTo(client.getKey());
+                    assertThat(frame.getString("content")).isEqualTo(text);
+                }
+            }
+            subjects.publish("/a", "last");
+            assertThat(exact.nextEvent().getString("message_type")).isEqualTo("UPDATE");
+            exact.send("{'type':'subscribe','subject':'/a*'}");
+            assertThat(exact.nextEvent().getString("message_type")).isEqualTo("SNAPSHOT");
+        }
+    }
+
+    @Test
+    void idleSubscriptionGetsItsPosition() throws Exception {
+        try (SocketClient client = SocketClient.open(server.as("client"), "")) {
+            client.send("{'type':'subscribe','subject':'/a'}");
+            assertThat(statusOf(client, "/a")).isEqualTo("LIVE");
+            subjects.publish("/b", "1", "2");
+            server.engine().advance(Duration.ofSeconds(15));
+
+            assertThat(client.nextEvent().toString())
+                    .isEqualTo(
+                            json("{'type':'status','subscription':'/a','status':'ALIVE','position':'" + id(2) + "'}"));
+        }
+    }
+
+    @Test
     void keepsOrderThroughThousandsOfFrames() throws Exception {
         int count = 3_000;
         try (SocketClient client = SocketClient.open(server.as("client"), "")) {
