@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay;
 
+import io.reprise.broker.engine.log.Effect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
@@ -154,7 +155,19 @@ class FullLogTest extends ReplayFixture {
         assertReplaysFrom(501);
     }
 
-    @Test
+    @ParameterizedTest
+@ValueSource(booleans = {false, true})
+void batchesAreSmallerBesideASender(boolean hasSender) {
+long firstCommitNo = broker.lastCommitNo();
+startWithSendsBeforeTheFirstBatch(BEGINNING, hasSender ? 1 : 0);
+
+assertReplaysFrom(501);
+
+assertThat(broker.entriesFrom(firstCommitNo).stream().flatMap(entry -> entry.effects().stream())
+.mapToInt(effect -> effect instanceof Effect.ReplayFed fed ? fed.msgIds().length : 0).max()).hasValue(hasSender ? 1_000 : 3_500);
+}
+
+@Test
     void deletingTheEndpointReleasesItsMessages() {
         start(BEGINNING);
         broker.awaitIdle();

@@ -48,6 +48,9 @@ final class ReplayFeeder {
     /** A scan first reads as many messages as it wants, but at least this many. Its pages then grow fourfold, because few may match. */
     private static final long MIN_PAGE_MESSAGES = 32;
 
+/** A send waits while the committer applies a batch, and later its acknowledgements, so batches are smaller beside senders. */
+private static final int MAX_MESSAGES_BESIDE_SENDERS = 1_000;
+
     private final VpnCore core;
     private final LogReader log;
     private final InstantSource clock;
@@ -57,7 +60,7 @@ final class ReplayFeeder {
 
     private FeederState last = FeederState.NONE;
     private ReplayRateLimiter rateLimiter = new ReplayRateLimiter(EndpointReplay.NONE);
-    private long progressMillis;
+    private long progressMillis; private long lastMsgIdAtStart;
 
     private @Nullable Selected selected;
     private @Nullable RedoSource redoSource;
@@ -147,7 +150,7 @@ final class ReplayFeeder {
         if (ReplayJoin.isPending(replay)) {
             return join(feederState, window);
         }
-        int room = dispatch.redo().isStocked() ? 0 : window.room(rateLimiter.maxReady());
+        int room = dispatch.redo().isStocked() ? 0 : Math.min(maxBatchMessages(), window.room(rateLimiter.maxReady()));
         // A redone message has fitted before, so a lower quota only slows the replay down.
         boolean needsOne = redoSource != null
                 && (feederState.copies() == 0 || (starved && replay.scope().isSerial()));
@@ -183,7 +186,9 @@ final class ReplayFeeder {
                 scan(replay, selected, Math.min(room, allowedByRate), freeBytes(window.settings(), feederState)));
     }
 
-    private boolean failForLackOfRecord(EndpointReplay replay) {
+    private int maxBatchMessages() { return core.summary().lastMsgId() == lastMsgIdAtStart ? ReplayBatch.MAX_MESSAGES : MAX_MESSAGES_BESIDE_SENDERS; }
+
+private boolean failForLackOfRecord(EndpointReplay replay) {
         new ReplayDecider(core)
                 .end(endpointId, replay.generation(), ReplayFailure.MESSAGE_UNAVAILABLE)
                 .await();
@@ -228,7 +233,7 @@ final class ReplayFeeder {
                         joinWaits(endpointState)))
                 .orElse(FeederState.NONE));
         if (current.replay().generation() != last.replay().generation()) {
-            rateLimiter = new ReplayRateLimiter(current.replay());
+            rateLimiter = new ReplayRateLimiter(current.replay()); lastMsgIdAtStart = core.summary().lastMsgId();
             refusedBytes = 0;
             redoSource = null;
         }
