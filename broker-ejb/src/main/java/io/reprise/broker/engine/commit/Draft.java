@@ -345,7 +345,7 @@ public final class Draft {
         }
     }
 
-    /** Adds to an endpoint's usage. Retained messages are skipped, because they do not count towards any quota. */
+    /** Adds to an endpoint's usage. Retained messages are skipped, because they have a quota of their own. */
     private void addBytes(long endpointId, long bytes) {
         addedBytes += endpointId == VpnState.SNAPSHOTS ? 0 : bytes;
     }
@@ -419,7 +419,7 @@ public final class Draft {
     /** Reserves quota and the duplicate id for a message of an XA branch being prepared. It gets its id and position only at commit. */
     public void reserve(RoutingDecision.Accepted accepted) {
         reservedLogBytes += accepted.logged() ? accepted.message().sizeBytes() : 0;
-        add(accepted.placements(), 1, accepted.message().sizeBytes());
+        add(DraftSubjects.placements(accepted), 1, accepted.message().sizeBytes());
         entryBytes += (int) placementBytes(accepted.placements().size());
         entryBytes += keyBytes(accepted.keys(), accepted.placements().size());
         if (accepted.keys().duplicateId() != null) {

@@ -34,13 +34,18 @@ public final class DraftSubjects {
 
     /** Returns a message's destinations. A guaranteed, retained message also becomes its topic's snapshot. */
     public static List<Placement> placements(RoutingDecision.Accepted accepted) {
-        Message message = accepted.message().message();
-        if (!message.becomesSnapshot() || !message.deliveryMode().isGuaranteed()) {
+        if (!storesSnapshot(accepted)) {
             return accepted.placements();
         }
         List<Placement> placements = new ArrayList<>(accepted.placements());
         placements.add(SNAPSHOT);
         return placements;
+    }
+
+    /** A direct message's snapshot is stored later, by an operation of its own. */
+    public static boolean storesSnapshot(RoutingDecision.Accepted accepted) {
+        Message message = accepted.message().message();
+        return message.becomesSnapshot() && message.deliveryMode().isGuaranteed();
     }
 
     /** Returns the destinations of a message that is stored only as its topic's retained message. */
@@ -79,14 +84,28 @@ public final class DraftSubjects {
 
     /** Removes a topic's retained message, and returns whether there was one. */
     public boolean removeSnapshot(Head head, Removal reason, Draft draft) {
-        long msgId = head.snapshotMsgId();
-        AckRef ref = new AckRef(VpnState.SNAPSHOTS, state.snapshots().generationOf(msgId), msgId, head.snapshotBytes());
-        boolean isInDraft = msgId > state.lastMsgId();
-        if (msgId == 0 || draft.isRemoved(ref) || !isInDraft && !draft.isOnEndpoint(ref)) {
-            return false;
+        boolean exists = hasSnapshot(head, draft);
+        if (exists) {
+            draft.remove(refOf(head), reason);
         }
-        draft.remove(ref, reason);
-        return true;
+        return exists;
+    }
+
+    /** Returns the size of a topic's retained message, or 0. */
+    int snapshotBytes(String subject, Draft draft) {
+        Head head = head(subject);
+        return hasSnapshot(head, draft) ? head.snapshotBytes() : 0;
+    }
+
+    private boolean hasSnapshot(Head head, Draft draft) {
+        AckRef ref = refOf(head);
+        boolean isInDraft = ref.msgId() > state.lastMsgId();
+        return ref.msgId() != 0 && !draft.isRemoved(ref) && (isInDraft || draft.isOnEndpoint(ref));
+    }
+
+    private AckRef refOf(Head head) {
+        long msgId = head.snapshotMsgId();
+        return new AckRef(VpnState.SNAPSHOTS, state.snapshots().generationOf(msgId), msgId, head.snapshotBytes());
     }
 
     /**

@@ -16,4 +16,5 @@ final class LiveCounters {
     final LongAdder completeRecoveries = new LongAdder();
     final LongAdder incompleteRecoveries = new LongAdder();
     final LongAdder evicted = new LongAdder();
+    final LongAdder notRetained = new LongAdder();
 }

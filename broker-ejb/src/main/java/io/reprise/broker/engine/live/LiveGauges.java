@@ -43,6 +43,8 @@ record LiveGauges(
                 counters.historyHits.sum(),
                 counters.completeRecoveries.sum(),
                 counters.incompleteRecoveries.sum(),
-                counters.evicted.sum());
+                counters.evicted.sum(),
+                store.storedSnapshotBytes(),
+                counters.notRetained.sum());
     }
 }

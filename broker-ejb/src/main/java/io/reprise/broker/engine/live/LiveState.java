@@ -214,6 +214,12 @@ final class LiveState {
     }
 
     void onFlushCompleted(boolean isWritten) {
+        if (isWritten) {
+            for (Subject refused : unwritten.refused()) {
+                subjects.removeSnapshot(refused);
+                counters.notRetained.increment();
+            }
+        }
         unwritten.completeBatch(isWritten);
     }
 

@@ -22,7 +22,7 @@ public interface LiveStore {
     interface PreparedSnapshots {
         /**
          * Submits the snapshots without blocking. A deletion that is submitted later follows them in the log. A
-         * snapshot is skipped if its subject has since received a newer guaranteed one. Stored snapshots are reported
+         * snapshot is skipped if it exceeds the quota, or its subject has since received a newer guaranteed one. Stored snapshots are reported
          * to {@link LiveFeed#committed} as direct messages placed on {@code VpnState.SNAPSHOTS}.
          *
          * @param isCurrent selects the snapshots that should still be stored
@@ -73,6 +73,9 @@ public interface LiveStore {
      * @return true if the message was deferred or lost; false if the caller must deliver it
      */
     boolean deferBehindGuaranteed(Message direct, Runnable onReady, Runnable onLost);
+
+    /** Returns what counts towards the quota for snapshots. */
+    long storedSnapshotBytes();
 
     /** Returns the number of direct messages stored for at least one endpoint or the replay log. */
     long promotedMsgs();

@@ -60,6 +60,13 @@ final class WriteBehind {
         return written == null ? null : written.content();
     }
 
+    /** Returns the subjects whose current snapshot was in the written batch, but got no id. The quota had no room for those. */
+    List<Subject> refused() {
+        return beingWritten.keySet().stream()
+                .filter(subject -> subject.stored == null && subject.content == contentInBatch(subject))
+                .toList();
+    }
+
     /** Completes the batch. If the write failed, the snapshots that are still current are queued again. */
     void completeBatch(boolean isWritten) {
         if (!isWritten) {

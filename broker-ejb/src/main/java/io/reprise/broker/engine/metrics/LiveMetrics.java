@@ -12,6 +12,14 @@ final class LiveMetrics {
         metrics.gauge("reprise_snapshots", "Subjects with a retained message.", LiveStatistics::snapshots);
         metrics.gauge(
                 "reprise_snapshots_bytes", "Content of snapshots in memory, bytes.", LiveStatistics::snapshotBytes);
+        metrics.gauge(
+                "reprise_snapshots_stored_bytes",
+                "Usage of the quota for stored snapshots, bytes.",
+                LiveStatistics::storedSnapshotBytes);
+        metrics.counter(
+                "reprise_snapshots_not_retained_total",
+                "Direct snapshots dropped because of that quota.",
+                LiveStatistics::notRetainedMsgs);
         metrics.gauge("reprise_history_messages", "Messages kept as history.", LiveStatistics::cachedMsgs);
         metrics.gauge("reprise_history_bytes", "Size of the history.", LiveStatistics::cachedBytes);
         metrics.counter("reprise_messages_direct_total", "Direct messages published.", LiveStatistics::directMsgs);

@@ -32,7 +32,7 @@ final class LiveOperations implements LiveStore {
         this.acceptor = acceptor;
         this.undecided = undecided;
         this.delayed = new DelayedPublisher(core, background);
-        this.writer = new SnapshotWriter(core.intake(), core.store(), background, core.timeoutMillis());
+        this.writer = new SnapshotWriter(core, background);
     }
 
     @Override
@@ -116,6 +116,11 @@ final class LiveOperations implements LiveStore {
         } finally {
             undecided.remove(subject);
         }
+    }
+
+    @Override
+    public long storedSnapshotBytes() {
+        return core.summary().snapshotBytes();
     }
 
     @Override

@@ -3,12 +3,14 @@ package io.reprise.broker.engine.routing;
 import io.reprise.broker.engine.commit.AdmissionCheck;
 import io.reprise.broker.engine.commit.AdmissionCheck.Rejection;
 import io.reprise.broker.engine.commit.Draft;
+import io.reprise.broker.engine.commit.DraftSubjects;
 import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.commit.OverflowControl;
 import io.reprise.broker.engine.commit.PartitionKey;
 import io.reprise.broker.engine.commit.ReplayLogQuota;
 import io.reprise.broker.engine.commit.ReplayLogQuota.Verdict;
 import io.reprise.broker.engine.commit.RoutingDecision;
+import io.reprise.broker.engine.commit.SnapshotQuota;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.VpnDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
@@ -104,12 +106,26 @@ final class PublishPlanner {
         if (repeated != null) {
             return List.of(repeated);
         }
+        SnapshotQuota snapshots = countSnapshots(planned, draft);
+        if (snapshots.isExceeded()) {
+            return List.of(new RoutingDecision.Refused(snapshots.refusal()));
+        }
         Verdict room = log.check(totals.loggedBytes, draft);
         if (room != Verdict.FITS) {
             return List.of(new RoutingDecision.ReplayLogFull(room, totals.loggedBytes));
         }
         totals.skipped.forEach(Runnable::run);
         return planned;
+    }
+
+    private SnapshotQuota countSnapshots(List<RoutingDecision> planned, Draft draft) {
+        SnapshotQuota snapshots = new SnapshotQuota(draft, directory.vpn().settings());
+        for (RoutingDecision next : planned) {
+            if (next instanceof RoutingDecision.Accepted accepted && DraftSubjects.storesSnapshot(accepted)) {
+                snapshots.add(accepted.message());
+            }
+        }
+        return snapshots;
     }
 
     /** The work unit's own additions so far, before it is known whether the unit will be stored. */

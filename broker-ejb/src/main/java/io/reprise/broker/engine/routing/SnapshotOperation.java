@@ -4,8 +4,11 @@ import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.DraftSubjects;
 import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.commit.Operation;
+import io.reprise.broker.engine.commit.SnapshotQuota;
 import io.reprise.broker.engine.commit.SubjectHeads.Head;
+import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.live.LiveStore.DirectSnapshot;
+import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -16,6 +19,7 @@ import java.util.function.Consumer;
 
 /** Stores each retained direct message as its topic's snapshot, which new subscribers without a queue receive first. */
 final class SnapshotOperation extends Operation {
+    private final VpnCore core;
     private final List<Item> items;
     private final Consumer<List<Item>> onNotStored;
     private final int entryBytes;
@@ -27,8 +31,9 @@ final class SnapshotOperation extends Operation {
     /**
      * @param onNotStored receives the items that were definitely not stored; must not block
      */
-    SnapshotOperation(List<Item> items, Consumer<List<Item>> onNotStored, long timeoutMillis) {
-        super(timeoutMillis);
+    SnapshotOperation(VpnCore core, List<Item> items, Consumer<List<Item>> onNotStored) {
+        super(core.timeoutMillis());
+        this.core = core;
         this.items = items;
         this.onNotStored = onNotStored;
         this.entryBytes = 64
@@ -49,19 +54,25 @@ final class SnapshotOperation extends Operation {
         }
     }
 
-    /** Stores the snapshots that have not been replaced by a newer guaranteed message. */
+    /** Stores the snapshots that fit the quota, and have not been replaced by a newer guaranteed message. */
     @Override
     protected boolean decide(Draft draft) {
         int stored = 0;
         for (Item item : items) {
             DirectSnapshot snapshot = item.snapshot();
             Head head = draft.subjects().head(snapshot.message().topic().text());
-            if (head.retainedMsgId() <= snapshot.afterMsgId()) {
+            if (head.retainedMsgId() > snapshot.afterMsgId()) {
+                skipped.add(item);
+            } else if (new SnapshotQuota(draft, core.directory().vpn().settings())
+                    .add(item.encoded())
+                    .isExceeded()) {
+                // The earlier snapshot is no longer the last value [MQTT 3.1.1 §3.3.1.3].
+                draft.subjects().removeSnapshot(head, Effect.Removal.PURGED, draft);
+                skipped.add(item);
+            } else {
                 draft.place(buildSlot(item, draft));
                 draft.subjects().applyDeletion(item.snapshot().message(), draft);
                 stored++;
-            } else {
-                skipped.add(item);
             }
         }
         draft.include(this, new Stored(0, stored));

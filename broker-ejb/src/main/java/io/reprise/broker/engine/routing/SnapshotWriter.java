@@ -1,12 +1,11 @@
 package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.commit.EncodedMessage;
-import io.reprise.broker.engine.commit.Intake;
+import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.live.LiveStore.DirectSnapshot;
 import io.reprise.broker.engine.live.LiveStore.PreparedSnapshots;
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.routing.SnapshotOperation.Item;
-import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
@@ -25,7 +24,7 @@ import java.util.function.Predicate;
  *
  * @param background deletes unused uploads
  */
-record SnapshotWriter(Intake intake, VpnStore store, Executor background, long timeoutMillis) {
+record SnapshotWriter(VpnCore core, Executor background) {
     /** The maximum size of one operation, which leaves room for other operations in the same commit. */
     private static final int BATCH_BYTES = 256 * 1024;
 
@@ -45,7 +44,7 @@ record SnapshotWriter(Intake intake, VpnStore store, Executor background, long t
         if (encoded.content().length <= BATCH_BYTES) {
             return new Item(snapshot, encoded);
         }
-        UploadRef upload = new UploadRef(store.epoch(), store.upload(encoded.content()));
+        UploadRef upload = new UploadRef(core.store().epoch(), core.store().upload(encoded.content()));
         return new Item(snapshot, encoded.uploaded(upload, 0));
     }
 
@@ -73,9 +72,7 @@ record SnapshotWriter(Intake intake, VpnStore store, Executor background, long t
     }
 
     private PendingOutcome offer(List<Item> batch) {
-        SnapshotOperation operation = new SnapshotOperation(batch, this::deleteUploadsOf, timeoutMillis);
-        intake.offer(operation, timeoutMillis);
-        return operation;
+        return core.offer(new SnapshotOperation(core, batch, this::deleteUploadsOf));
     }
 
     /** Deletes the uploads of unstored items. */
@@ -91,7 +88,7 @@ record SnapshotWriter(Intake intake, VpnStore store, Executor background, long t
             return;
         }
         try {
-            background.execute(() -> store.deleteUploads(uploads));
+            background.execute(() -> core.store().deleteUploads(uploads));
         } catch (RejectedExecutionException e) {
             SafeLogger.of(SnapshotWriter.class)
                     .log(System.Logger.Level.DEBUG, "unused uploads will be deleted at the next start", e);

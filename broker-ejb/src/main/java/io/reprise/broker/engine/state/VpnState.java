@@ -67,7 +67,7 @@ public final class VpnState {
     private final DroppedBacklogs dropped = new DroppedBacklogs(references);
     private final DirtyRows dirty = new DirtyRows();
     private final StoredKeys keys = new StoredKeys(endpoints, this::markDirty);
-    /** Has its own totals, so that retained messages count against no quota. */
+    /** Has its own totals, so that retained messages count only against their own quota. */
     private final EndpointState snapshots = new EndpointState(SNAPSHOTS, new SpoolTotals(), this::markDirty);
 
     private long lastCommitNo;

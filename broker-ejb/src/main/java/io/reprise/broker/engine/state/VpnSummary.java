@@ -12,6 +12,7 @@ import java.util.Map;
  * @param spooledBytes their total size
  * @param reservedBytes the bytes that prepared XA branches will add to endpoints
  * @param reservedLogBytes the bytes that prepared branches will add to the replay log
+ * @param snapshotBytes the size of the stored snapshots and delayed topic messages
  * @param logEntries the number of stored entries
  * @param preparedBranches the number of in-doubt branches
  * @param oldestPreparedCommitNo the entry that prepared the oldest of them; 0 if there are none
@@ -24,6 +25,7 @@ public record VpnSummary(
         long spooledBytes,
         long reservedBytes,
         long reservedLogBytes,
+        long snapshotBytes,
         long logEntries,
         int preparedBranches,
         long oldestPreparedCommitNo,
@@ -38,6 +40,7 @@ public record VpnSummary(
                 state.spooledBytes(),
                 state.reservedBytes(),
                 state.reservedLogBytes(),
+                state.snapshots().sizeBytes(),
                 state.entries().entries(),
                 state.branches().size(),
                 state.oldestPreparedCommitNo(),

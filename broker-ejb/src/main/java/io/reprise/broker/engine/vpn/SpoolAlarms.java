@@ -8,9 +8,11 @@ import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.redelivery.ConsumerPolicy;
 import io.reprise.broker.engine.redelivery.IngressCheck;
 import io.reprise.broker.engine.retention.LogReaches;
+import io.reprise.broker.engine.state.VpnSummary;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.spi.management.Alarms;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -86,7 +88,13 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
         setAlarms(AlarmCode.REPLAY_STALLED, stalled);
         setAlarms(AlarmCode.ENDPOINT_FILLING, filling);
         setAlarms(AlarmCode.DEAD_MESSAGE_QUEUE_FILLING, fillingDeadMessageQueues);
-        setAlarms(AlarmCode.VPN_SPOOL_FILLING, vpnSpoolDetails(core));
+        VpnSettings settings = core.directory().vpn().settings();
+        VpnSummary summary = core.summary();
+        checkVpnQuota(
+                AlarmCode.VPN_SPOOL_FILLING,
+                summary.spooledBytes() + summary.reservedBytes(),
+                settings.maxSpoolBytes());
+        checkVpnQuota(AlarmCode.SNAPSHOTS_FILLING, summary.snapshotBytes(), settings.maxSnapshotUsageBytes());
         setAlarms(AlarmCode.REPLAY_LOG_FILLING, replayLogDetails(core));
         setAlarms(AlarmCode.REPLAY_LOG_TOO_SMALL, shortReachDetails(core));
     }
@@ -122,13 +130,9 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
         }
     }
 
-    private Map<String, String> vpnSpoolDetails(VpnCore core) {
-        long quotaBytes = core.directory().vpn().settings().maxSpoolBytes();
-        long usedBytes = core.summary().spooledBytes() + core.summary().reservedBytes();
-        boolean wasRaised = alarms.isActive(AlarmCode.VPN_SPOOL_FILLING, supervisor.vpn(), "");
-        return SPOOL.isOver(usedBytes, quotaBytes, wasRaised)
-                ? Map.of("", AlarmThreshold.describeUsage(usedBytes, quotaBytes))
-                : Map.of();
+    private void checkVpnQuota(AlarmCode code, long usedBytes, long quotaBytes) {
+        boolean isOver = SPOOL.isOver(usedBytes, quotaBytes, alarms.isActive(code, supervisor.vpn(), ""));
+        setAlarms(code, isOver ? Map.of("", AlarmThreshold.describeUsage(usedBytes, quotaBytes)) : Map.of());
     }
 
     /** Trimming keeps the log at or just below 90 %, so it counts as full while it is being trimmed. */

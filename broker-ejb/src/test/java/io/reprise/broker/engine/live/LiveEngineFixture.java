@@ -454,6 +454,11 @@ final class LiveEngineFixture implements LiveStore {
     }
 
     @Override
+    public long storedSnapshotBytes() {
+        return 0;
+    }
+
+    @Override
     public long promotionDiscards() {
         return 0;
     }

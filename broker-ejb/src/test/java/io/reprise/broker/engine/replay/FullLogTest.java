@@ -1,11 +1,11 @@
 package io.reprise.broker.engine.replay;
 
-import io.reprise.broker.engine.log.Effect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.fixture.SteadyState;
+import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmView;
@@ -156,18 +156,21 @@ class FullLogTest extends ReplayFixture {
     }
 
     @ParameterizedTest
-@ValueSource(booleans = {false, true})
-void batchesAreSmallerBesideASender(boolean hasSender) {
-long firstCommitNo = broker.lastCommitNo();
-startWithSendsBeforeTheFirstBatch(BEGINNING, hasSender ? 1 : 0);
+    @ValueSource(booleans = {false, true})
+    void batchesAreSmallerBesideASender(boolean hasSender) {
+        long firstCommitNo = broker.lastCommitNo();
+        startWithSendsBeforeTheFirstBatch(BEGINNING, hasSender ? 1 : 0);
 
-assertReplaysFrom(501);
+        assertReplaysFrom(501);
 
-assertThat(broker.entriesFrom(firstCommitNo).stream().flatMap(entry -> entry.effects().stream())
-.mapToInt(effect -> effect instanceof Effect.ReplayFed fed ? fed.msgIds().length : 0).max()).hasValue(hasSender ? 1_000 : 3_500);
-}
+        assertThat(broker.entriesFrom(firstCommitNo).stream()
+                        .flatMap(entry -> entry.effects().stream())
+                        .mapToInt(effect -> effect instanceof Effect.ReplayFed fed ? fed.msgIds().length : 0)
+                        .max())
+                .hasValue(hasSender ? 1_000 : 3_500);
+    }
 
-@Test
+    @Test
     void deletingTheEndpointReleasesItsMessages() {
         start(BEGINNING);
         broker.awaitIdle();

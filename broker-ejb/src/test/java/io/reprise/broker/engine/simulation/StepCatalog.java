@@ -71,6 +71,7 @@ final class StepCatalog {
             new Kind("temporaries", 2, TemporarySteps.Create::draw),
             new Kind("temporaries", 3, TemporarySteps.Use::draw),
             new Kind(IN_CLUSTER, 5, LockSteps::draw),
+            new Kind("direct snapshots", 1, ExceedSnapshotQuota::draw),
             new Kind("history", 1, LiveSteps.LimitHistory::draw),
             new Kind(ALWAYS, 8, TimeSteps.Advance::draw),
             new Kind("large bodies", 1, choices -> new TimeSteps.Idle()),

@@ -123,7 +123,13 @@ public enum ErrorCode {
             "The message exceeds a matching endpoint's maxMsgSize, the replay log's quota, the storage limit or what the protocol can carry."),
     QUEUE_QUOTA_EXCEEDED(
             "queue-quota-exceeded", NACK, SempStatus.NOT_ALLOWED, 503, Retry.YES, "A matching endpoint is full."),
-    VPN_QUOTA_EXCEEDED("vpn-quota-exceeded", NACK, SempStatus.NOT_ALLOWED, 503, Retry.YES, "The VPN's spool is full."),
+    VPN_QUOTA_EXCEEDED(
+            "vpn-quota-exceeded",
+            NACK,
+            SempStatus.NOT_ALLOWED,
+            503,
+            Retry.YES,
+            "The VPN's spool, or its quota for snapshots, is full."),
     LOW_PRIORITY_REJECTED(
             "low-priority-rejected",
             NACK,

@@ -1,5 +1,7 @@
 package io.reprise.broker.model.live;
 
+import io.reprise.broker.model.forwarding.SinceLevel;
+
 /**
  * Statistics of delivery to live subscribers (topic subscribers without a queue). The counters start when this broker
  * begins serving the VPN.
@@ -23,6 +25,8 @@ package io.reprise.broker.model.live;
  * @param recoveriesInSync reconnects that got every missed message (DATA_SYNC)
  * @param recoveriesResynced reconnects that got retained messages instead (DATA_RESYNC)
  * @param evictedMsgs messages evicted from the history by a size or count limit
+ * @param storedSnapshotBytes what counts towards the VPN's {@code maxSnapshotUsage}
+ * @param notRetainedMsgs retained direct messages that did not fit that quota
  */
 public record LiveStatistics(
         int subscribers,
@@ -43,8 +47,55 @@ public record LiveStatistics(
         long historyHits,
         long recoveriesInSync,
         long recoveriesResynced,
-        long evictedMsgs) {
+        long evictedMsgs,
+        @SinceLevel(value = 5, optional = true) long storedSnapshotBytes,
+        @SinceLevel(value = 5, optional = true) long notRetainedMsgs) {
     /** The statistics of a VPN that is not being served. */
     public static final LiveStatistics NONE =
             new LiveStatistics(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+
+    /** Statistics without those of the snapshot quota. */
+    public LiveStatistics(
+            int subscribers,
+            long subjects,
+            long snapshots,
+            long snapshotBytes,
+            long cachedMsgs,
+            long cachedBytes,
+            long directMsgs,
+            long demotedMsgs,
+            long promotedMsgs,
+            long promotionDiscards,
+            long deliveredMsgs,
+            long directDiscards,
+            long intakeDiscards,
+            long slowSubscribersEnded,
+            long snapshotsServed,
+            long historyHits,
+            long recoveriesInSync,
+            long recoveriesResynced,
+            long evictedMsgs) {
+        this(
+                subscribers,
+                subjects,
+                snapshots,
+                snapshotBytes,
+                cachedMsgs,
+                cachedBytes,
+                directMsgs,
+                demotedMsgs,
+                promotedMsgs,
+                promotionDiscards,
+                deliveredMsgs,
+                directDiscards,
+                intakeDiscards,
+                slowSubscribersEnded,
+                snapshotsServed,
+                historyHits,
+                recoveriesInSync,
+                recoveriesResynced,
+                evictedMsgs,
+                0,
+                0);
+    }
 }

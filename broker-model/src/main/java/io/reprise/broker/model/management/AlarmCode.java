@@ -245,6 +245,11 @@ public enum AlarmCode {
             "The recovery of an application's database has failed. Its endpoints deliver nothing.",
             "Fix the cause that the detail names, and repeat `reprise recover` with its restore. To resume delivery without the work, run `reprise recovery cancel`."),
     @SinceLevel(5)
+    SNAPSHOTS_FILLING(
+            "VPN",
+            "The stored snapshots exceed 90 % of `maxSnapshotUsage`. At the quota, retained messages that need more room are refused, or not retained if they are direct.",
+            "Delete snapshots, set `snapshotExpireTime`, or raise the quota."),
+    @SinceLevel(5)
     REPLAY_FALLING_BEHIND(
             "endpoint or recovery",
             "A replay or recovery needs the oldest messages of a replay log that is over 95 % full. It fails if they are trimmed, at 100 %.",

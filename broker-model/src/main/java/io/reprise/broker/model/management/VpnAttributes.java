@@ -144,5 +144,14 @@ public final class VpnAttributes {
                     "Whether the VPN admits only administrators, the server's own applications and the users that have a role for it or a client username in it.")
             .since(FormatLevel.FOUR);
 
+    public static final Attribute<Long> MAX_SNAPSHOT_USAGE = ALL.declare(
+                    "maxSnapshotUsage",
+                    new AttributeType.Whole(0, 6_000_000),
+                    "MB",
+                    0L,
+                    "Quota for stored snapshots, in 10^6 bytes; 0 means no limit. Delayed topic messages count while they wait.")
+            .unlimitedAtZero()
+            .since(FormatLevel.FIVE);
+
     private VpnAttributes() {}
 }

@@ -47,6 +47,11 @@ public record VpnSettings(AttributeValues values) {
         return values.get(VpnAttributes.MAX_SPOOL_USAGE) * BYTES_PER_MB;
     }
 
+    /** Returns the quota for stored snapshots, or 0 for no limit. */
+    public long maxSnapshotUsageBytes() {
+        return values.get(VpnAttributes.MAX_SNAPSHOT_USAGE) * BYTES_PER_MB;
+    }
+
     /** Returns whether a publish fails if no endpoint matches its topic. */
     public boolean rejectsUnmatched() {
         return values.get(VpnAttributes.REJECT_UNMATCHED);

@@ -25,6 +25,7 @@ public final class ReservedChanges {
     private static final List<Attribute<Long>> VPN_QUOTAS = List.of(
             VpnAttributes.MAX_SPOOL_USAGE,
             VpnAttributes.MAX_MSG_HISTORY_USAGE,
+            VpnAttributes.MAX_SNAPSHOT_USAGE,
             VpnAttributes.MAX_SNAPSHOTS,
             VpnAttributes.MAX_SNAPSHOT_BYTES,
             VpnAttributes.MAX_CACHE_BYTES,

@@ -26,7 +26,7 @@ class VpnRolesTest {
 
     @BeforeEach
     void configure() {
-        put("", "{'maxMsgSpoolUsage':10,'closed':true}");
+        put("", "{'maxMsgSpoolUsage':10,'maxSnapshotUsage':10,'closed':true}");
         put("/replayLogs/log", "{'maxSpoolUsage':10}");
         put("/restDeliveryPoints/p", "{}");
         put("/restDeliveryPoints/p/restConsumers/c", "{'authenticationCredentialName':'key'}");
@@ -38,6 +38,8 @@ class VpnRolesTest {
     PATCH | ""                                    | {'maxMsgSpoolUsage':11}                | 403
     PATCH | ""                                    | {'maxMsgSpoolUsage':0}                 | 403
     PATCH | ""                                    | {'maxCacheBytes':999000000}            | 403
+            PATCH | ""                                    | {'maxSnapshotUsage':9}                 | 200
+            PATCH | ""                                    | {'maxSnapshotUsage':0}                 | 403
     PUT   | ""                                    | {}                                     | 403
     PATCH | /replayLogs/log                       | {'ingressEnabled':true}                | 200
     PATCH | /replayLogs/log                       | {'maxSpoolUsage':11}                   | 403

@@ -175,12 +175,14 @@ final class ReplayBenchmark {
     private void sendBesideReplay(Map<String, Object> request) throws Exception {
         subscribe(ALL_TOPICS);
         Sample sample = timing.run(() -> {
-long startNanos = System.nanoTime();
-client.startReplay(QUEUE, request);
-Sample sent = send();
-double perSecond = 1e9 * client.statistic(QUEUE, "replayedAckedMsgCount") / (System.nanoTime() - startNanos);
-report.add(row + "-replayed", "replayed/s", true, perSecond);
-return sent; });
+            long startNanos = System.nanoTime();
+            client.startReplay(QUEUE, request);
+            Sample sent = send();
+            double perSecond =
+                    1e9 * client.statistic(QUEUE, "replayedAckedMsgCount") / (System.nanoTime() - startNanos);
+            report.add(row + "-replayed", "replayed/s", true, perSecond);
+            return sent;
+        });
         log.awaitReceived(1);
         cancel(ALL_TOPICS);
         report.addLatency(row, "One sender beside a replay", true, sample);

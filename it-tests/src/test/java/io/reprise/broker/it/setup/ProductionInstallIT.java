@@ -137,7 +137,8 @@ class ProductionInstallIT {
     }
 
     private void assertSettings() throws Exception {
-        assertThat(config("default")).contains("\"maxMsgSpoolUsage\":60000", "\"defaultMaxRedelivery\":40");
+        assertThat(config("default"))
+                .contains("\"maxMsgSpoolUsage\":60000", "\"defaultMaxRedelivery\":40", "\"maxSnapshotUsage\":5000");
         assertThat(config("default/queues/orders")).contains("\"maxRedelivery\":3,", "\"redeliveryDelayEnabled\":true");
         assertThat(config("hr")).contains("\"maxMsgSpoolUsage\":77", "\"defaultMaxRedelivery\":7", "\"closed\":true");
         assertThat(config("hr/replayLogs/own")).contains("\"maxSpoolUsage\":12");

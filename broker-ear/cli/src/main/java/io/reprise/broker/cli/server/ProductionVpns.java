@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  */
 record ProductionVpns(Session session, ServerTarget target, ServerState state, KnownClients clients) {
     private static final String QUOTA = VpnAttributes.MAX_SPOOL_USAGE.name();
+    private static final String SNAPSHOT_QUOTA = VpnAttributes.MAX_SNAPSHOT_USAGE.name();
     private static final String CLOSED = VpnAttributes.CLOSED.name();
     private static final long BYTES_PER_MEGABYTE = 1_000_000;
     private static final long MAX_QUOTA_MEGABYTES = 6_000_000;
@@ -82,6 +83,11 @@ record ProductionVpns(Session session, ServerTarget target, ServerState state, K
             setQuota(vpn);
             createReplayLog(vpn);
         }
+        if (new Semp(http, Broker.DEFAULT_VPN).hasFormatLevel(FormatLevel.FIVE.number())) {
+            vpns.forEach(this::setSnapshotQuota);
+        } else {
+            target.leave("quotas for snapshots need 'reprise upgrade finalize'. Run this command again after it");
+        }
         if (new Semp(http, Broker.DEFAULT_VPN).hasFormatLevel(FormatLevel.FOUR.number())) {
             vpns.forEach(this::setRetryDefaults);
             close(open(vpns));
@@ -131,12 +137,24 @@ record ProductionVpns(Session session, ServerTarget target, ServerState state, K
                 .flatMap(collection -> vpn.list(collection).stream())
                 .mapToLong(endpoint -> Fields.number(endpoint, "quotaBytes"))
                 .reduce(Fields.number(current, "spooledBytes"), Math::max);
-        long megabytes = Math.max(
-                ProductionVpn.SPOOL_QUOTA_MEGABYTES,
-                Math.min(2 * neededBytes / BYTES_PER_MEGABYTE, MAX_QUOTA_MEGABYTES));
+        long megabytes = roomFor(neededBytes, ProductionVpn.SPOOL_QUOTA_MEGABYTES);
         if (give(vpn, "a quota of " + megabytes + " MB")) {
             vpn.change("", Map.of(QUOTA, megabytes));
         }
+    }
+
+    private void setSnapshotQuota(Semp vpn) {
+        JsonObject current = vpn.monitor("");
+        long megabytes = roomFor(Fields.number(current, "storedSnapshotBytes"), ProductionVpn.SNAPSHOT_QUOTA_MEGABYTES);
+        if (Fields.number(current, SNAPSHOT_QUOTA) > 0) {
+            keep(vpn, "its snapshot quota of " + Fields.number(current, SNAPSHOT_QUOTA) + " MB");
+        } else if (give(vpn, "a snapshot quota of " + megabytes + " MB")) {
+            vpn.change("", Map.of(SNAPSHOT_QUOTA, megabytes));
+        }
+    }
+
+    private static long roomFor(long neededBytes, long leastMegabytes) {
+        return Math.max(leastMegabytes, Math.min(2 * neededBytes / BYTES_PER_MEGABYTE, MAX_QUOTA_MEGABYTES));
     }
 
     private void createReplayLog(Semp vpn) {

@@ -8,6 +8,8 @@ import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.Table;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.spi.management.ProductionVpn;
 import io.reprise.broker.model.spi.management.VpnFactoryNames;
 import jakarta.json.JsonObject;
@@ -35,6 +37,13 @@ public record VpnCommands(Session session) {
         refuseOtherSpelling(name);
         Map<String, Object> attributes = ProductionVpn.vpnAttributes();
         attributes.putAll(Map.of("msgVpnName", name, "enabled", true, "maxMsgSpoolUsage", quotaMegabytes));
+        if (session.semp().hasFormatLevel(FormatLevel.FIVE.number())) {
+            attributes.put(VpnAttributes.MAX_SNAPSHOT_USAGE.name(), ProductionVpn.SNAPSHOT_QUOTA_MEGABYTES);
+        } else {
+            session.terminal()
+                    .note(
+                            "Warning: a quota for snapshots needs 'reprise upgrade finalize'. Set maxSnapshotUsage after it.");
+        }
         JsonObject created = session.warn(session.http().send("POST", "/SEMP/v2/config/msgVpns", attributes));
         try {
             semp(name).create("/replayLogs", ProductionVpn.replayLogAttributes());

@@ -48,8 +48,8 @@ final class ReplayFeeder {
     /** A scan first reads as many messages as it wants, but at least this many. Its pages then grow fourfold, because few may match. */
     private static final long MIN_PAGE_MESSAGES = 32;
 
-/** A send waits while the committer applies a batch, and later its acknowledgements, so batches are smaller beside senders. */
-private static final int MAX_MESSAGES_BESIDE_SENDERS = 1_000;
+    /** A send waits while the committer applies a batch, and later its acknowledgements, so batches are smaller beside senders. */
+    private static final int MAX_MESSAGES_BESIDE_SENDERS = 1_000;
 
     private final VpnCore core;
     private final LogReader log;
@@ -60,7 +60,8 @@ private static final int MAX_MESSAGES_BESIDE_SENDERS = 1_000;
 
     private FeederState last = FeederState.NONE;
     private ReplayRateLimiter rateLimiter = new ReplayRateLimiter(EndpointReplay.NONE);
-    private long progressMillis; private long lastMsgIdAtStart;
+    private long progressMillis;
+    private long lastMsgIdAtStart;
 
     private @Nullable Selected selected;
     private @Nullable RedoSource redoSource;
@@ -186,9 +187,11 @@ private static final int MAX_MESSAGES_BESIDE_SENDERS = 1_000;
                 scan(replay, selected, Math.min(room, allowedByRate), freeBytes(window.settings(), feederState)));
     }
 
-    private int maxBatchMessages() { return core.summary().lastMsgId() == lastMsgIdAtStart ? ReplayBatch.MAX_MESSAGES : MAX_MESSAGES_BESIDE_SENDERS; }
+    private int maxBatchMessages() {
+        return core.summary().lastMsgId() == lastMsgIdAtStart ? ReplayBatch.MAX_MESSAGES : MAX_MESSAGES_BESIDE_SENDERS;
+    }
 
-private boolean failForLackOfRecord(EndpointReplay replay) {
+    private boolean failForLackOfRecord(EndpointReplay replay) {
         new ReplayDecider(core)
                 .end(endpointId, replay.generation(), ReplayFailure.MESSAGE_UNAVAILABLE)
                 .await();
@@ -233,7 +236,8 @@ private boolean failForLackOfRecord(EndpointReplay replay) {
                         joinWaits(endpointState)))
                 .orElse(FeederState.NONE));
         if (current.replay().generation() != last.replay().generation()) {
-            rateLimiter = new ReplayRateLimiter(current.replay()); lastMsgIdAtStart = core.summary().lastMsgId();
+            rateLimiter = new ReplayRateLimiter(current.replay());
+            lastMsgIdAtStart = core.summary().lastMsgId();
             refusedBytes = 0;
             redoSource = null;
         }

@@ -10,6 +10,7 @@ public final class ProductionVpn {
     /** Twice an endpoint's default quota, so that one full queue does not stop the others. */
     public static final long SPOOL_QUOTA_MEGABYTES = 10_000;
 
+    public static final long SNAPSHOT_QUOTA_MEGABYTES = 5_000;
     public static final long REPLAY_LOG_QUOTA_MEGABYTES = 5_000;
     public static final String REPLAY_LOG_NAME = "all";
 
