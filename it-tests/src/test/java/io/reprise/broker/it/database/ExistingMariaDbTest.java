@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -97,13 +96,6 @@ class ExistingMariaDbTest {
         assertThatThrownBy(() -> existing(url))
                 .hasMessageContaining("must be like")
                 .hasMessageNotContaining("secret");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"Mac OS X, aarch64", "Windows 11, amd64", "Linux, aarch64"})
-    void otherPlatformsAreToldOfTheOption(String system, String architecture) {
-        assertThatThrownBy(() -> MariaDbBinaries.requirePlatform(system, architecture))
-                .hasMessageContainingAll(system + " on " + architecture, "-Dreprise.db.url=");
     }
 
     private ExistingMariaDb existing(String url) {

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Concurrent builds share them. Unpacking holds a file lock and ends by writing a marker file, so a running program
  * is never overwritten.
  *
- * <p>The system property {@value #INSTALLED_PROPERTY} selects an installed MariaDB instead, by its base folder ({@code
- * /usr} on Debian).
+ * <p>Where they cannot run, an {@link InstalledMariaDb} takes their place. The system property {@value #INSTALLED_PROPERTY}
+ * selects one by its base folder ({@code /usr} on Debian).
  */
 final class MariaDbBinaries {
 
@@ -34,27 +35,43 @@ final class MariaDbBinaries {
     private final Path folder;
 
     private MariaDbBinaries(Path folder) {
-        this.folder = folder;
+        this.folder = folder.toAbsolutePath();
     }
 
     /** Unpacks the binaries if necessary. If the server cannot run, names the missing library or platform. */
     static MariaDbBinaries locate() {
         String installed = System.getProperty(INSTALLED_PROPERTY);
-        MariaDbBinaries binaries = new MariaDbBinaries(installed == null ? unpack() : Path.of(installed));
-        binaries.checkServerRuns();
+        return installed == null
+                ? locate(System.getProperty("os.arch"), InstalledMariaDb.onThisMachine())
+                : checked(Path.of(installed));
+    }
+
+    static MariaDbBinaries locate(String architecture, InstalledMariaDb installed) {
+        if (!installed.system().equals("Linux") || !architecture.matches("amd64|x86_64")) {
+            return fallBackTo(
+                    installed,
+                    "The embedded MariaDB runs only on Linux on x86-64, and this is " + installed.system() + " on "
+                            + architecture);
+        }
+        MariaDbBinaries bundled = new MariaDbBinaries(unpack());
+        return bundled.tryServer()
+                .map(problem -> fallBackTo(installed, problem))
+                .orElse(bundled);
+    }
+
+    private static MariaDbBinaries fallBackTo(InstalledMariaDb installed, String reason) {
+        return checked(installed.baseFolder().orElseThrow(() -> new DatabaseFailure(reason + installed.advice())));
+    }
+
+    static MariaDbBinaries checked(Path folder) {
+        MariaDbBinaries binaries = new MariaDbBinaries(folder);
+        binaries.tryServer().ifPresent(problem -> {
+            throw new DatabaseFailure(problem + ExistingMariaDb.HINT);
+        });
         return binaries;
     }
 
-    /** Fails before 360 MB are unpacked in vain. */
-    static void requirePlatform(String system, String architecture) {
-        if (!system.equals("Linux") || !architecture.matches("amd64|x86_64")) {
-            throw new DatabaseFailure("The embedded MariaDB runs only on Linux on x86-64, and this is " + system
-                    + " on " + architecture + ExistingMariaDb.HINT);
-        }
-    }
-
     private static Path unpack() {
-        requirePlatform(System.getProperty("os.name"), System.getProperty("os.arch"));
         Path folder = cacheFolder().resolve(VERSION);
         try {
             Files.createDirectories(folder);
@@ -73,7 +90,7 @@ final class MariaDbBinaries {
     }
 
     private Path program(String name) {
-        return Stream.of("scripts", "sbin", "bin")
+        return Stream.of("scripts", "sbin", "bin", "libexec")
                 .map(directory -> folder.resolve(directory).resolve(name))
                 .filter(Files::exists)
                 .findFirst()
@@ -97,14 +114,15 @@ final class MariaDbBinaries {
         FileTree.delete(unfinished);
         Files.createDirectories(unfinished);
         Files.createDirectories(temporary);
+        // The script splits the base folder at spaces, and with --user the data folder too.
         ProcessBuilder installation = new ProcessBuilder(
                         program("mariadb-install-db").toString(),
                         "--no-defaults",
-                        "--user=" + System.getProperty("user.name"),
-                        "--basedir=" + folder,
+                        "--basedir=.",
                         "--datadir=" + unfinished,
                         "--skip-name-resolve",
                         "--auth-root-authentication-method=normal")
+                .directory(folder.toFile())
                 .redirectErrorStream(true);
         installation.environment().put("TMPDIR", temporary.toString());
         installation.environment().put("LD_LIBRARY_PATH", folder.resolve("libs").toString());
@@ -152,20 +170,18 @@ final class MariaDbBinaries {
         }
     }
 
-    private void checkServerRuns() {
+    /** Returns why the server does not run, if it does not. */
+    private Optional<String> tryServer() {
         try {
             Process version = new ProcessBuilder(server().toString(), "--no-defaults", "--version")
                     .redirectErrorStream(true)
                     .start();
             String output = new String(version.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (!version.waitFor(30, TimeUnit.SECONDS) || version.exitValue() != 0) {
-                throw new DatabaseFailure(StartFailure.ofProgram(server(), output.strip()) + ExistingMariaDb.HINT);
-            }
+            return version.waitFor(30, TimeUnit.SECONDS) && version.exitValue() == 0
+                    ? Optional.empty()
+                    : Optional.of(StartFailure.ofProgram(server(), output.strip()));
         } catch (IOException cannotRun) {
-            throw new DatabaseFailure(
-                    "The embedded MariaDB is built for Linux on x86-64 with glibc and doesn't run here ("
-                            + cannotRun.getMessage() + ")" + ExistingMariaDb.HINT,
-                    cannotRun);
+            return Optional.of(server() + " doesn't run on this system (" + cannotRun.getMessage() + ")");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new DatabaseFailure("Interrupted while trying " + server(), interrupted);
