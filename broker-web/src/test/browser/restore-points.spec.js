@@ -107,6 +107,6 @@ test("the recovery of an application's point redeploys it without further choice
   await ui.sees("up to 50 messages in one transaction");
   await ui.field("The database has been restored").check();
   await ui.button("Redo the work").click();
-  await ui.sees("The recovery is complete");
+  await ui.sees("Your tables were not checked");
   await call("DELETE", "SEMP/v2/config/msgVpns/default/restorePoints/weekly");
 });

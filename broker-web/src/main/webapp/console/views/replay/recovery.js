@@ -171,7 +171,7 @@ function progress(recovery) {
     case "complete":
       return notice(
         "good",
-        `The recovery is complete. ${count} Messages that were dead-lettered while the database was broken are not redone: retry them.`,
+        `${recovery.summary ?? count} Messages that were dead-lettered while the database was broken are not redone: retry them.`,
         toList("Done"),
       );
     default:

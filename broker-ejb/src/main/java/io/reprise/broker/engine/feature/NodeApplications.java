@@ -2,6 +2,8 @@ package io.reprise.broker.engine.feature;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.management.ApplicationServer;
 import io.reprise.broker.model.spi.management.DeployedApplication;
@@ -10,12 +12,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,11 +30,21 @@ public final class NodeApplications implements ApplicationServer.Registry {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
 
     private final AtomicReference<@Nullable ApplicationServer> server = new AtomicReference<>();
-    private volatile OtherNodes others = restartIds -> Map.of();
+    private volatile OtherNodes others = (request, level) -> Map.of();
 
     /** Calls {@link #answer} on each other node of a cluster, and returns the answers by the node's name. */
     public interface OtherNodes {
-        Map<String, CompletableFuture<List<DeployedApplication>>> ask(List<String> restartIds);
+        Map<String, CompletableFuture<List<DeployedApplication>>> ask(Request request, FormatLevel level);
+    }
+
+    /** @param hold the recovery for which to stop the applications with these start ids; null to restart them */
+    @SinceLevel(5)
+    public record Request(List<String> startIds, ApplicationServer.@Nullable Hold hold) {
+        public static final Request LIST = restart(List.of());
+
+        public static Request restart(List<String> startIds) {
+            return new Request(startIds, null);
+        }
     }
 
     /** @param silentNodes the members of the cluster whose applications are unknown */
@@ -42,6 +56,16 @@ public final class NodeApplications implements ApplicationServer.Registry {
         /** Returns an application's deployment on each node that has it. */
         public List<DeployedApplication> named(String name) {
             return all().filter(application -> application.name().equals(name)).toList();
+        }
+
+        /** Lists the nodes on which an application meets a condition, if there are any. */
+        public Optional<String> where(String name, Predicate<DeployedApplication> condition) {
+            return byNode.entrySet().stream()
+                    .filter(node -> node.getValue().stream()
+                            .anyMatch(condition.and(
+                                    application -> application.name().equals(name))))
+                    .map(Map.Entry::getKey)
+                    .reduce((first, second) -> first + ", " + second);
         }
 
         /** Whether an application has beans, and all are known to be in this VPN. It is enough that one node has activated a bean. */
@@ -84,20 +108,28 @@ public final class NodeApplications implements ApplicationServer.Registry {
         others = cluster;
     }
 
-    /** Begins to restart this node's applications that have these start ids, and lists all of its applications. */
-    public List<DeployedApplication> answer(List<String> restartIds) {
+    public Optional<ApplicationServer> local() {
+        return Optional.ofNullable(server.get());
+    }
+
+    /** Begins to carry out the request on this node, and lists all of its applications. */
+    public List<DeployedApplication> answer(Request request) {
         ApplicationServer local = server.get();
         if (local == null) {
             return List.of();
         }
-        restartIds.forEach(local::restart);
+        if (request.hold() != null) {
+            local.stop(request.startIds(), request.hold());
+        } else if (!request.startIds().isEmpty()) {
+            local.restart(request.startIds());
+        }
         return local.applications();
     }
 
     /** Calls {@link #answer} on all nodes, and waits up to five seconds for the others. */
-    public Answers askAll(String localNode, List<String> restartIds) {
-        Map<String, CompletableFuture<List<DeployedApplication>>> requests = new TreeMap<>(others.ask(restartIds));
-        requests.put(localNode, CompletableFuture.completedFuture(restartIds).thenApply(this::answer));
+    public Answers askAll(String localNode, Request wanted, FormatLevel level) {
+        Map<String, CompletableFuture<List<DeployedApplication>>> requests = new TreeMap<>(others.ask(wanted, level));
+        requests.put(localNode, CompletableFuture.completedFuture(wanted).thenApply(this::answer));
         Uninterruptibly.awaitDone(
                 CompletableFuture.allOf(requests.values().toArray(CompletableFuture<?>[]::new)),
                 ANSWER_TIMEOUT.toNanos());

@@ -4,7 +4,6 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.live.LiveEngine;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.concurrent.Executor;
 
 /** One ownership epoch of a VPN: the time from a takeover until this server stops serving it. Thread-safe. */
@@ -27,8 +26,8 @@ public interface VpnEpoch {
     /** Returns a feature's state that recovery created before the VPN accepted changes. */
     <T> T state(Class<T> type);
 
-    /** Begins to restart the applications that have these start ids, and lists those of all nodes. Blocks. */
-    NodeApplications.Answers applications(List<String> restartIds);
+    /** Sends the request to all nodes, and lists their applications. Blocks. */
+    NodeApplications.Answers applications(NodeApplications.Request request);
 
     /** Returns the executor for work that may block on the database. An {@code Error} in it makes the VPN recover. */
     Executor background();

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.vpn;
 import io.reprise.broker.engine.feature.XaServers;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.maintenance.FaultTolerantTask;
+import io.reprise.broker.engine.replay.recovery.ApplicationRelease;
 import io.reprise.broker.engine.store.RestoreDetector;
 import io.reprise.broker.engine.upgrade.Upgrade;
 import io.reprise.broker.model.format.FormatLevel;
@@ -65,6 +66,10 @@ final class BrokerTasks {
 
     void reviewAnnouncements(XaServers servers) {
         poll("Review of XA commits", servers::runOnce, ANNOUNCEMENT_PERIOD, ANNOUNCEMENT_PERIOD);
+    }
+
+    void releaseApplications(ApplicationRelease release) {
+        poll("Start of stopped applications", release, defaultInterval, defaultInterval);
     }
 
     private void poll(String name, BackgroundTask task, Duration delay, Duration interval) {

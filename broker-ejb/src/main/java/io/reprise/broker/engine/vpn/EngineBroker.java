@@ -14,6 +14,7 @@ import io.reprise.broker.engine.metrics.EngineMetrics;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.redelivery.RedeliveryService;
 import io.reprise.broker.engine.replay.ReplayService;
+import io.reprise.broker.engine.replay.recovery.ApplicationRelease;
 import io.reprise.broker.engine.routing.RoutingService;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
@@ -294,6 +295,7 @@ public final class EngineBroker implements BrokerSpi {
             vpns.watchOwners();
             tasks.monitorDatabase(() -> vpns.discover(STOP_TIMEOUT), upgrade, historyMonitor);
             tasks.reviewAnnouncements(features.xaServers());
+            tasks.releaseApplications(new ApplicationRelease(features));
             requireCatalog().restoreDetector().ifPresent(tasks::detectRestores);
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, "VPN discovery was skipped: the server is stopping", e);

@@ -435,8 +435,8 @@ final class OwnedVpn implements VpnEpoch {
     }
 
     @Override
-    public NodeApplications.Answers applications(List<String> restartIds) {
-        return features.applications().askAll(settings.node(), restartIds);
+    public NodeApplications.Answers applications(NodeApplications.Request request) {
+        return features.applications().askAll(settings.node(), request, core.formatLevel());
     }
 
     @Override

@@ -4,6 +4,8 @@ import io.reprise.broker.engine.fixture.TestApplications;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.EndpointNames;
@@ -94,7 +96,7 @@ record RecoverAll(long seed) implements Step {
         restartApplication(world, recoveries, request.endpoints());
     }
 
-    /** The recovery of an application's point asks each node for a restart, and waits for the last of them. */
+    /** The recovery of an application's point stops it on each node, asks each for a start, and waits for the last of them. */
     private static void restartApplication(World world, Recoveries recoveries, EndpointNames endpoints) {
         List<TestApplications> servers = Stream.of(0, 1)
                 .map(world.deployment::spi)
@@ -104,9 +106,14 @@ record RecoverAll(long seed) implements Step {
         servers.forEach(server -> server.deploy(APPLICATION));
         ConsumedSteps.points(world)
                 .create(RestorePointRequest.named(APPLICATION).of(endpoints).ofApplications(List.of(APPLICATION)));
-        long id = recoveries
-                .begin(new RecoveryRequest(APPLICATION, endpoints, RecoveryOptions.DEFAULT))
-                .id();
+        RecoveryRequest request = new RecoveryRequest(APPLICATION, endpoints, RecoveryOptions.DEFAULT);
+        checkDeniedToATeam(world, request);
+        long id = recoveries.begin(request).id();
+        Violation.check(
+                servers.stream().allMatch(server -> server.stopped().contains(APPLICATION)),
+                "application not stopped",
+                "%s",
+                recoveries.get(id));
         recoveries.redo(id, RecoveryOptions.DEFAULT);
         for (TestApplications server : servers) {
             world.awaitEngine();
@@ -121,6 +128,22 @@ record RecoverAll(long seed) implements Step {
         RecoveryStatus ended = recoveries.get(id);
         Violation.check(ended.state().hasEnded(), "recovery not ended", "%s", ended);
         ConsumedSteps.points(world).delete(APPLICATION);
+    }
+
+    /** The application has no bean in the VPN. */
+    private static void checkDeniedToATeam(World world, RecoveryRequest request) {
+        ErrorCode refusal = null;
+        try {
+            world.deployment
+                    .spi(1)
+                    .replay()
+                    .recoveries(Caller.vpnManagement(Broker.DEFAULT_VPN))
+                    .begin(request);
+        } catch (BrokerException e) {
+            refusal = e.code();
+        }
+        Violation.check(
+                refusal == ErrorCode.ACCESS_DENIED, "application access", "refused with %s", String.valueOf(refusal));
     }
 
     /**

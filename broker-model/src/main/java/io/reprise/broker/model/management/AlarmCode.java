@@ -250,6 +250,11 @@ public enum AlarmCode {
             "The stored snapshots exceed 90 % of `maxSnapshotUsage`. At the quota, retained messages that need more room are refused, or not retained if they are direct.",
             "Delete snapshots, set `snapshotExpireTime`, or raise the quota."),
     @SinceLevel(5)
+    APPLICATION_STOPPED(
+            "application",
+            "The recovery of a database has stopped an application on this server, or could not start it again.",
+            "Finish or cancel the recovery. After a failed start, or on a standby, deploy the application yourself. Removing the deployment also clears the alarm."),
+    @SinceLevel(5)
     REPLAY_FALLING_BEHIND(
             "endpoint or recovery",
             "A replay or recovery needs the oldest messages of a replay log that is over 95 % full. It fails if they are trimmed, at 100 %.",
@@ -291,6 +296,7 @@ public enum AlarmCode {
                     ACTIVATION_UNBOUND,
                     REST_CONSUMER_DOWN,
                     RECOVERY_FAILED,
+                    APPLICATION_STOPPED,
                     REDELIVERY_UNBOUNDED,
                     CONSUMERS_LOST -> Severity.CRITICAL;
             default -> Severity.WARNING;

@@ -20,7 +20,8 @@ public interface Recoveries {
     RecoveryPreview preview(RecoveryRequest request);
 
     /**
-     * Stops delivery from the endpoints until the recovery ends. It replaces the unfinished recoveries whose endpoints it includes.
+     * Stops delivery from the endpoints until the recovery ends, and the point's applications until the redo.
+     * It replaces the unfinished recoveries whose endpoints it includes.
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code INVALID_PARAMETER} for a gap that is not accepted; {@code NOT_ALLOWED}
      *     if an endpoint has a running replay, or belongs to a recovery that has further endpoints
@@ -39,7 +40,7 @@ public interface Recoveries {
     @SinceLevel(3)
     RecoveryStatus skip(long id, long msgId);
 
-    /** Gives up the remaining work, and resumes delivery. */
+    /** Gives up the remaining work, resumes delivery, and begins to start the applications. */
     @Forwarded(CHANGE)
     @SinceLevel(3)
     RecoveryStatus cancel(long id);

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 @SinceLevel(4)
 public record RecoveryRisk(Kind kind, String subject, String text) {
-    /** The most risks of one kind that a recovery lists. */
+    /** The most risks of one kind that a recovery lists. A further one, with an empty subject, counts the rest. */
     public static final int MAX_PER_KIND = 10;
 
     /** The ordinals are stored. */
@@ -33,7 +33,10 @@ public record RecoveryRisk(Kind kind, String subject, String text) {
         /** What a consumer sends cannot be dropped. */
         UNCONTROLLED_SENDS,
         /** The broker has no record of what some transactions sent, or of how they committed. */
-        UNCHECKED_WORK;
+        UNCHECKED_WORK,
+        /** An application may have written to the restored tables before its restart. */
+        @SinceLevel(value = 5, fallback = "NOT_RESTARTED")
+        NOT_STOPPED;
 
         /** Returns the value used in the management API. */
         public String text() {
@@ -41,7 +44,12 @@ public record RecoveryRisk(Kind kind, String subject, String text) {
         }
     }
 
-    /** Joins two lists. It keeps the first risk for each kind and subject, and {@link #MAX_PER_KIND} of each kind. */
+    /**
+     * Joins two lists. It keeps the first risk for each kind and subject, and {@link #MAX_PER_KIND} of each kind.
+     *
+     * @deprecated It drops the other risks without counting them.
+     */
+    @Deprecated
     public static List<RecoveryRisk> merge(List<RecoveryRisk> first, List<RecoveryRisk> second) {
         Map<Kind, Map<String, RecoveryRisk>> byKind = new TreeMap<>();
         Stream.concat(first.stream(), second.stream())

@@ -6,7 +6,7 @@ import java.util.Locale;
 /** The state of a recovery. The ordinals are stored. */
 @SinceLevel(3)
 public enum RecoveryState {
-    /** Delivery has stopped, but some transactions are still open. */
+    /** Delivery has stopped, but some transactions are still open, or the application still runs. */
     STOPPING,
     /** The database can be restored. */
     STOPPED,

@@ -65,4 +65,24 @@ public record RecoveryStatus(
                 List.of(),
                 Optional.empty());
     }
+
+    /** Says what a complete recovery did and checked, and no more. Empty in any other state. */
+    public String summary() {
+        if (state != RecoveryState.COMPLETE) {
+            return "";
+        }
+        boolean isChecked = redoneMsgs > 0 && lacks(RecoveryRisk.Kind.UNCHECKED_WORK);
+        boolean inOrder = isChecked
+                && redoneMsgs > 1
+                && !request.options().parallel()
+                && lacks(RecoveryRisk.Kind.UNCONTROLLED_ORDER);
+        boolean sendsMatch = isChecked && request.options().dropSends() && lacks(RecoveryRisk.Kind.UNCONTROLLED_SENDS);
+        return "Redid " + redoneMsgs + (redoneMsgs == 1 ? " message" : " messages") + (inOrder ? " in their order" : "")
+                + (sendsMatch ? ", and " + (redoneMsgs == 1 ? "its" : "their") + " sends matched" : "")
+                + ". Your tables were not checked.";
+    }
+
+    private boolean lacks(RecoveryRisk.Kind kind) {
+        return risks.stream().noneMatch(risk -> risk.kind() == kind);
+    }
 }

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.server;
 
+import java.nio.file.Path;
 import java.security.PrivilegedAction;
 import java.util.List;
 import java.util.Map;
@@ -79,11 +80,19 @@ public record ManagementResource(List<String> address) {
     }
 
     private Optional<ServerObject> call(String operation, Map<String, String> parameters) {
+        return send(operation, () -> request(operation, parameters));
+    }
+
+    private interface Request {
+        ServerObject build() throws ReflectiveOperationException;
+    }
+
+    private Optional<ServerObject> send(String operation, Request request) {
         if (ServerController.isBooting()) {
             throw new IllegalStateException("The management model cannot be read while the server starts");
         }
         try {
-            ServerObject response = execute(request(operation, parameters));
+            ServerObject response = execute(request.build());
             if (response.call("get", "outcome").call("asString").text().equals("success")) {
                 return Optional.of(response.call("get", "result"))
                         .filter(result -> result.call("isDefined").isTrue());
@@ -101,9 +110,23 @@ public record ManagementResource(List<String> address) {
         }
     }
 
-    /** Runs an operation without parameters, and throws an {@code IllegalStateException} if it fails. */
-    void run(String operation) {
-        call(operation, Map.of());
+    /** Returns the absolute path of a resource that has the attributes {@code path} and {@code relative-to}. */
+    Optional<Path> resolvePath() {
+        return call("resolve-path", Map.of())
+                .map(path -> Path.of(path.call("asString").text()));
+    }
+
+    /** Runs operations without parameters as one change, and throws an {@code IllegalStateException} if it fails. */
+    static void runTogether(Map<ManagementResource, String> operations) {
+        ROOT.send(operations.values().toString(), () -> {
+            ServerObject composite = ROOT.request("composite", Map.of());
+            ServerObject steps = composite.call("get", "steps").call("setEmptyList");
+            for (Map.Entry<ManagementResource, String> step : operations.entrySet()) {
+                steps.call(
+                        "add", step.getKey().request(step.getValue(), Map.of()).value());
+            }
+            return composite;
+        });
     }
 
     private ServerObject request(String operation, Map<String, String> parameters) throws ReflectiveOperationException {

@@ -57,9 +57,4 @@ public record ServerDeployment(ManagementResource resource, String runtimeName) 
                 .flatMap(module -> module.find("subsystem=ejb3/message-driven-bean=*"))
                 .map(bean -> bean.text("component-class-name"));
     }
-
-    /** Blocks until the application has started again. */
-    public void redeploy() {
-        resource.run("redeploy");
-    }
 }

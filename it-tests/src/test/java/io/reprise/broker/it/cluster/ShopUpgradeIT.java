@@ -98,7 +98,7 @@ class ShopUpgradeIT {
                                 "recover released --drop-sends --yes --exec",
                                 "cd '" + folder + "' && ./mariadb < shop.sql")
                         .ok())
-                .contains("Recovered.");
+                .contains("Your tables were not checked.");
     }
 
     private void assertEveryOrderIsComplete(Shop shop) throws SQLException {

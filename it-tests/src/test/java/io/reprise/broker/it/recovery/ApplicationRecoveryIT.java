@@ -176,7 +176,7 @@ class ApplicationRecoveryIT {
         List.of("first", "second").forEach(text -> bookings.client.sendToQueue("backlog", text));
         Cli.Result recovered = cli.run(recover);
 
-        assertThat(recovered.ok()).contains("Messages redone: 0.");
+        assertThat(recovered.ok()).contains("Redid 0 messages.");
         assertThat(recovered.err()).contains("backlog still has 2 messages to process.");
     }
 
@@ -240,9 +240,9 @@ class ApplicationRecoveryIT {
         deadLetterOneMessage("outage");
         Cli.Result withDeadLetters = cli.run(recover);
 
-        assertThat(withoutDeadLetters.ok()).contains("Recovered.");
+        assertThat(withoutDeadLetters.ok()).contains("Your tables were not checked.");
         assertThat(withoutDeadLetters.err()).doesNotContain("reprise dead");
-        assertThat(withDeadLetters.ok()).contains("Messages redone: 0.");
+        assertThat(withDeadLetters.ok()).contains("Redid 0 messages.");
         assertThat(withDeadLetters.err()).contains("outage-dead holds messages from outage");
         assertThat(followAdvice(withDeadLetters.err())).contains("Retried 1 message.");
         assertThat(bookings.client.depth("outage")).isOne();
@@ -307,7 +307,7 @@ class ApplicationRecoveryIT {
         Cli.Result paused = cli.run("recover whole --vpn branch --queue=-late --pause --yes");
         String recovered = followAdvice(paused.err());
 
-        assertThat(recovered).contains("Recovered.");
+        assertThat(recovered).contains("Your tables were not checked.");
         assertThat(followAdvice(recovered)).contains("Retried 1 message.");
         assertThat(cli.run("dead retry --vpn branch --cause 0").failed(5))
                 .contains("'reprise dead causes --vpn=branch'");
@@ -338,7 +338,7 @@ class ApplicationRecoveryIT {
         cli.run("recover unreadable --drop-sends --pause --yes").ok();
 
         assertThat(cli.run(enable).err()).contains("Delivery has not resumed", "reprise recovery list");
-        assertThat(cli.run("recover older --restored").ok()).contains("is dropped", "Recovered.");
+        assertThat(cli.run("recover older --restored").ok()).contains("is dropped", "Your tables were not checked.");
         assertThat(cli.run("recovery list").ok()).containsPattern("older +complete");
         assertThat(cli.run("recover older --restored").failed(1)).contains("has already ended");
     }
@@ -393,7 +393,7 @@ class ApplicationRecoveryIT {
                 .succeedsWithin(Duration.ofMinutes(1))
                 .asString()
                 .containsPattern("holes +1 +0 +1")
-                .doesNotContain("Recovered");
+                .doesNotContain("Redid");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.reprise.broker.it.recovery;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.reprise.broker.it.cli.Cli;
 import io.reprise.broker.it.fixture.PostgreSql;
 import io.reprise.broker.it.process.JavaProcess;
@@ -26,9 +28,11 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
+import org.jboss.shrinkwrap.api.Archive;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.EmptyAsset;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -71,7 +75,7 @@ final class Depot implements AutoCloseable {
 
     void start() {
         cluster.start();
-        cluster.nodes().forEach(node -> addDataSource(node.server().management()));
+        cluster.nodes().forEach(node -> addDataSources(node.server().management()));
         broker().createReplayLog("all", Map.of("maxSpoolUsage", 10));
         // Each node has its own cache, so only one may count parcels at a time.
         INPUTS.forEach(queue -> broker().createQueue(
@@ -84,13 +88,17 @@ final class Depot implements AutoCloseable {
         broker().createQueue("receipts", Map.of());
     }
 
-    private void addDataSource(ServerManagement server) {
+    private void addDataSources(ServerManagement server) {
         server.deploy(PostgreSql.driverJar(), "postgresql.jar");
-        ModelNode address = Operations.createAddress("subsystem", "datasources", "xa-data-source", "Depot");
+        List.of("Depot", "Audit").forEach(pool -> addDataSource(server, pool));
+    }
+
+    private void addDataSource(ServerManagement server, String poolName) {
+        ModelNode address = Operations.createAddress("subsystem", "datasources", "xa-data-source", poolName);
         ModelNode pool = Operations.createAddOperation(address);
         Map.of(
                         "jndi-name",
-                        DATASOURCE,
+                        "java:jboss/datasources/" + poolName,
                         "driver-name",
                         "postgresql.jar",
                         "xa-datasource-class",
@@ -125,6 +133,32 @@ final class Depot implements AutoCloseable {
 
     /** Deploys some of the beans, in a WAR or in the EJB module of an EAR. */
     void deploy(int node, String name, Class<?>... beans) {
+        deploy(node, archive(name, beans));
+    }
+
+    void deploy(int node, Archive<?> archive) {
+        server(node).deploy(archive);
+        undeployments.add(0, () -> server(node).undeploy(archive.getName()));
+    }
+
+    /** Deploys through the folder {@code deployments}. */
+    void copyToScanner(int node, Archive<?> archive) {
+        Path file = Path.of(
+                server(node)
+                        .call(Operations.createOperation(
+                                "resolve-path",
+                                Operations.createAddress("subsystem", "deployment-scanner", "scanner", "default")))
+                        .asString(),
+                archive.getName());
+        archive.as(ZipExporter.class).exportTo(file.toFile());
+        Awaitility.await().atMost(TIMEOUT).until(() -> Files.exists(Path.of(file + ".deployed")));
+        undeployments.add(() -> {
+            assertThat(file.toFile().delete()).isTrue();
+            Awaitility.await().atMost(TIMEOUT).until(() -> !server(node).isDeployed(archive.getName()));
+        });
+    }
+
+    static Archive<?> archive(String name, Class<?>... beans) {
         JavaArchive module = ShrinkWrap.create(JavaArchive.class, "beans.jar")
                 .addClasses(DepotBean.class, Stock.class, Event.class, Invoice.class)
                 .addClasses(beans)
@@ -136,17 +170,13 @@ final class Depot implements AutoCloseable {
                             <shared-cache-mode>ENABLE_SELECTIVE</shared-cache-mode>
                           </persistence-unit>
                         </persistence>""".formatted(DATASOURCE)), "persistence.xml");
-        server(node)
-                .deploy(
-                        name.endsWith(".ear")
-                                ? ShrinkWrap.create(EnterpriseArchive.class, name)
-                                        .addAsModule(module)
-                                : ShrinkWrap.create(WebArchive.class, name).addAsLibrary(module));
-        undeployments.add(() -> server(node).undeploy(name));
+        return name.endsWith(".ear")
+                ? ShrinkWrap.create(EnterpriseArchive.class, name).addAsModule(module)
+                : ShrinkWrap.create(WebArchive.class, name).addAsLibrary(module);
     }
 
-    void redeploy(int node) {
-        server(node).call(Operations.createOperation("redeploy", Operations.createAddress("deployment", ARCHIVE)));
+    void manage(int node, String operation) {
+        server(node).call(Operations.createOperation(operation, Operations.createAddress("deployment", ARCHIVE)));
     }
 
     /** Counts how often the first node has begun to deploy an archive. */

@@ -3,13 +3,16 @@ package io.reprise.broker.it.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.cli.Cli;
+import io.reprise.broker.it.recovery.depot.AuditBean;
 import io.reprise.broker.it.recovery.depot.HireBean;
 import io.reprise.broker.it.recovery.depot.InvoiceBean;
 import io.reprise.broker.it.recovery.depot.NoteBean;
 import io.reprise.broker.it.recovery.depot.ParcelBean;
 import io.reprise.broker.it.recovery.depot.PaymentBean;
+import io.reprise.broker.it.recovery.depot.RunningTotal;
 import io.reprise.broker.it.recovery.depot.ScanBean;
 import io.reprise.broker.it.recovery.depot.StockCheck;
+import io.reprise.broker.it.recovery.depot.TotalBean;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -18,6 +21,9 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,12 +69,112 @@ class DepotRecoveryIT {
 
         String result = depot.recover("").ok();
 
-        assertThat(result).contains("Recovered. Messages redone: 30.").doesNotContainIgnoringCase("risk");
+        assertThat(result)
+                .contains("Redid 30 messages in their order, and their sends matched. Your tables were not checked.")
+                .doesNotContainIgnoringCase("risk");
         assertThat(depot.parcels()).isEqualTo(65);
         assertThat(depot.events()).isEqualTo(events);
         assertThat(depot.broker().depth("receipts")).isEqualTo(65);
         depot.process("notes", 120);
         assertThat(depot.events()).hasSize(195);
+    }
+
+    @Test
+    void aSingletonSavesItsTotalBeforeTheRestore() throws SQLException {
+        depot.deploy(1, Depot.ARCHIVE, TotalBean.class, RunningTotal.class);
+        depot.process("parcels", 45);
+        depot.backUp(APPLICATION).ok();
+        depot.process("parcels", 20);
+
+        Cli.Result result = depot.recover("");
+
+        assertThat(depot.parcels()).isEqualTo(65);
+        assertThat(result.ok())
+                .contains("depot.war is stopped on node2 before the restore")
+                .doesNotContainIgnoringCase("risk");
+        status(0);
+    }
+
+    @Test
+    void stoppedApplicationsKeepTheirAlarmOverAKillAndMapsMatchInTheNextJvm() throws SQLException {
+        depot.copyToScanner(0, Depot.archive("scanned.war", TotalBean.class, RunningTotal.class));
+        depot.deploy(0, Depot.ARCHIVE, NoteBean.class);
+        depot.process("parcels", 45);
+        depot.backUp(APPLICATION + " --application scanned.war").ok();
+        depot.process("parcels", 20);
+        depot.command().run("recover nightly --pause --yes").ok();
+
+        depot.cluster.node(0).server().kill();
+        depot.cluster.node(0).restart();
+        Awaitility.await()
+                .atMost(Depot.TIMEOUT)
+                .untilAsserted(
+                        () -> assertThat(status(4)).contains("application-stopped", "scanned.war", Depot.ARCHIVE));
+
+        for (int round = 0; round < 2; round++) {
+            assertThat(depot.recover("").ok())
+                    .contains("write to java:jboss/datasources/Depot", "their sends matched")
+                    .doesNotContainIgnoringCase("risk");
+            assertThat(depot.parcels()).isEqualTo(65);
+        }
+        status(0);
+    }
+
+    @Test
+    void aNodeThatMissedTheCancellationStartsItsApplicationWhenItReturns() throws SQLException {
+        depot.deploy(0, Depot.ARCHIVE, ParcelBean.class);
+        depot.deploy(1, Depot.ARCHIVE, NoteBean.class);
+        depot.backUp(APPLICATION).ok();
+        depot.command().run("nodes hand-over " + depot.cluster.node(1).name()).ok();
+        depot.command().run("recover nightly --pause --yes").ok();
+        depot.cluster.node(0).server().kill();
+
+        depot.command()
+                .run("recovery cancel --yes "
+                        + depot.command().rows("recovery list").size())
+                .ok();
+        depot.process("notes", 1);
+        depot.cluster.node(0).restart();
+        depot.process("parcels", 1);
+
+        assertThat(depot.events()).hasSize(2);
+        Awaitility.await().atMost(Depot.TIMEOUT).untilAsserted(() -> status(0));
+    }
+
+    @Test
+    void anApplicationStopsOnlyTogetherWithThoseThatDependOnIt() throws SQLException {
+        depot.deploy(0, Depot.ARCHIVE, ParcelBean.class);
+        depot.deploy(
+                0,
+                ShrinkWrap.create(WebArchive.class, "front.war")
+                        .setManifest(new StringAsset("Dependencies: deployment.depot.war\n")));
+        depot.backUp(APPLICATION).ok();
+        depot.recover("--timeout 1s").failed(1);
+        awaitLatestRecovery("Undeploy depot.war on node1");
+        depot.command()
+                .run("recovery cancel --yes "
+                        + depot.command().rows("recovery list").size())
+                .ok();
+
+        depot.backUp(APPLICATION + " --application front.war").ok();
+        depot.process("parcels", 5);
+
+        assertThat(depot.recover("").ok()).contains("Redid 5 messages");
+        assertThat(depot.parcels()).isEqualTo(5);
+    }
+
+    @Test
+    void thePlanNamesASecondDatasourceAndAnotherConsumerOfTheQueue() {
+        depot.deploy(0, "audit.war", AuditBean.class);
+        depot.process("notes", 2);
+        depot.deploy(0, Depot.ARCHIVE, NoteBean.class);
+        depot.backUp(APPLICATION).ok();
+
+        assertThat(depot.recover("--dry-run").ok())
+                .contains(
+                        "The point does not have audit.war",
+                        "audit.war write to java:jboss/datasources/Audit, java:jboss/datasources/Depot. Each must be restored.",
+                        "start-up code and timers will run on the restored tables");
     }
 
     @Test
@@ -104,7 +210,7 @@ class DepotRecoveryIT {
 
         awaitLatestRecovery("Restart depot.war on node2");
         assertThat(depot.parcels()).isZero();
-        depot.redeploy(1);
+        depot.manage(1, "redeploy");
         awaitLatestRecovery(" complete ");
         depot.server(1).call(Operations.createRemoveOperation(setting));
         assertThat(depot.parcels()).isEqualTo(20);
@@ -120,10 +226,12 @@ class DepotRecoveryIT {
         depot.command().run("recover nightly --exec true --no-wait --yes").ok();
 
         awaitLatestRecovery("Restart depot.war on node1. The broker cannot, because the redeployment failed");
+        assertThat(status(4)).contains("application-stopped", "failed to start");
         depot.tables.execute("INSERT INTO stock VALUES (1, 0)");
-        depot.redeploy(0);
+        depot.manage(0, "deploy");
         awaitLatestRecovery(" complete ");
         assertThat(depot.parcels()).isEqualTo(5);
+        status(0);
     }
 
     @Test
@@ -140,7 +248,7 @@ class DepotRecoveryIT {
         String result = depot.recover("--batch 10").ok();
 
         assertThat(result)
-                .contains("The redo will take about", "Recovered. Messages redone: 20.")
+                .contains("The redo will take about", "Redid 20 messages in their order, and their sends matched.")
                 .doesNotContainIgnoringCase("risk");
         assertThat(depot.parcels()).isEqualTo(10);
         assertThat(depot.events()).isEqualTo(events);
@@ -167,7 +275,7 @@ class DepotRecoveryIT {
         assertThat(result.exitCode()).isOne();
         assertThat(result.out() + result.err())
                 .contains("generated key", "the first time: 4.")
-                .doesNotContain("Recovered");
+                .doesNotContain("matched");
     }
 
     @Test
@@ -180,6 +288,7 @@ class DepotRecoveryIT {
 
         assertThat(depot.events()).hasSize(30);
         assertInPlanAndResult(result, "'scans'", "order");
+        assertThat(result).contains("Redid 30 messages.");
     }
 
     @Test
@@ -216,6 +325,12 @@ class DepotRecoveryIT {
                 .hasSize(2);
         assertThat(depot.startsOf("hr.war")).isEqualTo(2);
         assertThat(depot.startsOf(Depot.ARCHIVE)).isEqualTo(starts);
+    }
+
+    private static String status(int exitCode) {
+        Cli.Result result = depot.command().run("status");
+        assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(exitCode);
+        return result.out();
     }
 
     private static void assertInPlanAndResult(String output, String... words) {

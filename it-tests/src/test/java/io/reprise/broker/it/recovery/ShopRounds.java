@@ -158,7 +158,7 @@ final class ShopRounds implements AutoCloseable {
             handOverTo(1);
         }
         await(result::isDone);
-        assertThat(result.join().ok()).contains("Recovered. Messages redone: " + (original.size() - saved) + ".");
+        assertThat(result.join().ok()).contains("Redid " + (original.size() - saved) + " message");
         redone += original.size() - saved;
         assertNothingChanged(original);
     }

@@ -106,9 +106,10 @@ final class BrokerRecovery implements Recovery {
             }
             replays.continueStopped();
             stop();
+            noteLateStop();
         } else if (state(begun).equals("stopping")) {
             throw ExitCode.FAILED.failure(
-                    reason(begun) + " They can change the restored database. Use --pause, and restore it again.");
+                    reason(begun) + " That can change the restored database. Use --pause, and restore it again.");
         } else {
             id = Fields.number(begun, RecoveryCommands.ID);
             Stream.of("dropSends", "parallel").filter(begun::getBoolean).forEach(option -> options.put(option, true));
@@ -118,6 +119,18 @@ final class BrokerRecovery implements Recovery {
             if (!Fields.text(begun, "restorePoint").equals(point)) {
                 stop();
             }
+        }
+    }
+
+    /** The broker takes the stop that it has just begun for one before the restore. */
+    private void noteLateStop() {
+        List<String> applications =
+                RestorePointCommands.applicationsOf(session.semp().monitor(RestorePointCommands.path(point)));
+        if (!applications.isEmpty()) {
+            session.terminal()
+                    .note(
+                            "At risk: Without --pause, the broker did not stop " + String.join(", ", applications)
+                                    + " before the restore. If it was running, it can have written old data to the restored tables.");
         }
     }
 
@@ -143,8 +156,8 @@ final class BrokerRecovery implements Recovery {
                 throw unexpected(status);
             }
             if (System.nanoTime() - endNanos > 0) {
-                throw ExitCode.FAILED.failure("The wait for open transactions has ended. " + reason(status) + " See "
-                        + session.mention("queue show") + ", or raise --timeout.");
+                throw ExitCode.FAILED.failure("The wait for open transactions and applications has ended. "
+                        + reason(status) + " See " + session.mention("queue show") + ", or raise --timeout.");
             }
             Thread.sleep(REFRESH_MILLIS);
         }
@@ -177,7 +190,8 @@ final class BrokerRecovery implements Recovery {
         String verdict = differs
                 ? "The redo differs from the original. Messages redone: " + redone + "."
                 : RecoveryPlan.ended(isComplete, redone);
-        String result = (verdict + " " + reason(status)).strip();
+        String summary = status.getString("summary", "");
+        String result = summary.isEmpty() ? (verdict + " " + reason(status)).strip() : summary;
         risks(status).forEach(session.printsJson() ? session.terminal()::note : session.terminal()::line);
         if (differs || Fields.number(status, "skippedMsgCount") > 0) {
             throw ExitCode.FAILED.failure(result);

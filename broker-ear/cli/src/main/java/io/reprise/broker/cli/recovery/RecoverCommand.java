@@ -83,7 +83,7 @@ public final class RecoverCommand implements Callable<Integer> {
             names = "--timeout",
             paramLabel = "DURATION",
             converter = Pause.Limit.class,
-            description = "How long to wait for open transactions. Default: 1m.")
+            description = "How long to wait for open transactions, and for the application to stop. Default: 1m.")
     Duration timeout = Pause.DEFAULT_LIMIT;
 
     @Option(names = "--no-wait", description = "Return as soon as delivery has resumed.")

@@ -27,8 +27,8 @@ record RecoveryPlan(List<JsonObject> dryRuns, List<String> gaps, List<String> wa
     }
 
     static String ended(boolean isComplete, long redone) {
-        return (isComplete ? "Recovered." : "The recovery has ended without some work.") + " Messages redone: " + redone
-                + ".";
+        return (isComplete ? "" : "The recovery has ended without some work. ") + "Messages redone: " + redone + "."
+                + (isComplete ? " Your tables were not checked." : "");
     }
 
     void print(Session session) {

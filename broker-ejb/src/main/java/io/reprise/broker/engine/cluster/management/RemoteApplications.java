@@ -3,6 +3,7 @@ package io.reprise.broker.engine.cluster.management;
 import io.reprise.broker.engine.cluster.Peers;
 import io.reprise.broker.engine.cluster.codec.ValueCodec;
 import io.reprise.broker.engine.feature.NodeApplications;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.spi.management.DeployedApplication;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** Carries a recovery's requests to list and restart applications between the nodes. */
+/** Carries a recovery's requests to list, stop and restart applications between the nodes. Level 4 cannot stop them. */
 @SinceLevel(4)
 public record RemoteApplications(Peers peers) implements NodeApplications.OtherNodes {
     private static final String TOPIC = "applications";
@@ -18,22 +19,42 @@ public record RemoteApplications(Peers peers) implements NodeApplications.OtherN
             ValueCodec.of(String.class).list();
     private static final ValueCodec<List<DeployedApplication>> ANSWER =
             ValueCodec.of(DeployedApplication.class).list();
+    private static final String TOPIC_WITH_STOPS = "applications-5";
+    private static final ValueCodec<NodeApplications.Request> REQUEST_WITH_STOPS =
+            ValueCodec.of(NodeApplications.Request.class).at(FormatLevel.FIVE);
 
     public static void connect(NodeApplications local, Peers peers) {
         peers.serve(
                 TOPIC,
-                request -> CompletableFuture.completedFuture(ANSWER.encode(local.answer(REQUEST.decode(request)))));
+                request -> CompletableFuture.completedFuture(
+                        ANSWER.encode(local.answer(NodeApplications.Request.restart(REQUEST.decode(request))))));
+        peers.serve(TOPIC_WITH_STOPS, request -> CompletableFuture.completedFuture(answerWithStops(local, request)));
         local.join(new RemoteApplications(peers));
     }
 
     @Override
-    public Map<String, CompletableFuture<List<DeployedApplication>>> ask(List<String> restartIds) {
+    public Map<String, CompletableFuture<List<DeployedApplication>>> ask(
+            NodeApplications.Request request, FormatLevel level) {
         return peers.members().stream()
                 .map(Peers.Peer::node)
                 .filter(node -> !node.equals(peers.node()))
                 .collect(Collectors.toMap(
-                        node -> node,
-                        node -> peers.request(node, TOPIC, REQUEST.encode(restartIds))
-                                .thenApply(ANSWER::decode)));
+                        node -> node, node -> send(node, request, level).thenApply(ANSWER::decode)));
+    }
+
+    private CompletableFuture<byte[]> send(String node, NodeApplications.Request request, FormatLevel level) {
+        return level.allows(FormatLevel.FIVE)
+                ? sendWithStops(node, request)
+                : peers.request(node, TOPIC, REQUEST.encode(request.startIds()));
+    }
+
+    @SinceLevel(5)
+    private CompletableFuture<byte[]> sendWithStops(String node, NodeApplications.Request request) {
+        return peers.request(node, TOPIC_WITH_STOPS, REQUEST_WITH_STOPS.encode(request));
+    }
+
+    @SinceLevel(5)
+    private static byte[] answerWithStops(NodeApplications local, byte[] request) {
+        return ANSWER.at(FormatLevel.FIVE).encode(local.answer(REQUEST_WITH_STOPS.decode(request)));
     }
 }

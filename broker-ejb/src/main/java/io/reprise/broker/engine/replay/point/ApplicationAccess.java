@@ -38,7 +38,7 @@ public final class ApplicationAccess {
     /** Returns all applications, also those that the caller may not see. Blocks on the other nodes. */
     public NodeApplications.Answers nodes() {
         if (nodes == null) {
-            nodes = epoch.applications(List.of());
+            nodes = epoch.applications(NodeApplications.Request.LIST);
         }
         return nodes;
     }

@@ -5,15 +5,17 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.NodeApplications;
 import io.reprise.broker.engine.log.CommitRange;
 import io.reprise.broker.engine.replay.feed.AckReader;
-import io.reprise.broker.engine.replay.point.ApplicationAccess;
+import io.reprise.broker.engine.replay.feed.LogReader;
 import io.reprise.broker.engine.replay.point.ApplicationBean;
 import io.reprise.broker.engine.replay.point.StoredPoint;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.spi.management.DeployedApplication;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -49,46 +51,74 @@ final class ApplicationRisks {
 
     /** Leaves out the point's applications, which are yet to be restarted. */
     List<RecoveryRisk> beforeRestart(StoredPoint point) {
-        Set<Long> workedIds = new HashSet<>();
-        if (!applications.isEmpty() && !beans.stream().allMatch(this::isRecovered)) {
-            new AckReader(core)
-                    .visit(
-                            new CommitRange(point.commitNo() + 1, Long.MAX_VALUE),
-                            (group, msgId) -> workedIds.add(group.endpointId()));
+        Set<Long> workedIds = workedIn(new CommitRange(point.commitNo() + 1, Long.MAX_VALUE));
+        return RiskLists.join(
+                certainLosses(workedIds), find(application -> !freshStart.restarts(application), workedIds));
+    }
+
+    /** Names the applications that run at the end of the restore. Below level 5, the plan says that all do. */
+    List<RecoveryRisk> notStopped() {
+        if (!core.formatLevel().allows(FormatLevel.FIVE)) {
+            return List.of();
         }
-        return find(application -> !freshStart.restarts(application), workedIds);
-    }
-
-    /** The redo has shown which datasources its beans use, and a node that missed the restart may have come back. */
-    List<RecoveryRisk> afterRedo() {
-        return find(application -> true, Set.of());
-    }
-
-    /** Tells the reader of a plan what will happen to the point's applications. */
-    List<String> announcements(ApplicationAccess reader) {
-        List<String> sentences = new ArrayList<>();
+        List<RecoveryRisk> risks = new ArrayList<>();
         for (String name : freshStart.applications()) {
-            Predicate<DeployedApplication> automatic =
-                    application -> application.restartProblem().isEmpty();
-            nodesWith(name, automatic)
+            nodes.where(name, application -> !application.stopped())
                     .ifPresent(
-                            where -> sentences.add("After the restore, " + name + " is redeployed on " + where + "."));
-            nodesWith(name, automatic.negate())
-                    .ifPresent(where -> sentences.add("The broker cannot redeploy " + name + " on " + where
-                            + ". The redo will wait, and ask you to restart it."));
-            if (nodes.all().noneMatch(freshStart::restarts)) {
-                sentences.add((reader.allows(name) ? name : "The application")
-                        + " is not deployed. Deploy it after the restore.");
-            }
+                            where -> risks.add(
+                                    new RecoveryRisk(
+                                            RecoveryRisk.Kind.NOT_STOPPED,
+                                            name,
+                                            name + " was not stopped on " + where
+                                                    + ". If it started before the end of the restore, it can have written old data to the restored tables.")));
         }
-        return sentences;
+        return risks;
+    }
+
+    /** Adds to the known risks. The redo has shown which datasources its beans use, and a node that missed the restart may have come back. */
+    List<RecoveryRisk> afterRedo(List<RecoveryRisk> known, Optional<CommitRange> lost) {
+        return RiskLists.join(
+                certainLosses(lost.map(this::workedIn).orElse(Set.of())),
+                RiskLists.join(known, find(application -> true, Set.of())));
+    }
+
+    private Set<Long> workedIn(CommitRange commits) {
+        Set<Long> endpointIds = new HashSet<>();
+        if (!applications.isEmpty() && !beans.stream().allMatch(this::isRecovered)) {
+            LogReader.translatingReadFailures(
+                    () -> new AckReader(core).visit(commits, (group, msgId) -> endpointIds.add(group.endpointId())));
+        }
+        return endpointIds;
+    }
+
+    private List<RecoveryRisk> certainLosses(Set<Long> workedIds) {
+        return losses(beans.stream().filter(bean -> hasWorked(bean, workedIds) && sharesDataSource(bean)), workedIds);
+    }
+
+    /** Lists the beans that are known to have been idle last. */
+    private List<RecoveryRisk> losses(Stream<ApplicationBean> candidates, Set<Long> workedIds) {
+        return candidates
+                .filter(bean -> !isRecovered(bean))
+                .sorted(Comparator.comparing(
+                                (ApplicationBean bean) -> bean.endpoint().isPresent() && !hasWorked(bean, workedIds))
+                        .thenComparing(bean -> !sharesDataSource(bean))
+                        .thenComparing(bean -> !hasWorked(bean, workedIds)))
+                .flatMap(bean -> describeLoss(bean, workedIds)
+                        .map(loss -> new RecoveryRisk(
+                                RecoveryRisk.Kind.UNRECOVERED_BEAN, bean.label(), bean.describeOmission() + " " + loss))
+                        .stream())
+                .toList();
+    }
+
+    private boolean sharesDataSource(ApplicationBean bean) {
+        return !Collections.disjoint(bean.dataSources(), dataSources);
     }
 
     /** @param workedIds the endpoints that have consumed a message since the point */
     private List<RecoveryRisk> find(Predicate<DeployedApplication> judged, Set<Long> workedIds) {
         List<RecoveryRisk> risks = new ArrayList<>();
         for (String name : new TreeSet<>(applications)) {
-            nodesWith(name, judged.and(freshStart::isStale))
+            nodes.where(name, judged.and(freshStart::isStale).and(application -> !application.stopped()))
                     .ifPresent(
                             where -> risks.add(
                                     notRestarted(
@@ -107,13 +137,7 @@ final class ApplicationRisks {
                                         "The broker cannot restart a consumer of " + label + " outside "
                                                 + String.join(" and ", freshStart.applications())
                                                 + ". If it caches rows or generated ids, it needs a restart between the restore and the redo.")));
-        beans.stream()
-                .filter(bean -> !isRecovered(bean))
-                .forEach(bean -> describeLoss(bean, workedIds)
-                        .ifPresent(loss -> risks.add(new RecoveryRisk(
-                                RecoveryRisk.Kind.UNRECOVERED_BEAN,
-                                bean.label(),
-                                bean.describeOmission() + " " + loss))));
+        risks.addAll(losses(beans.stream(), workedIds));
         return risks;
     }
 
@@ -123,7 +147,9 @@ final class ApplicationRisks {
 
     /** Names the endpoints that a running application's point has beside those of beans. */
     private Stream<String> otherConsumers() {
-        return nodes.all().filter(freshStart::restarts).noneMatch(DeployedApplication::running)
+        return nodes.all()
+                        .filter(freshStart::restarts)
+                        .noneMatch(application -> application.running() || application.stopped())
                 ? Stream.empty()
                 : endpoints.stream()
                         .filter(endpoint -> beans.stream().noneMatch(bean -> bean.consumes(endpoint)))
@@ -133,10 +159,7 @@ final class ApplicationRisks {
     /** A bean's datasources are known only after a transaction. Until then, it is enough that it has worked, or belongs to a recovered application. */
     private Optional<String> describeLoss(ApplicationBean bean, Set<Long> workedIds) {
         if (bean.dataSources().isEmpty() || dataSources.isEmpty()) {
-            return applications.contains(bean.application())
-                            || bean.endpoint()
-                                    .filter(own -> workedIds.contains(own.id()))
-                                    .isPresent()
+            return applications.contains(bean.application()) || hasWorked(bean, workedIds)
                     ? Optional.of("If it writes to the restored database, its rows since the backup are lost.")
                     : Optional.empty();
         }
@@ -150,12 +173,7 @@ final class ApplicationRisks {
         return endpoints.stream().anyMatch(bean::consumes);
     }
 
-    private Optional<String> nodesWith(String name, Predicate<DeployedApplication> condition) {
-        return nodes.byNode().entrySet().stream()
-                .filter(node -> node.getValue().stream()
-                        .anyMatch(
-                                condition.and(application -> application.name().equals(name))))
-                .map(Map.Entry::getKey)
-                .reduce((first, second) -> first + ", " + second);
+    private static boolean hasWorked(ApplicationBean bean, Set<Long> workedIds) {
+        return bean.endpoint().filter(own -> workedIds.contains(own.id())).isPresent();
     }
 }

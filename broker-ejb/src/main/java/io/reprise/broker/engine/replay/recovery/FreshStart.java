@@ -2,38 +2,70 @@ package io.reprise.broker.engine.replay.recovery;
 
 import io.reprise.broker.engine.feature.NodeApplications;
 import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.replay.point.ApplicationAccess;
 import io.reprise.broker.engine.replay.point.StoredPoint;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.spi.management.ApplicationServer;
 import io.reprise.broker.model.spi.management.DeployedApplication;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The restart of a recovery's applications between the restore and the redo. It is stored with the recovery.
+ * The stop of a recovery's applications before the restore, and their start after it. It is stored with the recovery.
  *
- * <p>An application that keeps running remembers the lost tables. If its cache holds a counter of 65 that the restore has set back to 45,
- * redoing 20 messages gives 85. So:
+ * <p>An application that keeps running remembers the lost tables. If it holds a counter of 65 that the restore has set back to 45, or saves
+ * that counter when it stops, redoing 20 messages gives 85. So:
  *
  * <ol>
  *   <li>{@link #begin} notes which applications run when delivery stops, each by its start id. They are now stale.
- *   <li>{@link #restored} notes the point's applications again, because one that started during the restore is stale too.
- *   <li>{@link #advance} asks every node to redeploy those. The redo delivers nothing while one is stale or has yet to start.
+ *   <li>{@link #advanceStop} asks every node to stop the recovery's applications. The restore waits for that. Level 4 lacks this step.
+ *   <li>{@link #restored} notes those applications again, because one that started during the restore is stale too.
+ *   <li>{@link #advanceStart} asks every node to start them anew. The redo delivers nothing while one is stale or has yet to start.
  * </ol>
  *
  * <p>A point without applications restarts nothing. {@link ApplicationRisks} then reports those that are stale.
  *
- * @param applications those to restart
- * @param obstacle what the redo waits for; empty if it does not wait
+ * @param applications those to stop and start
+ * @param obstacle what the restore or the redo waits for; empty if it does not wait
+ * @param vpnOnly whether the stop was requested with roles for this VPN only
  */
 @SinceLevel(4)
-record FreshStart(List<String> applications, List<String> staleIds, String obstacle) {
+record FreshStart(
+        List<String> applications,
+        List<String> staleIds,
+        String obstacle,
+        @SinceLevel(5) boolean vpnOnly) {
     static final FreshStart NONE = new FreshStart(List.of(), List.of(), "");
 
-    static FreshStart begin(List<String> applications, NodeApplications.Answers nodes) {
-        return new FreshStart(applications, startIds(nodes.all()), "");
+    FreshStart(List<String> applications, List<String> staleIds, String obstacle) {
+        this(applications, staleIds, obstacle, false);
+    }
+
+    static FreshStart begin(List<String> applications, ApplicationAccess access, FormatLevel level) {
+        FreshStart noted = new FreshStart(applications, startIds(access.nodes().all()), "");
+        return applications.isEmpty() || !level.allows(FormatLevel.FIVE)
+                ? noted
+                : noted.waitingFor("Waiting for the application to stop.").withVpnOnly(access.isVpnOnly());
+    }
+
+    /** Blocks on the other nodes, but not until an application has stopped. */
+    FreshStart advanceStop(VpnEpoch epoch, long recoveryId) {
+        ApplicationAccess access = new ApplicationAccess(epoch, vpnOnly);
+        if (!access.controls(applications)) {
+            return waitingFor("The roles with which the recovery began do not cover the application now.");
+        }
+        NodeApplications.Answers nodes = access.nodes();
+        if (nodes.silentNodes().isEmpty()) {
+            nodes = epoch.applications(new NodeApplications.Request(
+                    startIds(nodes.all().filter(this::restarts)),
+                    new ApplicationServer.Hold(epoch.core().store().vpn(), recoveryId)));
+        }
+        return waitingFor(nodes, application -> !application.stopped() && !application.manual(), Step.STOP);
     }
 
     /** @param due the applications to restart, which can have changed since the beginning */
@@ -44,33 +76,47 @@ record FreshStart(List<String> applications, List<String> staleIds, String obsta
         List<String> stale = startIds(nodes.requireAll()
                 .all()
                 .filter(application -> due.contains(application.name()) || isStale(application)));
-        return new FreshStart(due, stale, "Waiting for the restart of the application.");
+        return new FreshStart(
+                due, stale, "Waiting for the restart of the application.", vpnOnly && applications.containsAll(due));
     }
 
     /** Blocks on the other nodes, but not until an application has started. */
-    FreshStart advance(VpnEpoch epoch) {
-        NodeApplications.Answers seen = epoch.applications(List.of());
+    FreshStart advanceStart(VpnEpoch epoch) {
+        NodeApplications.Answers seen = epoch.applications(NodeApplications.Request.LIST);
         List<String> due = startIds(seen.all().filter(this::restarts).filter(this::isStale));
-        NodeApplications.Answers nodes = due.isEmpty() ? seen : epoch.applications(due);
+        NodeApplications.Answers nodes =
+                due.isEmpty() ? seen : epoch.applications(NodeApplications.Request.restart(due));
+        return waitingFor(nodes, application -> isStale(application) || !application.running(), Step.START);
+    }
+
+    private FreshStart waitingFor(NodeApplications.Answers nodes, Predicate<DeployedApplication> awaited, Step step) {
         List<String> obstacles = new ArrayList<>();
         nodes.silentNodes().forEach(node -> obstacles.add("Waiting for " + node + " to list its applications."));
         nodes.byNode()
                 .forEach((node, deployed) -> deployed.stream()
-                        .filter(application ->
-                                restarts(application) && (isStale(application) || !application.running()))
-                        .forEach(application -> obstacles.add(describeWait(application, node))));
+                        .filter(awaited.and(this::restarts))
+                        .forEach(application -> obstacles.add(step.describeWait(application, node))));
         return waitingFor(String.join(" ", obstacles));
     }
 
     FreshStart waitingFor(String next) {
-        return new FreshStart(applications, staleIds, next);
+        return new FreshStart(applications, staleIds, next, vpnOnly);
     }
 
-    private static String describeWait(DeployedApplication application, String node) {
-        return application.restartProblem().isEmpty()
-                ? "Waiting for " + application.name() + " to start on " + node + "."
-                : "Restart " + application.name() + " on " + node + ". The broker cannot, because "
-                        + application.restartProblem() + ".";
+    FreshStart withVpnOnly(boolean limited) {
+        return new FreshStart(applications, staleIds, obstacle, limited);
+    }
+
+    private record Step(String verb, String byHand) {
+        static final Step STOP = new Step("stop", "Undeploy");
+        static final Step START = new Step("start", "Restart");
+
+        String describeWait(DeployedApplication application, String node) {
+            return application.restartProblem().isEmpty()
+                    ? "Waiting for " + application.name() + " to " + verb + " on " + node + "."
+                    : byHand + " " + application.name() + " on " + node + ". The broker cannot, because "
+                            + application.restartProblem() + ".";
+        }
     }
 
     boolean isPending() {

@@ -113,7 +113,8 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
         // Skipping a message would not end a pause, so none is named.
         Optional<Consumption> head = pause.isPresent() ? Optional.empty() : gate().flatMap(RecoveryGate::head);
         if (progress.state() == RecoveryState.STOPPED) {
-            String awaited = describeOpenWork(commits);
+            String open = describeOpenWork(commits);
+            String awaited = open.isEmpty() ? recovery.freshStart().obstacle() : open;
             progress = awaited.isEmpty() ? progress : progress.become(RecoveryState.STOPPING, awaited);
         } else if (progress.state() == RecoveryState.REDOING) {
             progress = progress.become(
@@ -135,7 +136,7 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
                 !progress.reason().isEmpty() && head.filter(this::hasFailed).isPresent(),
                 progress.differing().transactions(),
                 progress.differing().firstMsgId(),
-                progress.risks(),
+                RiskLists.shorten(progress.risks()),
                 remainingTime.filter(time -> !isWaiting));
     }
 

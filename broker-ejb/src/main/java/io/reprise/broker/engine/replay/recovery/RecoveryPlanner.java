@@ -133,9 +133,7 @@ final class RecoveryPlanner {
 
     /** Returns those to restart. A point for {@code shop-1.4.war} also restarts {@code shop-1.5.war}, whose beans now consume its endpoints. */
     List<String> applications() {
-        Stream<String> consumers = ApplicationBean.allOf(core, nodes).stream()
-                .filter(bean -> endpoints().stream().anyMatch(bean::consumes))
-                .map(ApplicationBean::application);
+        Stream<String> consumers = redoneBeans().stream().map(ApplicationBean::application);
         return point.applications().isEmpty()
                 ? List.of()
                 : Stream.concat(point.applications().stream(), consumers)
@@ -143,8 +141,18 @@ final class RecoveryPlanner {
                         .toList();
     }
 
+    private List<ApplicationBean> redoneBeans() {
+        return ApplicationBean.allOf(core, nodes).stream()
+                .filter(bean -> endpoints().stream().anyMatch(bean::consumes))
+                .toList();
+    }
+
     NodeApplications.Answers nodes() {
         return nodes;
+    }
+
+    FreshStart freshStart() {
+        return FreshStart.begin(applications(), access, core.formatLevel());
     }
 
     List<Part> parts() {
@@ -198,19 +206,20 @@ final class RecoveryPlanner {
                         0,
                         sum(Part::missing),
                         Stream.concat(gaps, omissions()).collect(Collectors.joining(" ")))
-                .withRisks(risks());
+                .withRisks(risks())
+                .withRisks(applicationRisks().notStopped());
     }
 
     RecoveryPreview preview() {
         return new RecoveryPreview(
                 parts.stream().map(this::preview).toList(),
                 warnings(),
-                new Redaction(access).of(risks(), applications()),
+                RiskLists.shorten(new Redaction(access).of(risks(), applications())),
                 new RedoEstimate(core, request.options()).of(parts));
     }
 
     private List<RecoveryRisk> risks() {
-        return RecoveryRisk.merge(
+        return RiskLists.join(
                 applicationRisks().beforeRestart(point),
                 ConsumerRisks.find(core, point, endpoints(), request.options()));
     }
@@ -223,7 +232,7 @@ final class RecoveryPlanner {
                         && endpoints().stream().allMatch(begun::includes))
                 .map(begun -> new FreshStart(applications(), begun.freshStart().staleIds(), ""))
                 .findAny()
-                .orElseGet(() -> FreshStart.begin(applications(), nodes));
+                .orElseGet(this::freshStart);
         return new ApplicationRisks(core, nodes, endpoints(), freshStart);
     }
 
@@ -255,7 +264,7 @@ final class RecoveryPlanner {
                     .forEach(named ->
                             warnings.add("The point also names " + named.label() + ", which is not recovered."));
         }
-        warnings.addAll(applicationRisks().announcements(access));
+        warnings.addAll(new ApplicationPlan(core, access, point, applications()).describe(redoneBeans()));
         if (request.options().batchSize() > 0) {
             warnings.add("Beans with container-managed transactions on the VPN's owner redo up to "
                     + request.options().batchSize()

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.RecoveryGate;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.SettingSources;
+import io.reprise.broker.engine.feature.NodeApplications;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.CommitRange;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -51,6 +53,9 @@ public final class RecoverySteps implements BackgroundTask {
         RecoveryPlanner plan = new RecoveryPlanner(epoch, request, access).requireNoGap();
         synchronized (catalog) {
             runOnce();
+            catalog.unfinished().stream()
+                    .filter(other -> plan.endpoints().stream().anyMatch(other::names))
+                    .forEach(replaced -> requireRightToEnd(replaced, access));
             long id = catalog.nextId();
             core.configure(state -> catalog.planStoring(beginning(id, plan, state.lastCommitNo() + 1)))
                     .await()
@@ -72,7 +77,7 @@ public final class RecoverySteps implements BackgroundTask {
                 plan.endpoints().stream().collect(Collectors.toMap(EndpointConfig::id, endpoint -> 0)),
                 StoredRecovery.Progress.STOPPED,
                 Map.of(),
-                FreshStart.begin(plan.applications(), plan.nodes()));
+                plan.freshStart());
         List<StoredRecovery> changed = new ArrayList<>(List.of(begun));
         for (StoredRecovery other : catalog.unfinished()) {
             if (plan.endpoints().stream().anyMatch(other::names)) {
@@ -136,7 +141,15 @@ public final class RecoverySteps implements BackgroundTask {
         }
     }
 
+    /** The end of a recovery starts the applications that it has stopped. */
+    private static void requireRightToEnd(StoredRecovery recovery, ApplicationAccess access) {
+        if (!recovery.freshStart().vpnOnly()) {
+            access.requireControl(recovery.freshStart().applications());
+        }
+    }
+
     void cancel(long id, ApplicationAccess access) {
+        requireRightToEnd(catalog.require(id), access);
         synchronized (catalog) {
             StoredRecovery recovery = require(id, access, state -> !state.hasEnded(), "It has ended already");
             StoredRecovery.Progress counts = new RecoveryCheck(core, recovery).counted();
@@ -146,11 +159,11 @@ public final class RecoverySteps implements BackgroundTask {
         }
     }
 
-    /** Restarts applications, and ends the recoveries whose replays have completed or failed. */
+    /** Stops and starts applications, and ends the recoveries whose replays have completed or failed. */
     @Override
     public void runOnce() {
         for (StoredRecovery seen : catalog.unfinished()) {
-            RecoveryCheck check = new RecoveryCheck(core, seen.awaitsRestart() ? advanceRestart(seen) : seen);
+            RecoveryCheck check = new RecoveryCheck(core, advanceApplications(seen));
             check.gate().ifPresent(RecoveryGate::wakeNext);
             check.endpoints().forEach(endpoint -> endpoint.redo().measureWaitMillis());
             catalog.measurePace(seen);
@@ -160,22 +173,42 @@ public final class RecoverySteps implements BackgroundTask {
         }
     }
 
-    private StoredRecovery advanceRestart(StoredRecovery seen) {
-        // Outside the monitor, so that a silent node cannot hold up a cancellation.
-        FreshStart next = seen.freshStart().advance(epoch);
+    /** Asks outside the monitor, so that a silent node cannot hold up a cancellation. */
+    private StoredRecovery advanceApplications(StoredRecovery seen) {
+        // An unfinished commit may need a datasource that the application defines.
+        if (seen.awaitsStop() && catalog.isDrained(seen)) {
+            return storeUnlessChanged(seen, seen.freshStart().advanceStop(epoch, seen.id()));
+        }
+        return seen.awaitsRestart() ? storeUnlessChanged(seen, seen.freshStart().advanceStart(epoch)) : seen;
+    }
+
+    private StoredRecovery storeUnlessChanged(StoredRecovery seen, FreshStart next) {
         synchronized (catalog) {
             StoredRecovery recovery = catalog.require(seen.id());
-            if (recovery.awaitsRestart() && !next.equals(recovery.freshStart())) {
+            if (recovery.state() == seen.state()
+                    && recovery.freshStart().isPending()
+                    && !next.equals(recovery.freshStart())) {
                 store(recovery.with(next), recovery.progress());
             }
             return catalog.require(seen.id());
         }
     }
 
-    private List<RecoveryRisk> risksAfterRedo(StoredRecovery recovery) {
+    private List<RecoveryRisk> risksAfterRedo(StoredRecovery recovery, List<RecoveryRisk> known) {
         List<EndpointConfig> endpoints = new RecoveryCheck(core, recovery)
                 .endpoints().stream().map(EndpointDispatch::config).toList();
-        return new ApplicationRisks(core, epoch.applications(List.of()), endpoints, recovery.freshStart()).afterRedo();
+        return new ApplicationRisks(
+                        core, epoch.applications(NodeApplications.Request.LIST), endpoints, recovery.freshStart())
+                .afterRedo(known, lostCommits(recovery));
+    }
+
+    /** Returns the commits between the point and the recovery, unless the point has been deleted. */
+    private Optional<CommitRange> lostCommits(StoredRecovery recovery) {
+        return catalog.points().all().stream()
+                .filter(point -> point.name().equals(recovery.request().restorePoint()))
+                .findAny()
+                .map(point ->
+                        new CommitRange(point.commitNo() + 1, recovery.commits().first()));
     }
 
     private void conclude(long id) {
@@ -184,7 +217,8 @@ public final class RecoverySteps implements BackgroundTask {
             new RecoveryCheck(core, recovery)
                     .outcome()
                     .map(new SendsCheck(core, recovery)::addTo)
-                    .ifPresent(outcome -> store(recovery, outcome.withRisks(risksAfterRedo(recovery))));
+                    .ifPresent(outcome ->
+                            store(recovery, outcome.replacingRisks(risksAfterRedo(recovery, outcome.risks()))));
         }
     }
 

@@ -35,6 +35,7 @@ record Redaction(ApplicationAccess access) {
     private boolean isVisible(RecoveryRisk risk, List<String> restarted) {
         return switch (risk.kind()) {
             case NOT_RESTARTED -> isEndpoint(risk.subject()) ? allowsAll(restarted) : access.allows(risk.subject());
+            case NOT_STOPPED -> access.allows(risk.subject());
             case UNRECOVERED_BEAN -> access.allows(ApplicationBean.applicationIn(risk.subject()));
             case UNVERIFIED_BACKUP, UNCONTROLLED_ORDER, UNCONTROLLED_SENDS, UNCHECKED_WORK -> true;
         };

@@ -71,7 +71,7 @@ record StoredRecovery(
 
         /** Adds risks. */
         Progress withRisks(List<RecoveryRisk> more) {
-            return replacingRisks(RecoveryRisk.merge(risks, more));
+            return replacingRisks(RiskLists.join(risks, more));
         }
 
         Progress replacingRisks(List<RecoveryRisk> all) {
@@ -143,6 +143,11 @@ record StoredRecovery(
         return new StoredRecovery(id, request, timeMillis, commits, generations, progress, supersededCommitNos, next);
     }
 
+    /** Whether the restore must wait for the applications. */
+    boolean awaitsStop() {
+        return state() == RecoveryState.STOPPED && freshStart.isPending();
+    }
+
     /** Whether the redo has been requested, but must not deliver yet. */
     boolean awaitsRestart() {
         return state() == RecoveryState.REDOING && freshStart.isPending();
@@ -198,9 +203,17 @@ record StoredRecovery(
         if (!freshStart.equals(FreshStart.NONE) || batchSize > 0) {
             freshStart.write(out);
         }
-        if (batchSize > 0) {
+        if (batchSize > 0 || freshStart.vpnOnly()) {
             out.writeVarInt(batchSize);
         }
+        if (freshStart.vpnOnly()) {
+            markVpnOnly(out);
+        }
+    }
+
+    @SinceLevel(5)
+    private static void markVpnOnly(WireWriter out) {
+        out.writeByte(1);
     }
 
     private StoredRecovery readFindings(WireReader in) {
@@ -219,7 +232,7 @@ record StoredRecovery(
                 generations,
                 found,
                 supersededCommitNos,
-                restarts);
+                restarts.withVpnOnly(in.hasMore() && in.readByte() == 1));
     }
 
     /** A damaged row becomes a failed recovery without endpoints, which can be cancelled. */

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay.recovery;
 
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static io.reprise.broker.engine.fixture.TestApplications.bean;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -114,6 +115,8 @@ class ApplicationAccessTest extends RecoveryFixture {
     void theRecoveryOfTheServersAdministratorNamesNoOtherTeam() {
         points().create(pointOf("shop.war"));
         long id = stop("app");
+        assertDenied(() -> team().cancel(id));
+        assertDenied(() -> team().begin(from("p")));
         assertDenied(() -> team().redo(id, RecoveryOptions.DEFAULT));
 
         assertThat(recoveries().redo(id, RecoveryOptions.DEFAULT).reason()).contains("shop.war");
@@ -122,6 +125,21 @@ class ApplicationAccessTest extends RecoveryFixture {
                 .contains("Waiting for an application")
                 .doesNotContain("shop");
         assertThatThrownBy(() -> team().redo(id, RecoveryOptions.DEFAULT)).hasMessageNotContaining("shop");
+    }
+
+    @Test
+    void anApplicationThatLeavesTheVpnBeforeItsStopKeepsRunning() {
+        teamPoints().create(pointOf("hr.war"));
+        server().slowToStop = true;
+        long id = team().begin(from("app")).id();
+
+        server().deploy("hr.war", bean("Hires", "q"), FOREIGN);
+        server().slowToStop = false;
+        broker.reopen(VPN);
+
+        soon().until(() -> recoveries().get(id).reason().contains("do not cover the application"));
+        assertThat(server().stopped()).isEmpty();
+        assertThat(team().cancel(id).state()).isEqualTo(RecoveryState.CANCELLED);
     }
 
     @Test

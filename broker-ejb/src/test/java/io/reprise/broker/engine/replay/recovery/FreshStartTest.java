@@ -5,9 +5,12 @@ import static io.reprise.broker.engine.fixture.TestApplications.bean;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.fixture.TestApplications;
+import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryPreview;
@@ -16,13 +19,16 @@ import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RestorePointPreview;
 import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.spi.management.ApplicationServer;
 import io.reprise.broker.model.spi.management.DeployedApplication;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FreshStartTest extends RecoveryFixture {
@@ -62,7 +68,113 @@ class FreshStartTest extends RecoveryFixture {
         assertThat(recoveries().get(id).request().options().dropSends()).isTrue();
         assertThat(redo(1, List.of(session))).containsExactly("a");
         assertThat(await(id, RecoveryState.COMPLETE).risks())
-                .noneMatch(risk -> risk.kind() == RecoveryRisk.Kind.NOT_RESTARTED);
+                .noneMatch(risk -> risk.kind() == RecoveryRisk.Kind.NOT_RESTARTED)
+                .anyMatch(risk -> risk.kind() == RecoveryRisk.Kind.NOT_STOPPED);
+    }
+
+    @Test
+    void theApplicationStopsAfterItsTransactionsAndBeforeTheRestore() {
+        points().create(pointOf("shop.war"));
+        publish("q", "a");
+        Delivery open = take("q", 1).get(0);
+
+        long id = recoveries().begin(from("app")).id();
+        assertThat(server().stopped()).isEmpty();
+        server().slowToStop = true;
+        acknowledge(open);
+        broker.reopen(VPN);
+        assertThatThrownBy(() -> recoveries().redo(id, RecoveryOptions.DEFAULT))
+                .hasMessageContainingAll("stopping", "Waiting for shop.war to stop");
+        server().slowToStop = false;
+        await(id, RecoveryState.STOPPED);
+
+        assertThat(server().stopped()).containsExactly("shop.war");
+        assertThat(server().asked).isEmpty();
+        assertThat(recoveries().redo(id, RecoveryOptions.DEFAULT).risks())
+                .noneMatch(risk -> risk.subject().equals("shop.war"));
+        assertThat(server().asked).containsExactly("shop.war");
+    }
+
+    @Test
+    void aReplacedRecoveryLeavesTheApplicationStoppedAndACancelledOneStartsIt() {
+        points().create(pointOf("shop.war"));
+        stop("app");
+        long id = stop("p");
+
+        new ApplicationRelease(broker.broker().shared(FeatureHost.class, () -> {
+                    throw new AssertionError();
+                }))
+                .runOnce();
+        assertThat(server().asked).isEmpty();
+
+        recoveries().cancel(id);
+        soon().until(() -> server().asked.contains("shop.war"));
+    }
+
+    @Test
+    void theDeletionOfItsVpnStartsTheApplication() {
+        server().stop(List.of(server().applications().get(0).startId()), new ApplicationServer.Hold("deleted", 1));
+
+        soon().until(() -> server().asked.contains("shop.war"));
+    }
+
+    @Test
+    void beforeFinalizingTheApplicationIsRedeployedAfterTheRestoreAndThePlanSaysSo() {
+        startAgainAt(FormatLevel.FOUR);
+        deployTheShop();
+        points().create(pointOf("shop.war"));
+        assertThat(recoveries().preview(from("app")).warnings())
+                .anyMatch(text -> text.contains("cannot stop it first"));
+
+        long id = stop("app");
+        assertThat(server().stopped()).isEmpty();
+        recoveries().redo(id, RecoveryOptions.DEFAULT);
+        assertThat(server().asked).containsExactly("shop.war");
+        deployTheShop();
+
+        assertThat(await(id, RecoveryState.COMPLETE).risks()).isEmpty();
+    }
+
+    @Test
+    void thePlanNamesEachDatasourceAndAnApplicationThatThePointLacks() {
+        server().deploy("shop.war", bean("Orders", "q", "Shop", "Audit"), bean("Returns", "r"));
+        server().deploy("export.war", bean("Abroad", "q", "Export"));
+        server().deploy("idle.war", bean("Idle", "q"));
+        points().create(pointOf("shop.war"));
+
+        assertThat(String.join(" ", recoveries().preview(from("app")).warnings()))
+                .contains(
+                        "shop.war write to Audit, Shop, and possibly to others. Each must be restored.",
+                        "export.war write to Export. Each",
+                        "has not seen which datasources the redone beans of idle.war",
+                        "The point does not have export.war",
+                        "start-up code and timers")
+                .doesNotContain("does not have shop.war");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10,true,1.", "10,false,1.", "100,true,91.", "300,false,at least 190."})
+    void aCertainLossComesFirstAndTheUnlistedRisksAreCounted(int harmless, boolean knownToThePlan, String rest) {
+        DeployedApplication.Bean[] beans = IntStream.rangeClosed(0, harmless)
+                .mapToObj(n -> n == 0 ? bean("Returns", "r", "Shop") : bean("Idle" + n, "dead", "Shop"))
+                .toArray(DeployedApplication.Bean[]::new);
+        server().deploy("shop.war", beans);
+        server().deploy("zoo.war", knownToThePlan ? bean("Zebra", "q", "Shop") : bean("Zebra", "q"));
+        process("lost");
+        RecoveryRequest request = new RecoveryRequest("p", EndpointNames.ofQueues("r"), RecoveryOptions.DEFAULT);
+
+        List<RecoveryRisk> planned = recoveries().preview(request).risks();
+        long id = recoveries().begin(request).id();
+        server().deploy("zoo.war", bean("Zebra", "q", "Shop"));
+        recoveries().redo(id, RecoveryOptions.DEFAULT);
+        await(id, RecoveryState.COMPLETE);
+        broker.reopen(VPN);
+
+        assertThat(recoveries().get(id).risks().get(0).text()).contains("Zebra", "also uses Shop");
+        for (List<RecoveryRisk> risks : List.of(planned, recoveries().get(id).risks())) {
+            assertThat(risks).hasSize(12).anyMatch(risk -> risk.subject().equals("Zebra of zoo.war"));
+            assertThat(risks.get(11).text()).endsWith("not listed: " + rest);
+        }
     }
 
     @Test
@@ -81,12 +193,13 @@ class FreshStartTest extends RecoveryFixture {
     @Test
     void aSilentNodePreventsAnApplicationsPointAndItsRedo() {
         points().create(pointOf("shop.war"));
+        long id = stop("app");
         server().booting = true;
 
         assertThatThrownBy(() -> points().create(pointOf("shop.war").replacing()))
                 .hasMessageContaining("are unknown");
-        assertThatThrownBy(() -> recoveries().redo(stop("app"), RecoveryOptions.DEFAULT))
-                .hasMessageContaining("are unknown");
+        assertThatThrownBy(() -> recoveries().redo(id, RecoveryOptions.DEFAULT)).hasMessageContaining("are unknown");
+        assertThat(recoveries().begin(from("app")).state()).isEqualTo(RecoveryState.STOPPING);
     }
 
     @Test
@@ -117,7 +230,7 @@ class FreshStartTest extends RecoveryFixture {
                         .risks())
                 .filteredOn(risk -> risk.kind() == RecoveryRisk.Kind.UNRECOVERED_BEAN)
                 .extracting(RecoveryRisk::subject)
-                .containsExactly("Returns of shop.war", "Same of office.war");
+                .containsExactly("Same of office.war", "Returns of shop.war");
     }
 
     @Test

@@ -38,6 +38,10 @@ class StoredRecoveryTest {
                 .endsWith("000000010161010173016f472fc553");
         assertThat(StoredRecovery.of(restarting.toRow("vpn"))).isEqualTo(restarting);
 
+        StoredRecovery ofATeam = recovery.with(restarting.freshStart().withVpnOnly(true));
+        assertThat(HexFormat.of().formatHex(ofATeam.toRow("vpn").content())).contains("010161010173016f" + "0001");
+        assertThat(StoredRecovery.of(ofATeam.toRow("vpn"))).isEqualTo(ofATeam);
+
         StoredRecovery judged = recovery.with(
                 recovery.progress()
                         .withDiffering(new StoredRecovery.DifferingSends(14, 899))

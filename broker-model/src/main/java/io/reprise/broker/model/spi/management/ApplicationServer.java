@@ -1,15 +1,30 @@
 package io.reprise.broker.model.spi.management;
 
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.spi.BrokerSpi;
 import java.util.List;
+import java.util.Set;
 
 /** The server in which the broker runs, as a recovery needs it. The adapter implements it. Thread-safe. */
 public interface ApplicationServer {
-    /** Returns the enabled deployments, except the broker. Throws if the server cannot list them, as during its boot. */
+    /** Returns the enabled deployments except the broker, and those that it has stopped. Throws if the server cannot list them, as during its boot. */
     List<DeployedApplication> applications();
 
-    /** Begins to redeploy the application that has this start id, if any, and returns. A repeated call does nothing. */
-    void restart(String startId);
+    /** Begins to stop the applications that have these start ids. They stay stopped over a restart of the server, with an alarm. */
+    void stop(List<String> startIds, Hold hold);
+
+    /** Begins to start or redeploy the applications that have these start ids. A repeated call does nothing. */
+    void restart(List<String> startIds);
+
+    /** Returns the recoveries for which applications are stopped. */
+    Set<Hold> holds();
+
+    /** Begins to start the applications that were last stopped for this recovery. A repeated call does nothing. */
+    void release(Hold hold);
+
+    /** The recovery for which an application is stopped. */
+    @SinceLevel(5)
+    record Hold(String vpnName, long recoveryId) {}
 
     /** The engine's side, which {@code BrokerSpi.shared} returns. */
     interface Registry {

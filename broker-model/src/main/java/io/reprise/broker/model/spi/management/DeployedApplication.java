@@ -10,11 +10,19 @@ import java.util.List;
  * @param name such as {@code shop.war}
  * @param startId differs for each start of each deployment, on all nodes
  * @param running false while it starts, and after it has failed to start
- * @param restartProblem why the broker cannot restart it; otherwise empty
+ * @param restartProblem why the broker cannot stop or restart it; otherwise empty
+ * @param stopped whether the broker has stopped it. It keeps the start id and the beans of its last run
+ * @param manual whether its server leaves stopping and starting to the operator
  */
 @SinceLevel(4)
 public record DeployedApplication(
-        String name, String startId, boolean running, String restartProblem, List<Bean> beans) {
+        String name,
+        String startId,
+        boolean running,
+        String restartProblem,
+        List<Bean> beans,
+        @SinceLevel(value = 5, optional = true) boolean stopped,
+        @SinceLevel(value = 5, optional = true) boolean manual) {
     /**
      * A message-driven bean.
      *

@@ -65,6 +65,7 @@ public final class RecoveryResource extends EngineResource {
                     .time("createdTime", RecoveryStatus::time)
                     .text("state", status -> status.state().text())
                     .text("reason", RecoveryStatus::reason)
+                    .text("summary", RecoveryStatus::summary)
                     .number("blockingMsgId", RecoveryStatus::blockingMsgId)
                     .flag("blockingMsgFailed", RecoveryStatus::blockingMsgFailed)
                     .number("totalMsgCount", RecoveryStatus::totalMsgs)

@@ -20,7 +20,7 @@ record Rehearsal(BrokerDriver driver, RestorableDatabase database, List<String> 
         driver.awaitProcessed(POINT, TestBroker.DEFAULT_TIMEOUT);
         Map<String, TableRows> original = TableRows.readAll(database);
         requireKnownNames(original.values());
-        long id = driver.beginRecovery(POINT, List.of(), TestBroker.DEFAULT_TIMEOUT);
+        long id = driver.beginRecovery(POINT, List.of(), TestBroker.RESTART_TIMEOUT);
         database.restore();
         List<String> findings = new ArrayList<>();
         try {
@@ -32,7 +32,7 @@ record Rehearsal(BrokerDriver driver, RestorableDatabase database, List<String> 
         if (!findings.isEmpty()) {
             throw new AssertionError(
                     "The recovery did not reproduce the original work:\n  " + String.join("\n  ", findings)
-                            + "\nLook for generated keys, the clock, random numbers, and rows that are written without a message or at deployment.");
+                            + "\nLook for generated keys, the clock, random numbers, and rows that are written without a message, by a timer or at deployment.");
         }
     }
 

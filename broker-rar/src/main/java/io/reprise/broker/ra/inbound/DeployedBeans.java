@@ -1,0 +1,46 @@
+package io.reprise.broker.ra.inbound;
+
+import io.reprise.broker.model.spi.management.Activations;
+import io.reprise.broker.model.spi.management.DeployedApplication;
+import io.reprise.broker.ra.server.ConfiguredPools;
+import io.reprise.broker.ra.server.ServerDeployment;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the message-driven beans of a running deployment, with their endpoints and datasources. Thread-safe. */
+record DeployedBeans(Activations activations) {
+
+    List<DeployedApplication.Bean> of(ServerDeployment deployment) {
+        List<DeployedApplication.Bean> active = activations.ofType(EndpointActivation.class).stream()
+                .filter(activation -> deployment.hasModule(activation.module()))
+                .map(activation -> describeBean(activation.profile(), deployment))
+                .toList();
+        Stream<DeployedApplication.Bean> others = deployment
+                .beanClasses()
+                .filter(name ->
+                        active.stream().noneMatch(bean -> bean.className().equals(name)))
+                .map(DeployedApplication.Bean::withoutEndpoint);
+        return Stream.concat(active.stream(), others).toList();
+    }
+
+    private static DeployedApplication.Bean describeBean(BeanProfile bean, ServerDeployment deployment) {
+        ResolvedDestination source = bean.destination();
+        return new DeployedApplication.Bean(
+                bean.className(),
+                source.vpnName(),
+                source.kind(),
+                source.source() == ResolvedDestination.Source.ENDPOINT ? source.endpointName() : "",
+                bean.resources()
+                        .distinct()
+                        .flatMap(name -> dataSource(name, deployment).stream())
+                        .toList());
+    }
+
+    /** Leaves out the server's connection factories. Two applications can give the same private name to different datasources. */
+    private static Optional<String> dataSource(String jndiName, ServerDeployment deployment) {
+        return jndiName.matches("java:(app|module|comp)/.*")
+                ? Optional.of(jndiName + " of " + deployment.name())
+                : ConfiguredPools.named(jndiName).map(pool -> jndiName);
+    }
+}
