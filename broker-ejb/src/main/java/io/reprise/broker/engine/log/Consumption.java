@@ -35,9 +35,14 @@ public record Consumption(
      * @param coordinated whether together with another resource: in two phases, or in a shared transaction
      * @param concurrent whether the endpoint's consumers could process several messages at once
      * @param remote whether the consumer was a core, AMQP or MQTT client
+     * @param mapsUnordered whether the digest of its transaction ignores the order of each map
      */
     @SinceLevel(4)
-    public record Commit(boolean coordinated, boolean concurrent, boolean remote) {}
+    public record Commit(
+            boolean coordinated,
+            boolean concurrent,
+            boolean remote,
+            @SinceLevel(5) boolean mapsUnordered) {}
 
     /**
      * What a transaction sent, or how its dropped sends differ from the original ones [LOG.md L49].

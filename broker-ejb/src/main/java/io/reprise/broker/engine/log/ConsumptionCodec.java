@@ -24,6 +24,11 @@ public final class ConsumptionCodec {
     private static final int REMOTE = 1 << 6;
     private static final int SENDS = 1 << 7;
 
+    /** Precedes the flags when {@link Commit#mapsUnordered} changes. As flags, this value would be invalid. */
+    private static final int OTHER_DIGEST = SENDS;
+
+    private boolean mapsUnordered;
+
     private Consumption last = new Consumption(0, 0, 0, 0, null);
 
     public void writeAll(WireWriter out, List<Consumption> all) {
@@ -32,6 +37,9 @@ public final class ConsumptionCodec {
     }
 
     private void write(WireWriter out, Consumption next) {
+        if (next.commit() != null && next.commit().mapsUnordered() != mapsUnordered) {
+            switchDigest(out);
+        }
         boolean otherSource =
                 next.endpointId() != last.endpointId() || next.recoveryCommitNo() != last.recoveryCommitNo();
         boolean otherTransaction = next.order() != WorkOrder.following(last.order());
@@ -58,6 +66,12 @@ public final class ConsumptionCodec {
             writeSends(out, next.sends());
         }
         last = next;
+    }
+
+    @SinceLevel(5)
+    private void switchDigest(WireWriter out) {
+        out.writeByte(OTHER_DIGEST);
+        mapsUnordered = !mapsUnordered;
     }
 
     private static int flagsOf(@Nullable Commit commit) {
@@ -89,6 +103,10 @@ public final class ConsumptionCodec {
 
     private Consumption read(WireReader in) {
         int flags = in.readByte();
+        if (flags == OTHER_DIGEST) {
+            mapsUnordered = !mapsUnordered;
+            flags = in.readByte();
+        }
         if ((flags & COMMIT) == 0 && (flags & (COORDINATED | CONCURRENT | REMOTE | SENDS)) != 0) {
             throw new MalformedWireException("flags " + flags + " of an acknowledgement are unknown");
         }
@@ -107,7 +125,8 @@ public final class ConsumptionCodec {
                         in.readVarInt());
         Commit commit = (flags & COMMIT) == 0
                 ? null
-                : new Commit((flags & COORDINATED) != 0, (flags & CONCURRENT) != 0, (flags & REMOTE) != 0);
+                : new Commit(
+                        (flags & COORDINATED) != 0, (flags & CONCURRENT) != 0, (flags & REMOTE) != 0, mapsUnordered);
         last = new Consumption(
                 endpointId, msgId, order, recoveryCommitNo, dead, commit, (flags & SENDS) == 0 ? null : readSends(in));
         return last;

@@ -1,9 +1,13 @@
 package io.reprise.broker.engine.log;
 
 import io.reprise.broker.model.forwarding.SinceLevel;
+import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.LargeBody;
+import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.TraceContext;
+import io.reprise.broker.model.message.TypedValues;
+import io.reprise.broker.model.message.WireReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -21,14 +25,19 @@ import org.jspecify.annotations.Nullable;
 public record SendsDigest(int messages, int content, int properties) {
     public static final SendsDigest NOTHING = new SendsDigest(0, 0, 0);
 
-    /** Does not read bodies that are stored in chunks. */
-    public static SendsDigest of(List<Message> sent) {
+    /**
+     * Does not read bodies that are stored in chunks.
+     *
+     * @param mapsUnordered whether to ignore the order of a map's entries, as from format level 5
+     */
+    public static SendsDigest of(List<Message> sent, boolean mapsUnordered) {
         SendsDigest sum = NOTHING;
         for (Message message : sent) {
             if (message.topic().isTemporaryDestination()) {
                 continue; // Whether a reply can be sent depends on how long its requester waits.
             }
-            int content = hash(message.topic().toString().hashCode(), bodyChecksum(message));
+            int body = mapsUnordered && isWholeMap(message) ? mapChecksum(message) : bodyChecksum(message);
+            int content = hash(message.topic().toString().hashCode(), body);
             sum = sum.plus(new SendsDigest(1, content, hash(content, propertiesHash(message))));
         }
         return sum;
@@ -41,6 +50,31 @@ public record SendsDigest(int messages, int content, int properties) {
     /** Returns {@link #NOTHING} for an equal digest. */
     public SendsDigest minus(SendsDigest other) {
         return new SendsDigest(messages - other.messages, content - other.content, properties - other.properties);
+    }
+
+    /** A larger body may come in chunks one time, and in one piece the next. */
+    private static boolean isWholeMap(Message message) {
+        return message.bodyKind() == BodyKind.MAP
+                && message.bodyLength() < LargeBody.CHUNK_BYTES
+                && message.largeBody() == null;
+    }
+
+    private static int mapChecksum(Message message) {
+        byte[] body = message.body();
+        WireReader in = new WireReader(body);
+        try {
+            int sum = 0;
+            for (int left = in.readCount(); left > 0; left--) {
+                int start = in.position();
+                in.readText();
+                TypedValues.read(in);
+                sum += hash(1, EntryCodec.crc32c(body, start, in.position() - start));
+            }
+            in.requireEnd();
+            return sum;
+        } catch (MalformedWireException notAMap) {
+            return bodyChecksum(message);
+        }
     }
 
     private static int bodyChecksum(Message message) {

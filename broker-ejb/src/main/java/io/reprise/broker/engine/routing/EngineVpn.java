@@ -200,7 +200,7 @@ public final class EngineVpn implements VpnSpi {
         MessageEncoding encoding;
         try {
             epoch = scope.epoch();
-            unit = epoch.state(Publishing.class).consumedWork().withoutRepeatedSends(unit);
+            unit = new RepeatedSends(epoch.core()).removeFrom(unit);
             unit = TemporaryTopics.withoutDeleted(scope, unit);
             right = authorize(unit, epoch.core().directory());
             unit.publishes().forEach(KeyProperties::check);
@@ -375,7 +375,7 @@ public final class EngineVpn implements VpnSpi {
                 throw PublishPlanner.noSuchQueue(topic.queueName());
             }
         } catch (BrokerException missing) {
-            if (!scope.epoch().state(Publishing.class).consumedWork().isRepeated(topic, replayedMsgId)) {
+            if (!new RepeatedSends(scope.core()).isRepeated(topic, replayedMsgId)) {
                 throw missing;
             }
         }

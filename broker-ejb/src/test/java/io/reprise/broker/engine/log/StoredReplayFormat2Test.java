@@ -6,7 +6,10 @@ import io.reprise.broker.engine.log.Consumption.Commit;
 import io.reprise.broker.engine.log.Consumption.Sends;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.TypedValues;
+import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.topic.TopicName;
 import java.io.IOException;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Pins the bytes that replays store from format level 2 on. Databases hold them, so the files never change. */
@@ -76,12 +80,33 @@ class StoredReplayFormat2Test {
     void theDigestOfSendsKeepsItsFunctionAndFormat() throws IOException {
         Message sent =
                 Message.to(TopicName.of("t")).build().withBody(new byte[] {7}).withProperties(Map.of("n", 41));
-        Sends sends = new Sends(Sends.Kind.SENT, 2, SendsDigest.of(List.of(sent)));
+        Sends sends = new Sends(Sends.Kind.SENT, 2, SendsDigest.of(List.of(sent), false));
         List<Consumption> consumed = List.of(
-                new Consumption(300, 899, 500L << 20, 0, null, new Commit(true, false, true), sends),
-                new Consumption(300, 7, (500L << 20) + 3, 0, null, new Commit(false, true, false), null));
+                new Consumption(300, 899, 500L << 20, 0, null, new Commit(true, false, true, false), sends),
+                new Consumption(300, 7, (500L << 20) + 3, 0, null, new Commit(false, true, false, false), null));
 
         assertStoredAs("effect-27-format-4.hex", new Effect.Consumed(TIME, consumed));
+    }
+
+    @Test
+    void bothDigestsOfAMapKeepTheirFunctionAndFormat() throws IOException {
+        WireWriter body = new WireWriter(16);
+        TypedValues.writeMap(body, new TreeMap<>(Map.of("a", 1, "b", "ü")));
+        List<Message> sent = List.of(Message.to(TopicName.of("t"))
+                .body(BodyKind.MAP, body.toByteArray())
+                .build());
+        List<Consumption> consumed = Stream.of(true, true, false)
+                .map(unordered -> new Consumption(
+                        300,
+                        899,
+                        500L << 20,
+                        0,
+                        null,
+                        new Commit(true, false, false, unordered),
+                        new Sends(Sends.Kind.SENT, 1, SendsDigest.of(sent, unordered))))
+                .toList();
+
+        assertStoredAs("effect-27-format-5.hex", new Effect.Consumed(TIME, consumed));
     }
 
     @Test

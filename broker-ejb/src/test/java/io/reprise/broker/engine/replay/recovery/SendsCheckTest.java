@@ -8,8 +8,12 @@ import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.erasure.ErasureCriteria;
 import io.reprise.broker.model.erasure.ErasureState;
 import io.reprise.broker.model.erasure.Erasures;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.TypedValues;
+import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.RecoveryOptions;
@@ -21,6 +25,7 @@ import io.reprise.broker.model.vpn.Caller;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -120,6 +125,46 @@ class SendsCheckTest extends RecoveryFixture {
         assertThat(await(id, state).differingTransactions()).isEqualTo(differing);
     }
 
+    private static Message map(String entries) {
+        Map<String, Object> values = new LinkedHashMap<>();
+        for (String entry : entries.split(" ", -1)) {
+            values.put(entry.substring(0, 1), entry.substring(1));
+        }
+        WireWriter body = new WireWriter(16);
+        TypedValues.writeMap(body, values);
+        return Message.to(TopicName.of("payments"))
+                .body(BodyKind.MAP, body.toByteArray())
+                .build();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"b2 ü3 a1,COMPLETE", "a2 b1 ü3,INCOMPLETE", "a1 b2,INCOMPLETE"})
+    void aMapIsComparedWithoutItsOrder(String again, RecoveryState state) {
+        publish("q", "a");
+        commit(1, map("a1 b2 ü3"));
+        broker.reopen(VPN);
+        long id = recover(RecoveryOptions.DROP_SENDS);
+
+        commit(1, map(again));
+
+        assertThat(await(id, state).summary().contains("sends matched")).isEqualTo(state == RecoveryState.COMPLETE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a3 b4,COMPLETE", "a3 b5,INCOMPLETE"})
+    void mapsFromBeforeFinalizingAreStillComparedEvenInParts(String again, RecoveryState state) {
+        startAgainAt(FormatLevel.FOUR);
+        publish("q", "a", "b", "c");
+        commit(2, map("b2 a1"), map("a3 b4"));
+        broker.finalizeUpgrade();
+        commit(1, map("a5 b6"));
+        long id = recover(RecoveryOptions.DROP_SENDS);
+
+        Stream.of("b2 a1", again, "b6 a5").forEach(entries -> commit(1, map(entries)));
+
+        assertThat(await(id, state).risks()).isEmpty();
+    }
+
     @Test
     void aParallelRedoMayJoinTransactions() {
         publish("q", "a", "b", "c");
@@ -194,7 +239,7 @@ class SendsCheckTest extends RecoveryFixture {
         Message streamed = BodyUpload.read(broker.broker().vpn(VPN), whole, whole.openBody());
 
         assertThat(streamed.largeBody()).isNotNull();
-        assertThat(SendsDigest.of(List.of(streamed))).isEqualTo(SendsDigest.of(List.of(whole)));
+        assertThat(SendsDigest.of(List.of(streamed), true)).isEqualTo(SendsDigest.of(List.of(whole), true));
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.log.Consumption.Sends;
 import io.reprise.broker.engine.log.SendsDigest;
 import io.reprise.broker.engine.log.WorkOrder;
+import io.reprise.broker.model.message.Message;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,24 +13,51 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares what a redone transaction would have sent with what was sent for its messages the first time [LOG.md L49]. */
-final class DroppedSends {
-    private DroppedSends() {}
+/**
+ * Finds what to record of a transaction's sends [LOG.md L49]. For example, a bean consumes order 7 and sends payment 41, whose digest is
+ * recorded. In the redo it sends payment 43. That message is dropped, and the difference is recorded for the recovery's result.
+ */
+final class RecordedSends {
 
-    /** Returns null if the record does not say what was sent the first time. */
-    static @Nullable Sends compare(SendsDigest dropped, List<EngineDelivery> redone) {
+    private RecordedSends() {}
+
+    /** Returns one for each transaction; empty if there is nothing to record. */
+    static List<Optional<Sends>> of(List<ConsumerTransaction> batch, boolean mapsUnordered) {
+        List<Optional<Sends>> sends = new ArrayList<>(batch.size());
+        batch.forEach(transaction -> sends.add(Optional.ofNullable(of(transaction, mapsUnordered))));
+        allowForLateSends(sends);
+        sends.replaceAll(each -> each.filter(found -> !found.digest().equals(SendsDigest.NOTHING)));
+        return sends;
+    }
+
+    private static @Nullable Sends of(ConsumerTransaction transaction, boolean mapsUnordered) {
+        List<EngineDelivery> deliveries = transaction.recorded();
+        if (deliveries.isEmpty()) {
+            return null;
+        }
+        List<Message> sent = transaction.unit().publishes();
+        return transaction.dropsSends()
+                ? compare(sent, deliveries)
+                : new Sends(Sends.Kind.SENT, deliveries.size(), SendsDigest.of(sent, mapsUnordered));
+    }
+
+    /** Uses the digest function of the original. Returns null if the record does not say what was sent the first time. */
+    private static @Nullable Sends compare(List<Message> dropped, List<EngineDelivery> redone) {
         List<Consumption> originals = new ArrayList<>();
-        SendsDigest difference = dropped;
+        SendsDigest expected = SendsDigest.NOTHING;
+        boolean mapsUnordered = false;
         for (EngineDelivery delivery : redone) {
             Consumption original = delivery.original();
             if (original == null || original.commit() == null) {
                 return null;
             }
             originals.add(original);
+            mapsUnordered |= original.commit().mapsUnordered();
             if (original.sends() != null) {
-                difference = difference.minus(original.sends().digest());
+                expected = expected.plus(original.sends().digest());
             }
         }
+        SendsDigest difference = SendsDigest.of(dropped, mapsUnordered).minus(expected);
         originals.sort(Comparator.comparingLong(Consumption::order));
         return new Sends(
                 isRegrouped(originals) ? Sends.Kind.REGROUPED : Sends.Kind.DIFFERENCE, redone.size(), difference);
@@ -41,7 +69,7 @@ final class DroppedSends {
      *
      * @param batch the sends of each transaction, which are changed in place
      */
-    static void allowForLateSends(List<Optional<Sends>> batch) {
+    private static void allowForLateSends(List<Optional<Sends>> batch) {
         boolean mayOwe = false;
         boolean mayBeLate = false;
         for (Optional<Sends> each : batch) {
@@ -53,7 +81,7 @@ final class DroppedSends {
             }
         }
         if (mayBeLate) {
-            batch.replaceAll(each -> each.map(DroppedSends::regrouped));
+            batch.replaceAll(each -> each.map(RecordedSends::regrouped));
         }
     }
 
