@@ -15,11 +15,9 @@ import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.state.UnconsumedCopies;
 import io.reprise.broker.model.replay.ReplayState;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,37 +76,37 @@ public final class LossRecorder implements ReplayDecider.StoredWithStart {
 
     @Override
     public Optional<ConfigurationPlan> plan(EndpointState before, long commitNo) {
-        List<StoredRecovery> changed = changes(EndpointSummary.of(before), commitNo);
+        List<RedoRecord> changed = changes(EndpointSummary.of(before), commitNo);
         return changed.isEmpty() ? Optional.empty() : Optional.of(catalog.planStoring(changed));
     }
 
     /** Returns those of the points that a start would now leave uncovered. */
     public List<StoredPoint> wouldBreak(List<StoredPoint> points) {
-        List<StoredRecovery> changed = changes(core.dispatchOf(endpoint).storedSummary(), Long.MAX_VALUE);
+        List<RedoRecord> changed = changes(core.dispatchOf(endpoint).storedSummary(), Long.MAX_VALUE);
         return points.stream()
                 .filter(point ->
                         changed.stream().map(LostWork::new).anyMatch(lost -> lost.breaks(point, endpoint.id())))
                 .toList();
     }
 
-    private List<StoredRecovery> changes(EndpointSummary before, long commitNo) {
-        long id = catalog.nextSingleReplayId();
-        Map<Long, StoredRecovery> changed = new HashMap<>();
-        unfinished(before)
-                .ifPresent(last -> changed.put(id, StoredRecovery.ofSingleReplay(id, endpoint, last.beganCommitNo())));
-        if (rollForward != null) {
-            for (LostWork lost : Stream.concat(
-                            catalog.losses(), changed.values().stream().map(LostWork::new))
-                    .toList()) {
-                if (lost.standsOn(endpoint) && lost.isAfter(rollForward.pointCommitNo())) {
-                    changed.put(lost.recovery().id(), lost.recovery().supersededOn(endpoint, commitNo));
-                }
-            }
-            if (omitsWork) {
-                changed.put(id - 1, StoredRecovery.ofSingleReplay(id - 1, endpoint, commitNo));
-            }
+    private List<RedoRecord> changes(EndpointSummary before, long commitNo) {
+        long id = catalog.nextReplayId();
+        Optional<RedoRecord> previous =
+                unfinished(before).map(last -> new UnfinishedReplay(id, endpoint, last.beganCommitNo()));
+        List<RedoRecord> changed = new ArrayList<>();
+        previous.map(replay -> superseded(new LostWork(replay), commitNo).orElse(replay))
+                .ifPresent(changed::add);
+        catalog.losses().forEach(lost -> superseded(lost, commitNo).ifPresent(changed::add));
+        if (rollForward != null && omitsWork) {
+            changed.add(new UnfinishedReplay(id + 1, endpoint, commitNo));
         }
-        return List.copyOf(changed.values());
+        return changed;
+    }
+
+    private Optional<RedoRecord> superseded(LostWork lost, long commitNo) {
+        return rollForward != null && lost.standsOn(endpoint) && lost.isAfter(rollForward.pointCommitNo())
+                ? Optional.of(lost.supersededOn(endpoint, commitNo))
+                : Optional.empty();
     }
 
     /** Returns the last replay if it was a single one from a point and left work undone. The endpoint forgets it at this start. */

@@ -2,14 +2,15 @@ package io.reprise.broker.engine.replay.recovery;
 
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.replay.point.StoredPoint;
-import io.reprise.broker.model.replay.RecoveryState;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The work that a cancelled or incomplete recovery or single replay has left undone. Later backups lack it as the tables do, and so stay exact until a redo
  * from an older point <em>supersedes</em> that recovery [LOG.md L48].
  */
-record LostWork(StoredRecovery recovery) {
+record LostWork(RedoRecord attempt) {
 
     /** How much the restore points depend on a recovery's row, in rising order. */
     enum Relevance {
@@ -20,31 +21,29 @@ record LostWork(StoredRecovery recovery) {
 
     /** Whether the endpoint's tables still lack the work. */
     boolean standsOn(EndpointConfig endpoint) {
-        return exists()
-                && (recovery.includes(endpoint) || recovery.names(endpoint))
-                && !recovery.supersededCommitNos().containsKey(endpoint.id());
+        return attempt.leftWork()
+                && attempt.concerns(endpoint)
+                && !attempt.supersededCommitNos().containsKey(endpoint.id());
     }
 
     /** Whether a redo from this position can bring the work back. */
     boolean isAfter(long pointCommitNo) {
-        return pointCommitNo < recovery.commits().last();
+        return pointCommitNo < attempt.lossCommitNo();
     }
 
     /** Whether the point's backup lacks the work, and the endpoint's tables have got it back since. */
     boolean breaks(StoredPoint point, long endpointId) {
         return !isAfter(point.commitNo())
-                && point.commitNo() < recovery.supersededCommitNos().getOrDefault(endpointId, 0L);
+                && point.commitNo() < attempt.supersededCommitNos().getOrDefault(endpointId, 0L);
     }
 
     Relevance relevanceTo(List<StoredPoint> points) {
-        if (recovery.supersededCommitNos().keySet().stream()
+        if (attempt.supersededCommitNos().keySet().stream()
                 .anyMatch(endpointId -> points.stream().anyMatch(point -> breaks(point, endpointId)))) {
             return Relevance.BREAKS_A_POINT;
         }
-        boolean stands = exists()
-                && !recovery.supersededCommitNos()
-                        .keySet()
-                        .containsAll(recovery.generations().keySet());
+        boolean stands =
+                attempt.leftWork() && !attempt.supersededCommitNos().keySet().containsAll(attempt.endpointIds());
         return stands && isAfterAny(points) ? Relevance.CAN_BE_SUPERSEDED : Relevance.NONE;
     }
 
@@ -53,17 +52,18 @@ record LostWork(StoredRecovery recovery) {
     }
 
     String gap() {
-        return "the backup was taken between " + recovery.label()
+        return "the backup was taken between " + attempt.label()
                 + " and a redo from an older point, so the result may lack work or repeat it";
     }
 
     String warning() {
-        return "The backup may lack work that " + recovery.label()
+        return "The backup may lack work that " + attempt.label()
                 + " left undone. Only a point from before that loss can bring it back.";
     }
 
-    /** The broker cannot know whether the tables were restored before a cancellation. */
-    private boolean exists() {
-        return recovery.state() == RecoveryState.CANCELLED || recovery.state() == RecoveryState.INCOMPLETE;
+    RedoRecord supersededOn(EndpointConfig endpoint, long commitNo) {
+        Map<Long, Long> superseded = new HashMap<>(attempt.supersededCommitNos());
+        superseded.put(endpoint.id(), commitNo);
+        return attempt.withSuperseded(superseded);
     }
 }

@@ -18,15 +18,12 @@ import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.store.RecoveryRow;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
@@ -49,9 +46,8 @@ public final class RecoveryCatalog implements RecoveryHistory {
     private final Map<Long, RedoPace> paceById = new ConcurrentHashMap<>();
     private final RestorePointCatalog points;
     private final RecoveryHolds holds;
-    private final NavigableMap<Long, StoredRecovery> rows = new ConcurrentSkipListMap<>();
-    private final NavigableMap<Long, StoredRecovery> recoveries = rows.tailMap(0L, true);
-    private final NavigableMap<Long, StoredRecovery> singleReplays = rows.headMap(0L, false);
+    private final NavigableMap<Long, StoredRecovery> recoveries = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Long, UnfinishedReplay> replays = new ConcurrentSkipListMap<>();
 
     /** Reads the recoveries and their restore points from the database, before any consumer is bound. */
     public RecoveryCatalog(VpnCore core, NodeCommits commits) {
@@ -59,7 +55,7 @@ public final class RecoveryCatalog implements RecoveryHistory {
         this.core = core;
         this.holds = new RecoveryHolds(core, this);
         this.points = new RestorePointCatalog(core, this);
-        core.store().acks().recoveries().forEach(row -> rows.put(row.recoveryId(), StoredRecovery.of(row)));
+        core.store().acks().recoveries().forEach(row -> put(RedoRecord.of(row)));
         unfinished().forEach(this::setGates);
         unfinished().forEach(holds::update);
     }
@@ -103,8 +99,8 @@ public final class RecoveryCatalog implements RecoveryHistory {
         return recoveries.isEmpty() ? 1 : recoveries.lastKey() + 1;
     }
 
-    long nextSingleReplayId() {
-        return singleReplays.isEmpty() ? -1 : singleReplays.firstKey() - 1;
+    long nextReplayId() {
+        return replays.isEmpty() ? 1 : replays.lastKey() + 1;
     }
 
     @Override
@@ -154,7 +150,7 @@ public final class RecoveryCatalog implements RecoveryHistory {
 
     @Override
     public Optional<String> gap(StoredPoint point) {
-        return losses().filter(lost -> lost.recovery().supersededCommitNos().keySet().stream()
+        return losses().filter(lost -> lost.attempt().supersededCommitNos().keySet().stream()
                         .filter(endpointId -> lost.breaks(point, endpointId))
                         .flatMap(
                                 endpointId -> Stream.ofNullable(core.directory().byId(endpointId)))
@@ -172,43 +168,58 @@ public final class RecoveryCatalog implements RecoveryHistory {
     }
 
     Stream<LostWork> losses() {
-        return rows.values().stream().map(LostWork::new);
+        return Stream.concat(replays.descendingMap().values().stream(), recoveries.values().stream())
+                .map(LostWork::new);
     }
 
-    /** Plans to store these recoveries together. Runs on the committer thread. */
-    ConfigurationPlan planStoring(List<StoredRecovery> changed) {
-        List<ConfigurationPlan> parts = new ArrayList<>();
-        Set<Long> deletedIds = new HashSet<>();
-        for (StoredRecovery old : Stream.of(true, false)
-                .flatMap(single -> surplus(single, changed))
-                .toList()) {
-            deletedIds.add(old.id());
-            parts.add(new ConfigurationPlan(
-                    List.of(), writes -> writes.delete(old.toRow(core.store().vpn())), () -> rows.remove(old.id())));
-        }
-        for (StoredRecovery recovery : changed) {
-            if (!deletedIds.contains(recovery.id())) {
-                RecoveryRow row = recovery.toRow(core.store().vpn());
-                parts.add(new ConfigurationPlan(
-                        List.of(),
-                        rows.containsKey(recovery.id()) ? writes -> writes.update(row) : writes -> writes.insert(row),
-                        () -> stored(recovery)));
-            }
-        }
-        return ConfigurationPlan.all(parts);
+    /** Plans to store these records together. Runs on the committer thread. */
+    ConfigurationPlan planStoring(List<? extends RedoRecord> changed) {
+        List<RedoRecord> deleted = Stream.concat(
+                        surplus(UnfinishedReplay.class, replays, changed),
+                        surplus(StoredRecovery.class, recoveries, changed))
+                .toList();
+        return ConfigurationPlan.all(Stream.concat(
+                        deleted.stream().map(this::planDeleting),
+                        changed.stream().filter(next -> !deleted.contains(next)).map(this::planWriting))
+                .toList());
     }
 
-    /** Returns the oldest rows of one kind that must make room. Those that the coverage of a point depends on go last. */
-    private Stream<StoredRecovery> surplus(boolean single, List<StoredRecovery> changed) {
-        Map<Long, StoredRecovery> kept = single ? singleReplays : recoveries;
-        long added = changed.stream()
-                .filter(recovery -> recovery.isSingleReplay() == single && !rows.containsKey(recovery.id()))
-                .count();
-        long count = kept.size() + added - MAX_RECOVERIES;
-        if (count <= 0) {
+    private ConfigurationPlan planDeleting(RedoRecord old) {
+        return new ConfigurationPlan(
+                List.of(),
+                writes -> writes.delete(old.toRow(core.store().vpn())),
+                () -> tableOf(old).remove(old.id()));
+    }
+
+    private ConfigurationPlan planWriting(RedoRecord next) {
+        RecoveryRow row = next.toRow(core.store().vpn());
+        return new ConfigurationPlan(
+                List.of(),
+                tableOf(next).containsKey(next.id()) ? writes -> writes.update(row) : writes -> writes.insert(row),
+                next instanceof StoredRecovery recovery ? () -> stored(recovery) : () -> put(next));
+    }
+
+    private Map<Long, ? extends RedoRecord> tableOf(RedoRecord attempt) {
+        return attempt instanceof StoredRecovery ? recoveries : replays;
+    }
+
+    private void put(RedoRecord attempt) {
+        if (attempt instanceof StoredRecovery recovery) {
+            recoveries.put(recovery.id(), recovery);
+        } else if (attempt instanceof UnfinishedReplay replay) {
+            replays.put(replay.id(), replay);
+        }
+    }
+
+    /** Returns the oldest records of one kind that must make room. Those that the coverage of a point depends on go last. */
+    private <T extends RedoRecord> Stream<RedoRecord> surplus(
+            Class<T> kind, Map<Long, T> kept, List<? extends RedoRecord> changed) {
+        Map<Long, RedoRecord> after = new HashMap<>(kept);
+        changed.stream().filter(kind::isInstance).forEach(next -> after.put(next.id(), next));
+        if (after.size() <= MAX_RECOVERIES) {
             return Stream.empty();
         }
-        if (!single && unfinished().size() >= MAX_RECOVERIES) {
+        if (kept.values().stream().noneMatch(RedoRecord::hasEnded)) {
             throw BrokerException.refused(
                     ErrorCode.NOT_ALLOWED,
                     "recovery",
@@ -217,21 +228,17 @@ public final class RecoveryCatalog implements RecoveryHistory {
         }
         List<StoredPoint> all = points.all();
         return kept.values().stream()
-                .filter(recovery -> single || recovery.state().hasEnded())
-                .map(old -> changed.stream()
-                        .filter(next -> next.id() == old.id())
-                        .findAny()
-                        .orElse(old))
-                .sorted(Comparator.comparing((StoredRecovery recovery) -> new LostWork(recovery).relevanceTo(all))
-                        .thenComparingLong(recovery -> Math.abs(recovery.id())))
-                .limit(count);
+                .filter(RedoRecord::hasEnded)
+                .map(old -> after.getOrDefault(old.id(), old))
+                .sorted(Comparator.comparing((RedoRecord old) -> new LostWork(old).relevanceTo(all))
+                        .thenComparingLong(RedoRecord::id))
+                .limit(after.size() - MAX_RECOVERIES);
     }
 
     private void stored(StoredRecovery recovery) {
         setGates(recovery);
-        holds.update(recovery);
-        StoredRecovery before = rows.put(recovery.id(), recovery);
-        if (recovery.isSingleReplay() || (before != null && before.state() == recovery.state())) {
+        StoredRecovery before = recoveries.put(recovery.id(), recovery);
+        if (before != null && before.state() == recovery.state()) {
             return;
         }
         LOG.log(

@@ -14,15 +14,14 @@ import io.reprise.broker.model.replay.RecoveryRequest;
 import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.store.RecoveryRow;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * A recovery, and the encoding of its row [LOG.md L46]. {@code STOPPING} is stored as {@code STOPPED}.
  *
- * @param id negative for a single replay from a point, which is stored only for its {@link LostWork} and is never listed
  * @param commits from its first to its last commit, which is {@link Long#MAX_VALUE} until it ends
  * @param generations by endpoint id, the generation of its replay; 0 before the redo
  * @param supersededCommitNos by endpoint id, the commit at which a redo from an older point took up its {@link LostWork}
@@ -36,7 +35,8 @@ record StoredRecovery(
         Map<Long, Integer> generations,
         Progress progress,
         Map<Long, Long> supersededCommitNos,
-        @SinceLevel(4) FreshStart freshStart) {
+        @SinceLevel(4) FreshStart freshStart)
+        implements RedoRecord {
 
     private static final int FORMAT = 1;
 
@@ -89,30 +89,39 @@ record StoredRecovery(
         static final DifferingSends NONE = new DifferingSends(0, 0);
     }
 
-    static StoredRecovery ofSingleReplay(long id, EndpointConfig endpoint, long beganCommitNo) {
-        return new StoredRecovery(
-                id,
-                new RecoveryRequest("", EndpointNames.ALL, RecoveryOptions.DEFAULT),
-                0,
-                new CommitRange(beganCommitNo, beganCommitNo),
-                Map.of(endpoint.id(), 0),
-                Progress.STOPPED.become(RecoveryState.INCOMPLETE, ""),
-                Map.of(),
-                FreshStart.NONE);
+    @Override
+    public Set<Long> endpointIds() {
+        return generations.keySet();
     }
 
-    boolean isSingleReplay() {
-        return id < 0;
+    @Override
+    public boolean concerns(EndpointConfig endpoint) {
+        return includes(endpoint) || names(endpoint);
+    }
+
+    @Override
+    public boolean hasEnded() {
+        return state().hasEnded();
+    }
+
+    /** The broker cannot know whether the tables were restored before a cancellation. */
+    @Override
+    public boolean leftWork() {
+        return state() == RecoveryState.CANCELLED || state() == RecoveryState.INCOMPLETE;
+    }
+
+    @Override
+    public long lossCommitNo() {
+        return commits.last();
     }
 
     RecoveryState state() {
         return progress.state();
     }
 
-    String label() {
-        return isSingleReplay()
-                ? "an unfinished replay"
-                : "recovery " + id + " from restore point '" + request.restorePoint() + "'";
+    @Override
+    public String label() {
+        return "recovery " + id + " from restore point '" + request.restorePoint() + "'";
     }
 
     boolean includes(EndpointConfig endpoint) {
@@ -153,13 +162,13 @@ record StoredRecovery(
         return state() == RecoveryState.REDOING && freshStart.isPending();
     }
 
-    StoredRecovery supersededOn(EndpointConfig endpoint, long commitNo) {
-        Map<Long, Long> superseded = new HashMap<>(supersededCommitNos);
-        superseded.put(endpoint.id(), commitNo);
+    @Override
+    public StoredRecovery withSuperseded(Map<Long, Long> superseded) {
         return new StoredRecovery(id, request, timeMillis, commits, generations, progress, superseded, freshStart);
     }
 
-    RecoveryRow toRow(String vpn) {
+    @Override
+    public RecoveryRow toRow(String vpn) {
         RecoveryOptions options = request.options();
         WireWriter out = new WireWriter(128).writeByte(FORMAT).writeString(request.restorePoint());
         StoredPoint.writeAll(out, request.endpoints().queues(), out::writeString);

@@ -12,6 +12,7 @@ import io.reprise.broker.model.store.RecoveryRow;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Compares the rows of {@code recovery} with golden bytes. Databases hold them, so they never change. */
@@ -63,5 +64,17 @@ class StoredRecoveryTest {
         assertThat(HexFormat.of().formatHex(batched.toRow("vpn").content()))
                 .contains("bc05" + "000000" + "000000" + "e807");
         assertThat(StoredRecovery.of(batched.toRow("vpn"))).isEqualTo(batched);
+    }
+
+    @Test
+    void anUnfinishedReplayHasTheFormOfAnIncompleteRecovery() {
+        UnfinishedReplay replay = new UnfinishedReplay(3, Set.of(300L), 500, Map.of(300L, 700L));
+
+        RecoveryRow row = replay.toRow("vpn");
+
+        assertThat(row.recoveryId()).isEqualTo(-3);
+        assertThat(HexFormat.of().formatHex(row.content()))
+                .matches("010000000000000000" + "f403f403" + "01ac0200" + "050000000000" + "01ac02bc05.{8}");
+        assertThat(RedoRecord.of(row)).isEqualTo(replay);
     }
 }
