@@ -101,7 +101,7 @@ test("the recovery of an application's point redeploys it without further choice
   await ui.sees("The recovery restarts alerts.war");
   await ui.field("Messages per transaction").fill("50");
   await ui.button("Show what is redone").click();
-  await ui.sees("alerts.war is redeployed on");
+  await ui.sees("alerts.war is stopped on");
   await ui.button("Stop delivery").click();
   await ui.sees("Step 3 of 4");
   await ui.sees("up to 50 messages in one transaction");

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.it.fixture.PostgreSql;
 import io.reprise.broker.it.server.WildFlyServer;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
@@ -60,6 +64,37 @@ class RehearsalIT {
         broker.rehearseRecovery("stamps.war", database, RehearsalIT::order, "order.id", "ORDER.Created", "order.token");
 
         assertThat(database.count("order")).isEqualTo(before + 3);
+    }
+
+    @Test
+    void restoresWhileTheApplicationIsStopped() {
+        List<String> states = new ArrayList<>();
+        Runnable observe = () -> states.add(server.management()
+                .call(Operations.createReadAttributeOperation(
+                        Operations.createAddress("deployment", "stamps.war"), "status"))
+                .asString());
+        RestorableDatabase observed = new RestorableDatabase() {
+            @Override
+            public Connection connect() throws SQLException {
+                return database.connect();
+            }
+
+            @Override
+            public void backUp() {
+                database.backUp();
+            }
+
+            @Override
+            public void restore() {
+                observe.run();
+                database.restore();
+            }
+        };
+
+        broker.rehearseRecovery("stamps.war", observed, RehearsalIT::order, "order.id", "order.created", "order.token");
+        observe.run();
+
+        assertThat(states).containsExactly("STOPPED", "OK");
     }
 
     @Test

@@ -62,7 +62,13 @@ public record StatusCommand(Session session) implements Callable<Integer> {
         }
         JsonObject status = Fields.object(fields);
         session.print(status, () -> describe(status));
-        return ready ? 0 : ExitCode.UNAVAILABLE.value();
+        return ready && !hasStoppedApplication(status) ? 0 : ExitCode.UNAVAILABLE.value();
+    }
+
+    /** Its beans are gone, so no health check fails for them. */
+    private static boolean hasStoppedApplication(JsonObject status) {
+        return Fields.rows(status, "alarms").stream()
+                .anyMatch(alarm -> Fields.text(alarm, "alarmName").equals("application-stopped"));
     }
 
     /** A VPN that does not answer fails the command only if it is {@code required}. */
@@ -99,7 +105,7 @@ public record StatusCommand(Session session) implements Callable<Integer> {
     /** A paused or unbound bean fails the health check, although the server takes traffic. */
     private String headline(JsonObject status) {
         if (Fields.text(status, "status").equals("UP")) {
-            return "Reprise is UP.";
+            return hasStoppedApplication(status) ? "Reprise is UP, but an application is stopped." : "Reprise is UP.";
         }
         return isReady("") || areVisibleVpnsReady(status)
                 ? "Reprise is UP, but a check below needs attention."

@@ -160,7 +160,7 @@ public final class TestBroker {
         new Rehearsal(driver, database, List.of(ignored)).recoverAndCompare(batchSize);
     }
 
-    /** Recovers from an application's point: stops delivery, runs the restore, redeploys the application, and redoes its work without the sends. */
+    /** Recovers from an application's point: stops the application, runs the restore, starts the application, and redoes its work without the sends. */
     public void recover(String point, Runnable restore) {
         recover(point, List.of(), restore, true);
     }
@@ -174,9 +174,10 @@ public final class TestBroker {
     }
 
     private void recover(String point, List<String> queues, Runnable restore, boolean dropSends) {
-        long id = driver.beginRecovery(point, List.copyOf(queues), DEFAULT_TIMEOUT);
+        Duration timeout = queues.isEmpty() ? RESTART_TIMEOUT : DEFAULT_TIMEOUT;
+        long id = driver.beginRecovery(point, List.copyOf(queues), timeout);
         restore.run();
-        driver.finishRecovery(id, dropSends, 1, queues.isEmpty() ? RESTART_TIMEOUT : DEFAULT_TIMEOUT);
+        driver.finishRecovery(id, dropSends, 1, timeout);
     }
 
     /** As {@link #recover(String, List, Runnable)}, and drops what the consumers send in the redone transactions. */
