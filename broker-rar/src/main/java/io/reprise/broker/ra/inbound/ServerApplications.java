@@ -207,7 +207,11 @@ public final class ServerApplications implements ApplicationServer {
     }
 
     private void undeploy(List<DeployedApplication> due, Hold hold) {
-        LOG.log(System.Logger.Level.INFO, "Stopping {0} for the recovery of a database", names(due));
+        LOG.log(
+                System.Logger.Level.INFO,
+                "Stopping {0} for the recovery of a database; start ids: {1}",
+                names(due),
+                due.stream().map(DeployedApplication::startId).toList());
         due.forEach(application -> enterStopped(application, hold));
         DeploymentControl.stop(names(due));
     }

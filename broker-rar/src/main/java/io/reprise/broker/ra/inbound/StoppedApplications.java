@@ -39,7 +39,7 @@ final class StoppedApplications {
     /** @param startId that of its last run, as are the beans */
     record Entry(String name, String startId, Hold hold, List<Bean> beans) {
 
-        /** Everyone who monitors the VPN sees the alarm, so it names no other team's application. */
+        /** Everyone who monitors the VPN sees the alarm, so it names no other team's application. The server's log explains the id. */
         String alarmSubject() {
             return !beans.isEmpty()
                             && beans.stream().allMatch(bean -> bean.vpnName().equals(hold.vpnName()))
