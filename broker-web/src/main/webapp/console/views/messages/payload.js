@@ -64,7 +64,9 @@ function decodeText(data, truncated) {
  * @param {{path: string, changing?: boolean}} props `changing` keeps the preview up to date
  */
 export function Payload(props) {
-  return can("browse") ? h(Preview, props) : notice("neutral", `Payloads and exceptions need the role ${roleHere("reprise-browse")}.`);
+  return can("browse")
+    ? h(Preview, props)
+    : notice("neutral", `Payloads and exceptions need the role ${roleHere("reprise-browse")}.`);
 }
 
 /** @param {{path: string, changing?: boolean}} props */
