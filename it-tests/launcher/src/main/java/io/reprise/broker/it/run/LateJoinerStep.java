@@ -18,6 +18,7 @@ record LateJoinerStep(ServerManagement management, RepriseClient client, Demonst
     private static final int LINES_SHOWN = 5;
 
     private static final int SENT_MEANWHILE = 60;
+    private static final int FILLER_BYTES = 20_000;
     private static final Duration SEND_INTERVAL = Duration.ofMillis(40);
 
     /** Deletes an earlier run's queue, which remembers that the {@code replayId} was used, so that the bean replays in every run. */
@@ -49,7 +50,7 @@ record LateJoinerStep(ServerManagement management, RepriseClient client, Demonst
     private void sendMeanwhile(String run) {
         for (int n = 1; n <= SENT_MEANWHILE; n++) {
             publish(run, DemonstrationResult.EVENTS + n);
-            ReplayLogStep.publishFiller(client);
+            ReplayLogStep.publishFiller(client, FILLER_BYTES);
             LockSupport.parkNanos(SEND_INTERVAL.toNanos());
         }
     }

@@ -13,7 +13,7 @@ record ReplayLogStep(RepriseClient client, PrintStream out) {
     /** Enough for about ten runs. */
     private static final int QUOTA_MB = 20;
 
-    private static final int FILLER_BYTES = 20_000;
+    private static final int FILLER_BYTES = 100_000;
 
     /** Creates a full log, or enables the VPN's existing one, for all topics. Filling that one would trim the user's messages. */
     void enable() {
@@ -26,7 +26,7 @@ record ReplayLogStep(RepriseClient client, PrintStream out) {
         } else {
             client.createReplayLog(NAME, Map.of("maxSpoolUsage", QUOTA_MB));
             for (int bytes = 0; bytes < QUOTA_MB * 1_000_000; bytes += FILLER_BYTES) {
-                publishFiller(client);
+                publishFiller(client, FILLER_BYTES);
             }
             out.println("Replay log: '" + NAME + "' created with a quota of " + QUOTA_MB
                     + " MB, and filled, so new messages now trim the oldest");
@@ -34,7 +34,7 @@ record ReplayLogStep(RepriseClient client, PrintStream out) {
     }
 
     /** Publishes a message that no queue takes, and that trims a full log. */
-    static void publishFiller(RepriseClient client) {
-        client.publish("filler", "x".repeat(FILLER_BYTES));
+    static void publishFiller(RepriseClient client, int sizeBytes) {
+        client.publish("filler", "x".repeat(sizeBytes));
     }
 }
