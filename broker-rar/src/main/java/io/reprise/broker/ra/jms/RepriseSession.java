@@ -13,7 +13,6 @@ import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
-import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.QueueBrowser;
 import jakarta.jms.QueueReceiver;
@@ -98,21 +97,23 @@ class RepriseSession extends SendingSession {
     }
 
     @Override
-    public MessageProducer createProducer(@Nullable Destination destination) throws JMSException {
+    public SenderAndPublisher createProducer(@Nullable Destination destination) throws JMSException {
 
-        return super.createProducer(destination == null ? null : resolve(destination, true));
+        checkClosed();
+        return new SenderAndPublisher(
+                getNextProducerId(), this, destination == null ? null : resolve(destination, true));
     }
 
     @Override
     public QueueSender createSender(@Nullable Queue queue) throws JMSException {
         domain.requireQueues();
-        return super.createSender(queue == null ? null : (Queue) resolve(queue, true));
+        return createProducer(queue);
     }
 
     @Override
     public TopicPublisher createPublisher(@Nullable Topic topic) throws JMSException {
         domain.requireTopics();
-        return super.createPublisher(topic == null ? null : (Topic) resolve(topic, true));
+        return createProducer(topic);
     }
 
     @Override

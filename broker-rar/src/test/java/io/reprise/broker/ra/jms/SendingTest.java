@@ -14,10 +14,14 @@ import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
+import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
+import jakarta.jms.QueueSender;
 import jakarta.jms.ResourceAllocationException;
 import jakarta.jms.Session;
 import jakarta.jms.TextMessage;
+import jakarta.jms.Topic;
+import jakarta.jms.TopicPublisher;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;
@@ -114,6 +118,24 @@ final class SendingTest extends ClientFixture {
         producer.send(message);
 
         assertThat(queuedMessages()).isEqualTo("b:0");
+    }
+
+    @Test
+    void everyProducerIsAQueueSenderAndATopicPublisher() throws JMSException {
+        Topic news = session.createTopic("news");
+        MessageConsumer subscriber = session.createConsumer(news);
+        MessageProducer any = session.createProducer(null);
+        TopicPublisher publisher = (TopicPublisher) session.createProducer(news);
+
+        ((QueueSender) any).send(orders, session.createTextMessage("a"));
+        ((QueueSender) any).send(orders, session.createTextMessage("b"), DeliveryMode.PERSISTENT, 4, 0);
+        ((TopicPublisher) any).publish(news, session.createTextMessage("c"));
+        publisher.publish(session.createTextMessage("d"));
+
+        assertThat(queuedMessages()).isEqualTo("a:0 b:0");
+        assertThat(receive(subscriber) + receive(subscriber)).isEqualTo("cd");
+        assertThat(publisher.getTopic()).isEqualTo(news);
+        assertThat(((QueueSender) producer).getQueue()).isEqualTo(orders);
     }
 
     @Test

@@ -17,9 +17,12 @@ public enum AcknowledgeMode {
     /** The client library's session mode for {@link #INDIVIDUAL}. */
     public static final int INDIVIDUAL_SESSION_MODE = 101;
 
+    /** Artemis's mode. It is {@link #AUTO}, but the client library acknowledges a message before it calls a listener. */
+    private static final int PRE_ACKNOWLEDGE_SESSION_MODE = 100;
+
     public static AcknowledgeMode of(int sessionMode) throws JMSException {
         return switch (sessionMode) {
-            case Session.AUTO_ACKNOWLEDGE -> AUTO;
+            case Session.AUTO_ACKNOWLEDGE, PRE_ACKNOWLEDGE_SESSION_MODE -> AUTO;
             case Session.DUPS_OK_ACKNOWLEDGE -> DUPS_OK;
             case Session.CLIENT_ACKNOWLEDGE -> CLIENT;
             case Session.SESSION_TRANSACTED -> TRANSACTED;

@@ -12,6 +12,8 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -241,8 +243,25 @@ public class AcknowledgingTest extends ClientFixture {
     }
 
     @Test
+    void preAcknowledgeRemovesAMessageBeforeTheApplicationGetsIt() throws Exception {
+        put("a", "b", "c");
+        MessageConsumer consumer = session(100).createConsumer(orders);
+        BlockingQueue<Message> failed = new LinkedBlockingQueue<>();
+
+        assertThat(receive(consumer)).isEqualTo("a");
+        consumer.setMessageListener(message -> {
+            failed.add(message);
+            throw new IllegalArgumentException("The listener fails");
+        });
+
+        assertThat(text(failed.take()) + text(failed.take())).isEqualTo("bc");
+        connection.close();
+        assertThat(queuedMessages()).isEmpty();
+    }
+
+    @Test
     void refusesUnknownAcknowledgeModes() {
         assertThatThrownBy(() -> session(257)).isInstanceOf(JMSException.class).hasMessageContaining("257");
-        assertThatThrownBy(() -> factory.createContext(100)).isInstanceOf(jakarta.jms.JMSRuntimeException.class);
+        assertThatThrownBy(() -> factory.createContext(257)).isInstanceOf(jakarta.jms.JMSRuntimeException.class);
     }
 }

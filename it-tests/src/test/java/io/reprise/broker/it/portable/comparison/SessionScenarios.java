@@ -26,6 +26,10 @@ final class SessionScenarios extends Scenarios {
             observe(kind + "QueueSession sends to a topic", () -> queueSession(each));
         }
         observe("listener that throws once", this::failingListener);
+        observe("receive beside a listener", () -> {
+            context.createConsumer(news).setMessageListener(message -> {});
+            return attempt(context.createConsumer(work)::receiveNoWait);
+        });
         observe("recover", this::recover);
         observe("priorities on a queue", () -> priorities(work));
         observe("priorities on a temporary queue", () -> priorities(context.createTemporaryQueue()));
