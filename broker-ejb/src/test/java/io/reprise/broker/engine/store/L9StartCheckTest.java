@@ -8,6 +8,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.store.ServerCheck;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -69,6 +71,40 @@ class L9StartCheckTest {
         try (Connection connection = server.connect(schema)) {
             assertThat(tables(connection)).isEmpty();
         }
+    }
+
+    /** This server is too old for the variable, so it is added to the answer. */
+    @Test
+    void aBinaryLogInInnoDbNeedsNoSyncAndNamesTheProceduresThatFail() throws SQLException {
+        String withEngine =
+                "SELECT * FROM (SELECT * FROM information_schema.global_variables UNION SELECT 'binlog_storage_engine', 'InnoDB') variables";
+        try (Connection real = server.connect("")) {
+            Connection connection = proxy(
+                    Connection.class,
+                    (self, method, arguments) -> method.getName().equals("createStatement")
+                            ? replacing(real.createStatement(), "SHOW GLOBAL VARIABLES", withEngine)
+                            : method.invoke(real, arguments));
+
+            assertThat(ServerCheck.durabilityProblems(connection, false))
+                    .contains("innodb_flush_log_at_trx_commit", "binlog_format")
+                    .doesNotContain("sync_binlog");
+            assertThat(ServerCheck.findings(connection))
+                    .anyMatch(finding -> finding.contains("point-in-time recovery"));
+            assertThat(ServerCheck.findings(real)).noneMatch(finding -> finding.contains("binlog_storage_engine"));
+        }
+    }
+
+    private static Statement replacing(Statement real, String text, String replacement) {
+        return proxy(
+                Statement.class,
+                (self, method, arguments) -> method.getName().equals("executeQuery")
+                        ? real.executeQuery(((String) arguments[0]).replace(text, replacement))
+                        : method.invoke(real, arguments));
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(
+                Proxy.newProxyInstance(L9StartCheckTest.class.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
     @Test
@@ -202,16 +238,13 @@ class L9StartCheckTest {
 
         @Override
         public Connection getConnection() {
-            return (Connection) Proxy.newProxyInstance(
-                    NonValidatingPool.class.getClassLoader(),
-                    new Class<?>[] {Connection.class},
-                    (proxy, method, arguments) -> {
-                        try {
-                            return method.getName().equals("close") ? null : method.invoke(connection, arguments);
-                        } catch (InvocationTargetException failure) {
-                            throw failure.getCause();
-                        }
-                    });
+            return proxy(Connection.class, (proxy, method, arguments) -> {
+                try {
+                    return method.getName().equals("close") ? null : method.invoke(connection, arguments);
+                } catch (InvocationTargetException failure) {
+                    throw failure.getCause();
+                }
+            });
         }
     }
 

@@ -43,7 +43,8 @@ public final class ServerCheck {
                 ResultSet rows = statement.executeQuery("""
                         SHOW GLOBAL VARIABLES WHERE Variable_name IN ('version', 'innodb_flush_log_at_trx_commit', 'log_bin',
                         'sync_binlog', 'binlog_format', 'max_allowed_packet', 'innodb_log_file_size', 'wsrep_on',
-                          'wsrep_node_name', 'rpl_semi_sync_master_enabled', 'rpl_semi_sync_master_wait_point')""")) {
+                          'binlog_storage_engine', 'wsrep_node_name',
+                          'rpl_semi_sync_master_enabled', 'rpl_semi_sync_master_wait_point')""")) {
             while (rows.next()) {
                 variables.put(rows.getString(1).toLowerCase(Locale.ROOT), rows.getString(2));
             }
@@ -139,7 +140,7 @@ public final class ServerCheck {
             addProblem("innodb_flush_log_at_trx_commit", value("innodb_flush_log_at_trx_commit"), "1");
         }
         if (isOn("log_bin")) {
-            if (!value("sync_binlog").equals("1")) {
+            if (!hasBinaryLogInInnoDb() && !value("sync_binlog").equals("1")) {
                 addProblem("sync_binlog", value("sync_binlog"), "1 while log_bin is on");
             }
             if (value("binlog_format").equals("STATEMENT")) {
@@ -148,7 +149,18 @@ public final class ServerCheck {
         }
     }
 
+    /** From MariaDB 12.3 on. InnoDB's flush then covers the binary log, and {@code sync_binlog} has no effect. */
+    private boolean hasBinaryLogInInnoDb() {
+        return isOn("log_bin") && value("binlog_storage_engine").equalsIgnoreCase("innodb");
+    }
+
     private void checkReplication() {
+        if (hasBinaryLogInInnoDb()) {
+            warnings.add(
+                    "binlog_storage_engine = innodb is untested, and rules out Galera and these procedures of docs/backup.md: "
+                            + "surviving the loss of the primary (no semi-synchronous replication), a switchover with prepared XA transactions "
+                            + "(they are not replicated), and point-in-time recovery as printed (no file offsets)");
+        }
         if (isOn("rpl_semi_sync_master_enabled")
                 && value("rpl_semi_sync_master_wait_point").equals("AFTER_COMMIT")) {
             warnings.add(
