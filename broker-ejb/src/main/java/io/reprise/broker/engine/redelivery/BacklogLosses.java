@@ -63,7 +63,9 @@ public final class BacklogLosses {
             long possible = switch (reason) {
                 case OVERFLOW -> excessBytes <= 0 ? 0 : unexamined + holdings.outsideBacklog();
                 case TTL -> unexamined + holdings.outsideBacklog();
-                default -> unexamined + holdings.setAside(); // The other parts have never been delivered.
+                // The other parts have never been delivered.
+                case REDELIVERY, CONSUMER_LOST -> unexamined + holdings.setAside();
+                case ADMIN, REJECTED -> 0;
             };
             losses.add(DataLoss.of(
                     core.store().vpn(),
@@ -139,7 +141,8 @@ public final class BacklogLosses {
         String limit = switch (reason) {
             case OVERFLOW -> "quota";
             case TTL -> "time to live";
-            default -> "delivery limit";
+            case REDELIVERY, CONSUMER_LOST -> "delivery limit";
+            case ADMIN, REJECTED -> throw new IllegalArgumentException("No setting causes " + reason);
         };
         String moves = after.settings().respectDmqEligibleEnabled() ? "dead-letters or deletes" : "dead-letters";
         return "the " + limit + " of " + after.label() + " "

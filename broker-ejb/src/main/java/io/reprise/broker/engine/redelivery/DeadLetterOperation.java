@@ -44,12 +44,15 @@ final class DeadLetterOperation extends Operation {
     }
 
     /**
-     * Withholds exhausted or expired messages, which a consumer would only find and refuse again. Those chosen by overflow or an
-     * administrator are offered again.
+     * Withholds exhausted or expired messages, which a consumer would only find and refuse again. The others are offered again.
      */
     private void holdOrRestoreUnmoved() {
-        if (reason == DeathReason.REDELIVERY
-                || (reason == DeathReason.TTL && source.config().settings().respectTtlEnabled())) {
+        boolean holds = switch (reason) {
+            case REDELIVERY, CONSUMER_LOST -> true;
+            case TTL -> source.config().settings().respectTtlEnabled();
+            case OVERFLOW, ADMIN, REJECTED -> false;
+        };
+        if (holds) {
             deadLetters.hold(source, unmoved, reason);
         } else {
             source.reservations()
@@ -57,15 +60,14 @@ final class DeadLetterOperation extends Operation {
         }
     }
 
-    /** The settings may have changed since the messages were found expired. */
-    private boolean isExpirySuspended() {
-        return reason == DeathReason.TTL && !core.directory().removesExpired(source.config());
-    }
-
-    /** A replay may have started since the excess was measured, so that the oldest messages are now its copies. */
-    private boolean isEvictionSuspended() {
-        return reason == DeathReason.OVERFLOW
-                && source.storedSummary().replay().state().holdsBack();
+    private boolean isSuspended() {
+        return switch (reason) {
+            // The settings may have changed since the messages were found expired.
+            case TTL -> !core.directory().removesExpired(source.config());
+            // A replay may have started since the excess was measured, so that the oldest messages are its copies.
+            case OVERFLOW -> source.storedSummary().replay().state().holdsBack();
+            case REDELIVERY, CONSUMER_LOST, ADMIN, REJECTED -> false;
+        };
     }
 
     @Override
@@ -87,9 +89,7 @@ final class DeadLetterOperation extends Operation {
                 continue;
             }
             int deliveries = source.attempts(slot.msgId());
-            if (!isExpirySuspended()
-                    && !isEvictionSuspended()
-                    && deadLetters.deadLetter(ref, slot, reason, deliveries, source.failures(), draft)) {
+            if (!isSuspended() && deadLetters.deadLetter(ref, slot, reason, deliveries, source.failures(), draft)) {
                 removed++;
             } else {
                 unmoved.add(slot);

@@ -66,8 +66,8 @@ final class DeadLetters {
         EndpointConfig target = targetOf(source, reason);
         // An expired copy for an MQTT subscriber is deleted [MQTT-3.3.2-5].
         if (shouldDelete(source, reason, target, slot.dmqEligible())
-                || (reason == DeathReason.TTL && EndpointName.isMqtt(source.name()))) {
-            if (reason == DeathReason.ADMIN) {
+                || (isExpiry(reason) && EndpointName.isMqtt(source.name()))) {
+            if (!allowsDeletion(reason)) {
                 return false;
             }
             recordDisposal(source, reason, Traffic.Disposal.DELETED);
@@ -95,7 +95,7 @@ final class DeadLetters {
                 ReturnPath.of(slot.alias(), directory).endpointIds());
         int partition = PartitionKey.of(slot, source.id());
         // The expiration times from the publisher and the source endpoint do not apply on the dead message queue.
-        var placement = reason == DeathReason.TTL && expiresBackTo(source, target)
+        var placement = isExpiry(reason) && expiresBackTo(source, target)
                 ? AdmissionCheck.placementUntil(target, partition, slot.priority(), 0, draft.nowMillis())
                 : AdmissionCheck.placement(target, partition, slot.priority(), 0, draft.nowMillis());
         place(slot.movedTo(placement, slot.senderExpirationMillis(), alias), draft);
@@ -207,7 +207,7 @@ final class DeadLetters {
 
     /** Returns the queue for the messages that are dead-lettered for this reason; empty if they are deleted. */
     static Optional<EndpointName> targetName(EndpointConfig source, DeathReason reason) {
-        return reason == DeathReason.TTL
+        return isExpiry(reason)
                 ? source.settings().expiryMsgQueue()
                 : source.settings().deadMsgQueue();
     }
@@ -270,6 +270,20 @@ final class DeadLetters {
     static boolean hasNewerValue(EndpointConfig destination, MessageSlot slot, Draft draft) {
         return LastValues.withKey(destination, slot.keys(), draft) >= slot.rootMsgId()
                 || LastValues.ofQueue(destination, draft) != 0;
+    }
+
+    private static boolean isExpiry(DeathReason reason) {
+        return switch (reason) {
+            case TTL -> true;
+            case REDELIVERY, CONSUMER_LOST, REJECTED, OVERFLOW, ADMIN -> false;
+        };
+    }
+
+    private static boolean allowsDeletion(DeathReason reason) {
+        return switch (reason) {
+            case REDELIVERY, CONSUMER_LOST, REJECTED, TTL, OVERFLOW -> true;
+            case ADMIN -> false;
+        };
     }
 
     private static Removal toRemoval(DeathReason reason) {

@@ -5,6 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.Statistic;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /** The traffic of one endpoint, or of a VPN as a whole. Thread-safe. */
@@ -65,9 +66,12 @@ public final class Traffic {
         if (disposal == Disposal.MOVED) {
             add(Statistic.DEAD_LETTERED_MSGS, 1);
         }
-        if (reason == DeathReason.TTL || reason == DeathReason.REDELIVERY) {
-            add(counter(reason == DeathReason.TTL, disposal), 1);
-        }
+        Optional<Statistic> counter = switch (reason) {
+            case TTL -> Optional.of(counter(true, disposal));
+            case REDELIVERY, CONSUMER_LOST -> Optional.of(counter(false, disposal));
+            case OVERFLOW, ADMIN, REJECTED -> Optional.empty();
+        };
+        counter.ifPresent(statistic -> add(statistic, 1));
     }
 
     private static Statistic counter(boolean expired, Disposal disposal) {

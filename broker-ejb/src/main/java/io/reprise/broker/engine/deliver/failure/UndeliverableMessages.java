@@ -106,7 +106,11 @@ public final class UndeliverableMessages {
     }
 
     public HeldDeadMessages dead(DeathReason reason) {
-        return reason == DeathReason.TTL ? expired : exhausted;
+        return switch (reason) {
+            case TTL -> expired;
+            case REDELIVERY, CONSUMER_LOST -> exhausted;
+            case OVERFLOW, ADMIN, REJECTED -> throw new IllegalArgumentException("No message is held for " + reason);
+        };
     }
 
     public boolean holdsDead() {
