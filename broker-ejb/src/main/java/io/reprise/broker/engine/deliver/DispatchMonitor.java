@@ -3,6 +3,7 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.deliver.failure.FailureStreak;
 import io.reprise.broker.engine.deliver.order.FreeMessages;
 import io.reprise.broker.engine.deliver.order.Partitions;
+import io.reprise.broker.engine.deliver.order.RetryTurn;
 import io.reprise.broker.engine.deliver.state.BacklogGenerations;
 import io.reprise.broker.engine.deliver.state.DeliveryHorizon;
 import io.reprise.broker.engine.deliver.statistics.DispatchCounters;
@@ -142,6 +143,7 @@ final class DispatchMonitor {
 
     void reconfigure(EndpointConfig changed) {
         config = changed;
+        messages.soloAttempts().reconfigured();
     }
 
     /** Updates the mapping of message ids to backlogs from the endpoint's state. */
@@ -262,11 +264,23 @@ final class DispatchMonitor {
                 : WaitReason.UNACKNOWLEDGED_LIMIT;
     }
 
-    /** Whether the flow waits for a delayed message in order to keep its order. Several sessions have no order to keep. */
+    /** Whether the flow waits for a delayed message in order to keep its order. */
     boolean awaitsRetry(EngineFlow flow) {
-        return !messages.retries().isEmpty()
-                && config.keepsOrderDuringDelays()
-                && flow.sessions().size() == 1;
+        return !messages.retries().isEmpty() && keepsOrderDuringDelays(flow);
+    }
+
+    /** Several sessions have no order to keep. */
+    private boolean keepsOrderDuringDelays(EngineFlow flow) {
+        return config.keepsOrderDuringDelays() && flow.sessions().size() == 1;
+    }
+
+    /** A failing bean looks for {@link UntriedFirst untried messages}, so its retries keep their turn until it has succeeded. */
+    RetryTurn retryTurn(EngineFlow flow) {
+        OutageRule rule = flow.outageRule();
+        if (keepsOrderDuringDelays(flow) || redo.beansTakeTurns() || (rule != null && rule.keepsPlace())) {
+            return RetryTurn.BY_POSITION;
+        }
+        return flow.isFailing() ? RetryTurn.YIELD : flow.retryShare().turn();
     }
 
     private @Nullable WaitReason sessionWaitReason(EngineSession session) {

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.access.Revocable;
 import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.deliver.order.Claimant;
+import io.reprise.broker.engine.deliver.order.RetryShare;
 import io.reprise.broker.engine.deliver.order.SelectorScan;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.HistoryNote;
@@ -56,6 +57,7 @@ public abstract class EngineFlow implements ConsumerFlow, ProbingFlow, WebhookFl
     private final AtomicInteger enlisted = new AtomicInteger();
     private final AtomicBoolean unbindCounted = new AtomicBoolean();
     // The following fields are guarded by the dispatch monitor.
+    private final RetryShare retryShare = new RetryShare();
     private int inFlight;
     private long id;
     private Instant boundAt = Instant.EPOCH;
@@ -295,6 +297,7 @@ public abstract class EngineFlow implements ConsumerFlow, ProbingFlow, WebhookFl
     void onBound(long flowId, Instant now) {
         id = flowId;
         boundAt = now;
+        dispatch.sessionDispatcher().continueRetryShare(this);
         client.bound();
     }
 
@@ -339,6 +342,10 @@ public abstract class EngineFlow implements ConsumerFlow, ProbingFlow, WebhookFl
     @Override
     public boolean isConcurrent() {
         return request.concurrent();
+    }
+
+    RetryShare retryShare() {
+        return retryShare;
     }
 
     int inFlight() {

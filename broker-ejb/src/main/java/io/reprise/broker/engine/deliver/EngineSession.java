@@ -28,6 +28,7 @@ import io.reprise.broker.model.work.HandOff;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
@@ -36,6 +37,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -243,12 +245,24 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         if (engineDelivery == null) {
             return false;
         }
-        PendingDeliveryMark mark = engineDelivery.requiredMark();
-        if (mark != null) {
-            engineDelivery.setMarked();
-            storeMark(mark, engineDelivery);
+        if (engineDelivery.requiredMark() != null) {
+            mark(List.of(engineDelivery));
         }
         return dispatcher.present(engineDelivery);
+    }
+
+    @Override
+    public List<Delivery> presentAll(List<Delivery> taken) {
+        mark(taken.stream()
+                .flatMap(each -> Stream.ofNullable(find(each.token())))
+                .filter(each -> each.requiredMark() != null)
+                .toList());
+        return taken.stream()
+                .filter(each -> {
+                    EngineDelivery own = find(each.token());
+                    return own != null && dispatcher.present(own);
+                })
+                .toList();
     }
 
     @Override
@@ -412,22 +426,34 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
                 claimInfo,
                 claimInfo.mustMark() ? new PendingDeliveryMark(ref, attempt, priority) : null);
         if (claimInfo.isBeyondHorizon()) {
-            storeMark(new PendingDeliveryMark(ref, 0, priority), delivery);
+            context()
+                    .sink()
+                    .storeMarks(List.of(new PendingDeliveryMark(ref, 0, priority)))
+                    .await()
+                    .orThrow();
         }
         context().tokens().add(delivery);
         return dispatcher.take(priority, delivery) ? delivery : null;
     }
 
     /**
-     * Stores the delivery attempt in the database before the application gets the message, and waits for the outcome [LOG.md L24].
+     * Stores the delivery attempts in one commit before the application gets the messages, and waits for the outcome [LOG.md L24].
      *
      * @throws BrokerException if the write is rejected or its outcome is unknown; in the latter case the record may have to be withdrawn
      */
-    private static void storeMark(PendingDeliveryMark mark, EngineDelivery delivery) {
-        CommitOutcome outcome =
-                delivery.session().dispatch.context().sink().storeMark(mark).await();
+    private void mark(List<EngineDelivery> deliveries) {
+        if (deliveries.isEmpty()) {
+            return;
+        }
+        deliveries.forEach(EngineDelivery::setMarked);
+        CommitOutcome outcome = context()
+                .sink()
+                .storeMarks(deliveries.stream()
+                        .map(each -> Objects.requireNonNull(each.requiredMark()))
+                        .toList())
+                .await();
         if (outcome instanceof CommitOutcome.Rejected) {
-            delivery.clearMarked();
+            deliveries.forEach(EngineDelivery::clearMarked);
         }
         outcome.orThrow();
     }

@@ -10,6 +10,8 @@ import io.reprise.broker.engine.deliver.order.FreeMessages;
 import io.reprise.broker.engine.deliver.order.GroupOrder;
 import io.reprise.broker.engine.deliver.order.Partitions;
 import io.reprise.broker.engine.deliver.order.PrefetchBuffers;
+import io.reprise.broker.engine.deliver.order.RetryShare;
+import io.reprise.broker.engine.deliver.order.RetryTurn;
 import io.reprise.broker.engine.deliver.order.SelectorScan;
 import io.reprise.broker.engine.deliver.state.DeliveryState;
 import io.reprise.broker.engine.deliver.state.TransitionChecker;
@@ -53,6 +55,9 @@ final class MessageStateTable {
     private final PackedMap oftenFailed = new PackedMap();
     /** The expiry times of the replayed copies that expire. */
     private final PackedMap expirations = new PackedMap();
+
+    /** The share of the flow that last acknowledged or failed a delivery. */
+    private RetryShare latestShare = new RetryShare();
 
     private final BlockedKeys blockedKeys;
     private final GroupOrder<EngineSession> groups;
@@ -119,6 +124,10 @@ final class MessageStateTable {
                 blockRecovered(msgId);
                 retries.add(msgId);
             }
+        } else if (untilMillis != 0 && note.attempts() > 0 && note.presented() == 0) {
+            free.addTaken(effectiveLane(lane), msgId);
+            blockRecovered(msgId);
+            free.putBackAsRetry(msgId);
         } else {
             free.add(effectiveLane(lane), msgId);
         }
@@ -134,6 +143,7 @@ final class MessageStateTable {
         if (finalState == DeliveryState.ACKNOWLEDGED) {
             claims.acknowledged(msgId);
         }
+        countProcessed(msgId);
         boolean taken = dropClaim(msgId) || undeliverable.forget(msgId) || buffers.take(msgId) || delays.remove(msgId);
         blockedKeys.remove(msgId);
         groups.forget(msgId);
@@ -150,6 +160,7 @@ final class MessageStateTable {
 
     /** Makes a failed message deliverable, now or at {@code notBeforeMillis}, unless it was removed or claimed again. */
     void failed(long msgId, int newAttempts, long notBeforeMillis, long nowMillis) {
+        countProcessed(msgId);
         if (claims.isClaimedAndNotFailed(msgId)) {
             // The count is for a delivery that a restart interrupted, and a session claimed the message before that
             // count was stored.
@@ -159,7 +170,7 @@ final class MessageStateTable {
                 remoteHistory.markDoubted(msgId, 0); // the application has seen it in an uncounted delivery
             }
             raiseAttempts(msgId, newAttempts);
-            if (notBeforeMillis > nowMillis) {
+            if (notBeforeMillis != 0) {
                 block(msgId);
                 retries.add(msgId);
             }
@@ -169,6 +180,19 @@ final class MessageStateTable {
             raiseAttempts(msgId, newAttempts);
         }
         assert transitions.check(msgId, deliveryState(msgId));
+    }
+
+    private void countProcessed(long msgId) {
+        EngineFlow flow = claims.flowOf(msgId);
+        if (flow == null) {
+            return;
+        }
+        latestShare = flow.retryShare();
+        if (free.wasDueRetry(msgId)) {
+            latestShare.retryProcessed();
+        } else if (!hasFailed(msgId)) {
+            latestShare.untriedProcessed();
+        }
     }
 
     /** Raises a message's attempt count to at least the given number. */
@@ -250,12 +274,14 @@ final class MessageStateTable {
     }
 
     /** Claims the next message. Partitioned queues do not prefetch, because that would tie partitions to the session. */
-    long claimNext(EngineSession session, int prefetch, int idleSessions) {
+    long claimNext(EngineSession session, RetryTurn turn, int prefetch, int idleSessions) {
         revealFor(session);
         if (groups.isUsed()) {
-            return claimNextInGroupOrder(session);
+            return claimNextInGroupOrder(session, turn);
         }
-        long msgId = partitions.areUsed() ? free.takeNext(session) : buffers.next(session, prefetch, idleSessions);
+        long msgId = partitions.areUsed()
+                ? free.takeNext(session, turn)
+                : buffers.next(session, turn, prefetch, idleSessions);
         if (msgId != FreeMessages.NONE) {
             claim(session, msgId);
         }
@@ -263,13 +289,14 @@ final class MessageStateTable {
     }
 
     /** Nothing is prefetched, because a message could then overtake an earlier one in another session's buffer. */
-    private long claimNextInGroupOrder(EngineSession session) {
+    private long claimNextInGroupOrder(EngineSession session, RetryTurn turn) {
         for (int parked = 0; parked < MAX_PARKED_PER_CLAIM; parked++) {
             revealFor(session);
             long own = groups.nextFor(session);
-            long msgId = own != FreeMessages.NONE && !free.hasBefore(own) && free.take(own)
-                    ? own
-                    : buffers.next(session, 0, 0);
+            long msgId =
+                    own != FreeMessages.NONE && !free.hasBefore(own) && !free.isRetryNext(turn, own) && free.take(own)
+                            ? own
+                            : buffers.next(session, turn, 0, 0);
             if (msgId == FreeMessages.NONE) {
                 return msgId;
             }
@@ -282,14 +309,17 @@ final class MessageStateTable {
     }
 
     /** Returns the next message that a session's selector must examine, or null. The message stays free. */
-    SelectorScan.@Nullable Step peek(EngineSession session, SelectorScan scan) {
+    SelectorScan.@Nullable Step peek(EngineSession session, SelectorScan scan, RetryTurn turn) {
         revealFor(session);
         long own = groups.nextFor(session);
         SelectorScan.Step step = own == FreeMessages.NONE
-                ? scan.next(free)
+                ? scan.next(free, turn)
                 : new SelectorScan.Step(SelectorScan.Action.TEST, Lanes.priority(free.lane(own)), own);
         if (step != null && step.action() != SelectorScan.Action.ROUTE) {
             groups.examine(session, step.msgId());
+        }
+        if (step != null && step.takesRetry()) {
+            session.flow().retryShare().retryTaken(); // before the claim, or each session would use the same turn
         }
         return step;
     }
@@ -311,6 +341,9 @@ final class MessageStateTable {
 
     private void claim(EngineSession session, long msgId) {
         claims.add(session, msgId);
+        if (free.wasDueRetry(msgId)) {
+            session.flow().retryShare().retryTaken();
+        }
         partitions.messageClaimed(free.partitionOf(msgId), session);
         assert transitions.check(msgId, deliveryState(msgId));
     }
@@ -343,6 +376,9 @@ final class MessageStateTable {
 
     void attachDelivery(EngineDelivery delivery) {
         claims.attachDelivery(delivery.msgId(), delivery);
+        if (!hasFailed(delivery.msgId())) {
+            delivery.session().flow().retryShare().untriedTaken();
+        }
     }
 
     void present(EngineDelivery delivery, Runnable transition) {
@@ -358,10 +394,20 @@ final class MessageStateTable {
         assert transitions.check(delivery.msgId(), deliveryState(delivery.msgId()));
     }
 
+    /** A retry returns to its position, because it has had its turn. In a remote client's buffer it may only have been waiting for that. */
     void release(EngineSession session, long msgId) {
         if (claims.isClaimedBy(session, msgId)) {
+            boolean wasSent = claims.state(msgId) == DeliveryState.SENT;
             dropClaim(msgId);
-            free.putBack(msgId);
+            if (wasSent) {
+                session.flow().retryShare().rewind();
+            }
+            if (wasSent && free.wasDueRetry(msgId)) {
+                block(msgId);
+                free.putBackAsRetry(msgId);
+            } else {
+                free.putBack(msgId);
+            }
         }
         assert transitions.check(msgId, deliveryState(msgId));
     }
@@ -482,18 +528,17 @@ final class MessageStateTable {
     }
 
     private void putBack(long msgId) {
-        retries.remove(msgId);
-        free.putBack(msgId);
+        if (retries.remove(msgId)) {
+            free.putBackAsRetry(msgId);
+        } else {
+            free.putBack(msgId);
+        }
         assert transitions.check(msgId, deliveryState(msgId));
     }
 
     /** Adds a message to the {@code IdIndex}, unless it has left the endpoint. Returns false if the index is full. */
     boolean index(int lane, long msgId, Message message) {
-        boolean present = free.contains(effectiveLane(lane), msgId)
-                || free.isParked(msgId)
-                || free.isSkipped(msgId)
-                || free.isHidden(msgId)
-                || deliveryState(msgId) != DeliveryState.FREE;
+        boolean present = free.contains(msgId) || deliveryState(msgId) != DeliveryState.FREE;
         return !present || free.index().add(Lanes.priority(lane), msgId, message);
     }
 
@@ -557,6 +602,10 @@ final class MessageStateTable {
         return soloAttempts;
     }
 
+    RetryShare latestShare() {
+        return latestShare;
+    }
+
     DelayedRetries retries() {
         return retries;
     }
@@ -589,8 +638,7 @@ final class MessageStateTable {
         if (notBeforeMillis > nowMillis) {
             delays.add(msgId, notBeforeMillis);
         } else {
-            retries.remove(msgId);
-            free.putBack(msgId);
+            putBack(msgId);
         }
     }
 

@@ -51,6 +51,11 @@ final class RemoteLink implements RemoteSession {
     }
 
     @Override
+    public List<Delivery> presentAll(List<Delivery> taken) {
+        return taken.stream().filter(this::present).toList();
+    }
+
+    @Override
     public boolean beginBatch(Delivery taken) {
         return true;
     }

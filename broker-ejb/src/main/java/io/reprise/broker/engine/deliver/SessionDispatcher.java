@@ -30,6 +30,11 @@ final class SessionDispatcher {
 
     // ---- Claiming and waiting ----
 
+    /** Some clients bind a new flow for each message. Starting afresh, each of those would get a retry. Requires the monitor. */
+    void continueRetryShare(EngineFlow bound) {
+        bound.retryShare().continueFrom(monitor.messages().latestShare());
+    }
+
     void endFailurePause(EngineFlow flow) {
         synchronized (monitor) {
             monitor.pauses().end(flow);
@@ -53,6 +58,7 @@ final class SessionDispatcher {
                     ? monitor.messages()
                             .claimNext(
                                     session,
+                                    monitor.retryTurn(session.flow()),
                                     prefetch(session),
                                     monitor.waiting().idleCount())
                     : FreeMessages.NONE;
@@ -93,7 +99,9 @@ final class SessionDispatcher {
     SelectorScan.@Nullable Step peek(EngineSession session, SelectorScan scan) {
         synchronized (monitor) {
             monitor.waiting().clearSignal(session);
-            return monitor.mayTake(session) ? monitor.messages().peek(session, scan) : null;
+            return monitor.mayTake(session)
+                    ? monitor.messages().peek(session, scan, monitor.retryTurn(session.flow()))
+                    : null;
         }
     }
 
@@ -113,7 +121,7 @@ final class SessionDispatcher {
         EngineSession toWake = null;
         synchronized (monitor) {
             boolean routed = inputs.equals(matchInputs(step.msgId()))
-                    && monitor.messages().free().router().route(step.priority(), step.msgId(), matching);
+                    && monitor.messages().free().router().route(step.lane(), step.msgId(), matching);
             if (routed
                     && !matching.isEmpty()
                     && !matching.contains(session.flow().scan())) {
@@ -286,7 +294,7 @@ final class SessionDispatcher {
             release(session, delivery.msgId());
         }
         if (advanceHorizon) {
-            monitor.context().sink().storeMark(new PendingDeliveryMark(delivery.ref(), 0, priority));
+            monitor.context().sink().storeMarks(List.of(new PendingDeliveryMark(delivery.ref(), 0, priority)));
         }
         return taken;
     }

@@ -23,8 +23,8 @@ public interface SettlementSink {
     /** Registers a delivery in progress, which the log records unless it is settled quickly [LOG.md L24]. */
     void presented(EngineDelivery delivery);
 
-    /** Stores the record that a delivery needs before it reaches the application [LOG.md L24]. */
-    PendingOutcome storeMark(PendingDeliveryMark mark);
+    /** Stores in one commit the records that deliveries need before they reach the application [LOG.md L24]. */
+    PendingOutcome storeMarks(List<PendingDeliveryMark> marks);
 
     /** Dead-letters messages reserved on {@code source}: each is moved, deleted, or kept without being delivered. */
     PendingOutcome deadLetter(EndpointDispatch source, List<MessageSlot> messages, DeathReason reason);

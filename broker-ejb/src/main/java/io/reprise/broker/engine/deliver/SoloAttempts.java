@@ -1,7 +1,8 @@
 package io.reprise.broker.engine.deliver;
 
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /**
  * After a crash, runs the last allowed attempt of a message that may have caused it while no other in-process session
@@ -13,7 +14,10 @@ final class SoloAttempts {
     private static final long LIMIT_MILLIS = 10_000;
 
     private final Claims claims;
-    private final Set<Long> pending = new HashSet<>(0);
+
+    /** By message id: whether its attempt is still the last, because the limit can be raised. */
+    private final Map<Long, BooleanSupplier> pending = new HashMap<>(0);
+
     private boolean timedOut;
     private long latestTimer;
 
@@ -29,7 +33,9 @@ final class SoloAttempts {
             return true;
         }
         boolean first = pending.isEmpty();
-        pending.add(delivery.msgId());
+        EngineFlow flow = delivery.session().flow();
+        int attempt = delivery.deliveryCount();
+        pending.put(delivery.msgId(), () -> flow.policy().isExhausted(attempt));
         boolean alone = !blocks(delivery.session());
         if (first || alone) {
             long timer = ++latestTimer;
@@ -44,9 +50,13 @@ final class SoloAttempts {
                 && claims.anySessionMatches(other -> other != session && !other.isRemote());
     }
 
+    void reconfigured() {
+        pending.values().removeIf(isLast -> !isLast.getAsBoolean());
+    }
+
     void forget(long msgId) {
 
-        if (pending.remove(msgId)) {
+        if (pending.remove(msgId) != null) {
             claims.wakeAll();
         }
     }

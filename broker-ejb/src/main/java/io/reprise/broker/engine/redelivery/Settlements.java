@@ -40,17 +40,19 @@ public record Settlements(VpnCore core) implements SettlementSink {
     }
 
     @Override
-    public PendingOutcome storeMark(PendingDeliveryMark mark) {
-        return core.write(draft -> {
-            AckRef ref = mark.ref();
-            if (mark.attempt() > 0 && draft.isRemovable(ref)) {
-                draft.addEffect(new Presented(ref.endpointId(), ref.generation(), ref.msgId(), mark.attempt()));
-            }
-            draft.reserveHorizon(
-                    ref.endpointId(),
-                    mark.priority(),
-                    DraftHorizons.horizonFor(draft.state().endpoint(ref.endpointId()), mark.priority(), ref.msgId()));
-        });
+    public PendingOutcome storeMarks(List<PendingDeliveryMark> marks) {
+        return core.write(draft -> marks.forEach(mark -> addMark(mark, draft)));
+    }
+
+    private static void addMark(PendingDeliveryMark mark, Draft draft) {
+        AckRef ref = mark.ref();
+        if (mark.attempt() > 0 && draft.isRemovable(ref)) {
+            draft.addEffect(new Presented(ref.endpointId(), ref.generation(), ref.msgId(), mark.attempt()));
+        }
+        draft.reserveHorizon(
+                ref.endpointId(),
+                mark.priority(),
+                DraftHorizons.horizonFor(draft.state().endpoint(ref.endpointId()), mark.priority(), ref.msgId()));
     }
 
     @Override

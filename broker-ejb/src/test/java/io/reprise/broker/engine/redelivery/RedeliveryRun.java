@@ -122,7 +122,13 @@ final class RedeliveryRun extends RedeliveryRunFixture {
         Delivery delivery = consumer.session.receive(NOW);
         if (delivery == null) {
             if (!mayWaitForASoloAttempt(consumer)) {
-                assertThat(required).as("to be delivered").isEmpty();
+                assertThat(required)
+                        .as(() -> "to be delivered, while waiting for "
+                                + Objects.requireNonNull(
+                                                broker.core().dispatch().endpoint(consumer.queue.endpointId))
+                                        .trouble()
+                                        .waitReasons())
+                        .isEmpty();
             }
         } else {
             verifyDelivery(consumer, delivery, allowed, required);

@@ -13,12 +13,15 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.EndpointHealth;
+import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -107,6 +110,42 @@ class RemoteRedeliveryTest extends ReceiverFixture {
         assertThat(backlog("dead")).containsExactly("poison:consumer-lost");
         assertThat(backlog("q")).containsExactly("b:0", "c:0", "d:0", "e:0");
         assertThat(connect().received()).containsExactly("b:1?");
+    }
+
+    @Test
+    void aMessageThatLostConnectionsUseUpCountsAsReachingTheDeliveryLimit() {
+        publish("q", "moved");
+        crash(4);
+        run();
+        set("deadMsgQueue", "");
+        publish("q", "deleted");
+        crash(4);
+        run();
+
+        assertThat(broker.administration().traffic().ofEndpoint(EndpointKind.QUEUE, "q"))
+                .containsEntry(Statistic.MAX_REDELIVERY_EXCEEDED_TO_DMQ_MSG_COUNT, 1L)
+                .containsEntry(Statistic.MAX_REDELIVERY_EXCEEDED_DISCARDED_MSG_COUNT, 1L);
+    }
+
+    @Test
+    void aClientThatConnectsForEachMessageGetsUntriedOnesDespiteItsPrefetch() {
+        set("redeliveryDelayEnabled", true);
+        publish("q", "a", "b", "c");
+        Link failing = connect();
+        IntStream.range(0, 3).forEach(index -> settle(failing, index, Outcome.FAIL));
+        failing.connection.close();
+        publish("q", "d", "e", "f", "g");
+        advance(1_000);
+
+        List<String> processed = new ArrayList<>();
+        for (int i = 0; i < 7; i++) {
+            Link link = connect();
+            processed.add(link.received().get(0));
+            settle(link, 0, Outcome.ACCEPT);
+            link.connection.close();
+        }
+
+        assertThat(processed).containsExactly("a:2", "d:1", "e:1", "f:1", "b:2", "g:1", "c:2");
     }
 
     @Test

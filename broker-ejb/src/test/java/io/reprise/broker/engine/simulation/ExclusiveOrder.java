@@ -6,7 +6,7 @@ import io.reprise.broker.model.management.MessageState;
 
 /**
  * Checks that an exclusive endpoint serves one flow at a time, and that a flow with one session gets the messages in
- * order, unless {@link GroupOrder} applies. No flow is served while the outcome of a slot is open.
+ * order, unless {@link GroupOrder} or {@link RetryProgress} applies. No flow is served while the outcome of a slot is open.
  */
 final class ExclusiveOrder implements Invariant {
     @Override
@@ -37,6 +37,7 @@ final class ExclusiveOrder implements Invariant {
                     client.binding.sessionsOpened > 1
                             || !client.binding.selects(other)
                             || !mustPrecede(other, copy)
+                            || (RetryProgress.mayYield(other) && other.priority == copy.priority)
                             || copy.endpoint.ordersGroups(),
                     "exclusive order",
                     "%s got %s before %s",

@@ -58,6 +58,9 @@ final class ExpectedCopy {
     /** It must be available from this time on. */
     long dueMillis;
 
+    /** Whether its last failure may have had a redelivery delay, so that it takes turns with untried messages. */
+    boolean mayBeDelayedRetry;
+
     int minAttempts;
     int maxAttempts;
 

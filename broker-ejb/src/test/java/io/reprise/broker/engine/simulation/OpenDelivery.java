@@ -156,6 +156,7 @@ final class OpenDelivery {
     }
 
     private void count() {
+        copy.mayBeDelayedRetry = backOffMillis() > 0;
         mayPause();
         copy.storedAttempts = delivery.deliveryCount();
         copy.minAttempts = delivery.deliveryCount();
@@ -170,6 +171,7 @@ final class OpenDelivery {
     }
 
     private void mayCount() {
+        copy.mayBeDelayedRetry |= backOffMillis() > 0;
         mayPause();
         copy.maxAttempts = Math.max(copy.maxAttempts, delivery.deliveryCount());
         copy.dueMillis = Math.max(copy.dueMillis, nowMillis() + backOffMillis());

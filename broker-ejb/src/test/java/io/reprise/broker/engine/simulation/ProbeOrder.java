@@ -52,6 +52,6 @@ final class ProbeOrder implements Invariant {
                         && copy.notBeforeMillis <= endpoint.ledger.nowMillis())
                 .min(Comparator.<ExpectedCopy>comparingInt(copy -> -copy.priority)
                         .thenComparing(ExpectedCopy.POSITION))
-                .filter(copy -> copy.isAvailable() && copy.doubted);
+                .filter(copy -> copy.isAvailable() && copy.doubted && !RetryProgress.mayYield(copy));
     }
 }

@@ -38,6 +38,7 @@ final class Simulation {
                 new ExclusiveOrder(),
                 new PartitionOrder(),
                 new GroupOrder(),
+                new RetryProgress(),
                 new RemoteProbes(),
                 new ProbeOrder(),
                 new ReplayRate(),

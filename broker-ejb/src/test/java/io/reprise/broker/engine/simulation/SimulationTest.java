@@ -2,16 +2,21 @@ package io.reprise.broker.engine.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.testing.Samples;
 import io.reprise.broker.model.testing.Seeds;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** See docs/campaigns.md. */
 class SimulationTest {
@@ -45,6 +50,31 @@ class SimulationTest {
     void probesKeepOrderAndCountsThroughOutages() {
         run(OUTAGE_RUNS, Trace.Mode.OUTAGE_SINGLE);
         run(1, Trace.Mode.OUTAGE_CLUSTER);
+    }
+
+    /** The random traces rarely have a backlog of both kinds. */
+    @ParameterizedTest
+    @EnumSource(names = {"EXCLUSIVE", "SHARED", "PARTITIONED", "GROUPED"})
+    void failingBacklogTakesTurnsWithUntriedMessages(EndpointSteps.Type type) {
+        List<Step> steps = new ArrayList<>(List.of(
+                new EndpointSteps.Create("a", type, "t/>"),
+                new EndpointSteps.Configure("a", Map.of("maxRedelivery", 0, "redeliveryDelayEnabled", true)),
+                new SendSteps.Publish(
+                        0,
+                        false,
+                        IntStream.rangeClosed(1, 30)
+                                .mapToObj(SimulationTest::send)
+                                .toList()),
+                new ConsumerSteps.Bind(0, "a", Client.Kind.POLLING, Selection.ALL, 1, 0, false)));
+        for (int i = 0; i < 40; i++) {
+            steps.add(new ConsumerSteps.Settle(0, 0, i % 5 == 4 ? Outcome.ACCEPT : Outcome.FAIL));
+            steps.add(new TimeSteps.Advance(1_000, false));
+            steps.add(new ConsumerSteps.Credit(0, 1));
+        }
+        steps.add(new FinalDrain());
+
+        assertThat(Simulation.run(Trace.of(0, Trace.Mode.SINGLE, steps)).map(Failure::violation))
+                .isEmpty();
     }
 
     /** The first transaction is on the owner, and the second is leased over a link. */

@@ -5,6 +5,7 @@ import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,11 @@ record ApplicationSession(DeliverySession session) implements ConsumerSession {
     @Override
     public boolean present(Delivery taken) {
         return session.present(taken);
+    }
+
+    @Override
+    public List<Delivery> presentAll(List<Delivery> taken) {
+        return taken.stream().filter(this::present).toList();
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.vpn.Coordination;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -232,6 +233,11 @@ final class RebindingFlow implements ConsumerFlow {
         public boolean present(Delivery delivery) {
             return receiveFrom(sessionHolding(delivery.token()), session -> session.present(delivery) ? delivery : null)
                     != null;
+        }
+
+        @Override
+        public List<Delivery> presentAll(List<Delivery> taken) {
+            return taken.stream().filter(this::present).toList();
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,11 @@ final class LiveSession implements ConsumerSession {
     @Override
     public boolean requestReadAhead() {
         return false;
+    }
+
+    @Override
+    public List<Delivery> presentAll(List<Delivery> taken) {
+        return taken.stream().filter(this::present).toList();
     }
 
     @Override

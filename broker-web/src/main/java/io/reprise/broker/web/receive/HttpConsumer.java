@@ -16,7 +16,6 @@ import io.reprise.broker.model.spi.consumer.WaitPolicy;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.memory.MemoryUse;
-import io.reprise.broker.model.spi.memory.MessageMemory;
 import io.reprise.broker.web.settings.WebSettings;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -53,9 +52,7 @@ final class HttpConsumer implements ConsumerHandler {
     private final Deque<PendingReceive> waiting = new ArrayDeque<>();
 
     /** The messages collected for the first waiting receive. Confined to the receiver's callbacks. */
-    private final List<UnsettledMessage> batch = new ArrayList<>();
-
-    private long batchBytes;
+    private final ResponseBatch batch = new ResponseBatch();
 
     private boolean flowEnded;
     private long lastCalledMillis;
@@ -182,16 +179,14 @@ final class HttpConsumer implements ConsumerHandler {
         if (receive != null && hasCapacity() && !loadsBody(receive, delivery)) {
             return;
         }
-        if (receive != null && hasCapacity() && receiver.present(delivery.token())) {
-            batch.add(unsettled.add(delivery));
-            batchBytes += MessageMemory.bytes(delivery.message());
+        if (receive != null && hasCapacity() && batch.add(delivery, receiver, unsettled)) {
             memory.relieve();
         } else {
             receiver.settle(delivery.token(), Outcome.RELEASE);
         }
         if (receive != null
                 && (batch.size() >= receive.maxMessages()
-                        || batchBytes >= budget.limitBytes() / RESPONSES_PER_BUDGET)) {
+                        || batch.sizeBytes() >= budget.limitBytes() / RESPONSES_PER_BUDGET)) {
             complete(receive, null);
         } else if (receive != null) {
             requestDelivery();
@@ -271,14 +266,23 @@ final class HttpConsumer implements ConsumerHandler {
 
     private void complete(PendingReceive receive, @Nullable BrokerException error) {
         receiver.revokeCredit();
-        List<UnsettledMessage> messages = List.copyOf(batch);
-        batch.clear();
-        batchBytes = 0;
+        boolean foundAny = !batch.isEmpty();
+        BrokerException failure = error;
+        try {
+            batch.presentDeferred(receiver, unsettled);
+        } catch (BrokerException e) {
+            failure = e;
+        }
+        List<UnsettledMessage> messages = batch.finish();
+        if (foundAny && messages.isEmpty() && failure == null) {
+            requestDelivery(); // its messages were removed meanwhile, so the receive goes on
+            return;
+        }
         if (!removeWaiting(receive)) {
             return;
         }
-        if (messages.isEmpty() && error != null) {
-            receive.fail(error);
+        if (messages.isEmpty() && failure != null) {
+            receive.fail(failure);
         } else {
             respond(receive, messages);
         }

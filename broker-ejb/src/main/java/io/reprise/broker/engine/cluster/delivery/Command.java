@@ -43,7 +43,9 @@ enum Command {
     @SinceLevel(3)
     RESUME,
     @SinceLevel(4)
-    RECORD_ENDING;
+    RECORD_ENDING,
+    @SinceLevel(5)
+    PRESENT_ALL;
 
     private static final Command[] ALL = values();
 

@@ -13,6 +13,7 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -26,9 +27,12 @@ import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ExplainableDelivery;
 import io.reprise.broker.model.spi.consumer.FlowDecorator;
 import io.reprise.broker.model.vpn.Caller;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,6 +127,7 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
         WireWriter answer = new WireWriter(32);
         switch (command) {
             case PRESENT, BEGIN_BATCH -> Codecs.FLAG.write(answer, present(command, id));
+            case PRESENT_ALL -> presentAll(id, frame, answer);
             case BIND -> bind(id, CallerCodec.read(frame, link), Codecs.BIND.read(frame));
             case START_REPLAY ->
                 Codecs.RANGE.writeNullable(
@@ -195,6 +200,16 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
     private boolean present(Command how, long handle) {
         HostedSession session = byHandle.get(handle);
         return session != null && session.present(handle, how == Command.BEGIN_BATCH);
+    }
+
+    @SinceLevel(5)
+    private void presentAll(long sessionId, WireReader frame, WireWriter answer) {
+        List<Long> handles =
+                Stream.generate(frame::readVarLong).limit(frame.readVarInt()).toList();
+        Set<Long> presented = sessions.find(sessionId)
+                .map(session -> session.presentAll(handles))
+                .orElse(Set.of());
+        handles.forEach(handle -> Codecs.FLAG.write(answer, presented.contains(handle)));
     }
 
     private Optional<HostedSession> sessionOf(long handle) {

@@ -15,7 +15,10 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -240,6 +243,17 @@ final class HostedSession {
         forgetPrepared();
         Delivery delivery = find(handle);
         return delivery != null && (batch ? session.beginBatch(delivery) : session.present(delivery));
+    }
+
+    /** Returns the handles of the deliveries that the application may get. */
+    Set<Long> presentAll(List<Long> handles) {
+        return session
+                .presentAll(handles.stream()
+                        .flatMap(handle -> Stream.ofNullable(find(handle)))
+                        .toList())
+                .stream()
+                .map(Delivery::token)
+                .collect(Collectors.toSet());
     }
 
     void joinBatch(long handle, long previousHandle) {

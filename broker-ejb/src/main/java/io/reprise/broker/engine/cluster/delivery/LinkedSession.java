@@ -2,6 +2,8 @@ package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.engine.cluster.delivery.SessionInbox.Arrival;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -12,6 +14,7 @@ import io.reprise.broker.model.spi.memory.MemoryUse;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -233,6 +236,23 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     @Override
     public boolean present(Delivery taken) {
         return present(taken, Command.PRESENT);
+    }
+
+    @Override
+    public List<Delivery> presentAll(List<Delivery> taken) {
+        return remote || !owner.link().formatLevel().allows(FormatLevel.FIVE)
+                ? taken.stream().filter(this::present).toList()
+                : presentAtOwner(taken);
+    }
+
+    @SinceLevel(5)
+    private List<Delivery> presentAtOwner(List<Delivery> taken) {
+        WireWriter command = Command.PRESENT_ALL.to(id).writeVarInt(taken.size());
+        taken.forEach(each -> command.writeVarLong(((DeliveryCopy) each).handle()));
+        return owner.callIfOpen(command)
+                .map(flags ->
+                        taken.stream().filter(each -> Codecs.FLAG.read(flags)).toList())
+                .orElse(List.of());
     }
 
     @Override

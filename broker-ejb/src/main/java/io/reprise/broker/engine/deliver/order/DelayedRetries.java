@@ -19,10 +19,12 @@ public final class DelayedRetries {
         ids.put(msgId, 0);
     }
 
-    public void remove(long msgId) {
-        if (!isEmpty() && ids.remove(msgId) && isEmpty()) {
+    public boolean remove(long msgId) {
+        boolean removed = !isEmpty() && ids.remove(msgId);
+        if (removed && isEmpty()) {
             onEmpty.run();
         }
+        return removed;
     }
 
     public boolean isEmpty() {

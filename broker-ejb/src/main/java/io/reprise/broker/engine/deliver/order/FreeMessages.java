@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.deliver.order;
 
-import io.reprise.broker.engine.collection.CompactingBitmap;
 import io.reprise.broker.engine.collection.LaneBounds;
 import io.reprise.broker.engine.collection.PackedMap;
 import io.reprise.broker.engine.collection.PackedTable;
@@ -17,7 +16,7 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
  * The messages of a backlog that are ready for delivery (<em>free</em>), ordered by priority and then by id, and
- * grouped by partition on a partitioned queue. A message's <em>lane</em> encodes its priority and partition. It is
+ * grouped by partition on a partitioned queue. A message's <em>lane</em> is one of the {@link FreeLanes}. It is
  * remembered for a taken message until it is put back or removed. Guarded by the {@code DispatchMonitor}.
  */
 public final class FreeMessages {
@@ -31,8 +30,7 @@ public final class FreeMessages {
     private static final long SKIPPED = 1;
     private static final long HIDDEN = 2;
 
-    /** By partition, then by priority. All endpoints have a partition 0. */
-    private final List<Roaring64Bitmap[]> partitions = new ArrayList<>(List.<Roaring64Bitmap[]>of(empty()));
+    private final FreeLanes byLane = new FreeLanes();
     /**
      * The lanes of the messages that are not free. The usual lane, the default priority in partition 0, is not stored.
      */
@@ -75,14 +73,6 @@ public final class FreeMessages {
         index = null;
     }
 
-    private static Roaring64Bitmap[] empty() {
-        Roaring64Bitmap[] free = new Roaring64Bitmap[Lanes.PRIORITIES];
-        for (int priority = 0; priority < free.length; priority++) {
-            free[priority] = new CompactingBitmap();
-        }
-        return free;
-    }
-
     public void addScan(SelectorScan scan) {
         router.add(scan);
     }
@@ -104,14 +94,14 @@ public final class FreeMessages {
         return first == NONE || (second != NONE && second < first) ? second : first;
     }
 
-    /** Returns the first free message of a priority in a table of priorities and ids, and removes the rows before it. */
-    long firstFreeOf(PackedTable table, int priority) {
+    /** Returns the first free message of a lane in a table of lanes and ids, and removes the rows before it. */
+    long firstFreeOf(PackedTable table, int lane) {
         while (!table.isEmpty()) {
-            long[] row = table.higher(priority, NONE);
-            if (row == null || row[0] != priority) {
+            long[] row = table.higher(lane, NONE);
+            if (row == null || row[0] != lane) {
                 break;
             }
-            if (contains(priority, row[1])) {
+            if (contains(lane, row[1])) {
                 return row[1];
             }
             table.remove(row);
@@ -119,15 +109,19 @@ public final class FreeMessages {
         return NONE;
     }
 
-    /** Returns the last free message of a priority, or {@link #NONE}. Only for endpoints without partitions. */
-    long last(int priority) {
-        return hasAny(priority) ? ids(priority).last() : NONE;
+    /** Returns the last free message of a lane, or {@link #NONE}. */
+    long last(int lane) {
+        return hasAny(lane) ? ids(lane).last() : NONE;
     }
 
     /**
      * @param lane only its priority and partition are used
      */
     public void add(int lane, long msgId) {
+        addTo(FreeLanes.ordinary(lane), msgId);
+    }
+
+    private void addTo(int lane, long msgId) {
         if (hiddenCopies.hide(msgId)) {
             addTaken(lane, msgId);
             parked.put(msgId, HIDDEN);
@@ -153,21 +147,18 @@ public final class FreeMessages {
     }
 
     private void addVisible(int lane, long msgId) {
-        int partition = Lanes.partition(lane);
-        while (partitions.size() <= partition) {
-            partitions.add(empty());
-        }
+
         int priority = Lanes.priority(lane);
         if (priority != Message.DEFAULT_PRIORITY && !hasPriorities) {
             hasPriorities = true;
         }
-        ids(lane).addLong(msgId);
-        updateLaneIndexes(Lanes.withPartition(priority, partition));
-        if (index != null) {
+        byLane.getOrCreate(lane).addLong(msgId);
+        updateLaneIndexes(lane);
+        if (index != null && !FreeLanes.isRetries(lane)) {
             index.freed(priority, msgId);
         }
-        router.freed(priority, msgId);
-        hiddenCopies.becameVisible(Lanes.withPartition(priority, partition), msgId);
+        router.freed(Lanes.withPartition(lane, 0), msgId);
+        hiddenCopies.becameVisible(lane, msgId);
     }
 
     /**
@@ -182,7 +173,7 @@ public final class FreeMessages {
             long last = singly ? first : Math.min(lastMsgId, first | 0xFFFF);
             add(lane, first);
             if (last > first) {
-                ids(lane).addRange(first, last + 1);
+                byLane.getOrCreate(FreeLanes.ordinary(lane)).addRange(first, last + 1);
                 add(lane, last); // updates the lane's bounds
             }
             first = last + 1;
@@ -191,17 +182,33 @@ public final class FreeMessages {
 
     /** Records the lane of a message that is not free now, but may become free. */
     public void addTaken(int lane, long msgId) {
-        int storedLane = Lanes.withPartition(Lanes.priority(lane), Lanes.partition(lane));
-        if (storedLane != Message.DEFAULT_PRIORITY) {
-            lanes.put(msgId, storedLane);
+        remember(FreeLanes.ordinary(lane), msgId);
+    }
+
+    private void remember(int lane, long takenMsgId) {
+        if (lane != Message.DEFAULT_PRIORITY) {
+            lanes.put(takenMsgId, lane);
         }
     }
 
     /** Makes a taken message free again, at its original position. */
     public void putBack(long msgId) {
+        putInto(FreeLanes.ordinary(laneOf(msgId)), msgId);
+    }
+
+    /** Makes a message free whose redelivery delay has ended. Its group or key must be blocked, because others may overtake it, except in a redo. */
+    public void putBackAsRetry(long msgId) {
         int lane = laneOf(msgId);
-        lanes.remove(msgId);
-        add(lane, msgId);
+        putInto(hiddenCopies.isUsed() ? FreeLanes.ordinary(lane) : FreeLanes.retries(lane), msgId);
+    }
+
+    private void putInto(int lane, long takenMsgId) {
+        lanes.remove(takenMsgId);
+        addTo(lane, takenMsgId);
+    }
+
+    public boolean wasDueRetry(long takenMsgId) {
+        return FreeLanes.isRetries(laneOf(takenMsgId));
     }
 
     /** Makes a taken message available to expiry and administrators, but not to sessions until {@link #unpark}. */
@@ -212,7 +219,7 @@ public final class FreeMessages {
     /** Does nothing unless the message is parked. */
     void unpark(long msgId) {
         if (isParked(msgId) && parked.remove(msgId)) {
-            putBack(msgId);
+            putInto(laneOf(msgId), msgId);
         }
     }
 
@@ -228,7 +235,7 @@ public final class FreeMessages {
     /** Does nothing unless the message is skipped. */
     public void unskip(long msgId) {
         if (isSkipped(msgId) && parked.remove(msgId)) {
-            putBack(msgId);
+            putInto(laneOf(msgId), msgId);
         }
     }
 
@@ -245,22 +252,24 @@ public final class FreeMessages {
         return Lanes.partition(laneOf(takenMsgId));
     }
 
-    /** Returns the next free id of a priority, or {@link #NONE}. Only for endpoints without partitions. */
-    long after(int priority, long msgId) {
+    /** Returns the next free id of a lane, or {@link #NONE}. */
+    long after(int lane, long msgId) {
         // Ids are often consecutive, and positioning an iterator costs far more than this test.
-        if (contains(priority, msgId + 1)) {
+        if (contains(lane, msgId + 1)) {
             return msgId + 1;
         }
-        LongIterator ids = partitions.get(0)[priority].getLongIteratorFrom(msgId + 1);
+        LongIterator ids = ids(lane).getLongIteratorFrom(msgId + 1);
         return ids.hasNext() ? ids.next() : NONE;
     }
 
-    /** Visits each priority from its newest message, while the visitor returns true. Only for endpoints without partitions. */
+    /** Visits each priority from its newest message, due retries last, while the visitor returns true. Only for endpoints without partitions. */
     public void visitFromNewest(LongPredicate visitor) {
         for (int priority = Lanes.PRIORITIES - 1; priority >= 0; priority--) {
-            for (LongIterator ids = ids(priority).getReverseLongIterator(); ids.hasNext(); ) {
-                if (!visitor.test(ids.next())) {
-                    return;
+            for (int lane : new int[] {priority, FreeLanes.retries(priority)}) {
+                for (LongIterator ids = ids(lane).getReverseLongIterator(); ids.hasNext(); ) {
+                    if (!visitor.test(ids.next())) {
+                        return;
+                    }
                 }
             }
         }
@@ -271,13 +280,9 @@ public final class FreeMessages {
         return hasPriorities;
     }
 
-    /** Returns about {@code max} free messages that follow one in its priority, in order, with an equal share for each partition. */
+    /** Returns about {@code max} free messages that follow one in its lane, in order, with an equal share for each partition. */
     public Stream<Long> following(long msgId, int max) {
-        int priority = Lanes.priority(lane(msgId));
-        List<Roaring64Bitmap> used = partitions.stream()
-                .map(free -> free[priority])
-                .filter(ids -> !ids.isEmpty())
-                .toList();
+        List<Roaring64Bitmap> used = byLane.inAllPartitions(lane(msgId));
         List<Long> found = new ArrayList<>();
         for (Roaring64Bitmap ids : used) {
             LongIterator next = ids.getLongIteratorFrom(msgId + 1);
@@ -288,9 +293,8 @@ public final class FreeMessages {
         return found.stream().sorted();
     }
 
-    /** Whether the message is free in this lane. In partition 0, a priority is also a lane. */
-    public boolean contains(int lane, long msgId) {
-        return Lanes.partition(lane) < partitions.size() && ids(lane).contains(msgId);
+    boolean contains(int lane, long msgId) {
+        return ids(lane).contains(msgId);
     }
 
     /** Returns whether a message is free, in any priority and partition. */
@@ -305,30 +309,37 @@ public final class FreeMessages {
     }
 
     private int find(long msgId) {
-        if (owners.areUsed()) {
-            return bounds.find(msgId, lane -> contains(lane, msgId));
-        }
-        for (int priority = 0; priority < Lanes.PRIORITIES; priority++) {
-            if (contains(priority, msgId)) {
-                return priority;
-            }
-        }
-        return LaneBounds.NONE;
+        return owners.areUsed() ? bounds.find(msgId, lane -> contains(lane, msgId)) : byLane.find(msgId);
     }
 
-    /** Takes the next message of an endpoint without partitions; {@link #NONE} if there is none. */
+    /** Takes the next message of an endpoint without partitions, other than a due retry; {@link #NONE} if there is none. */
     long takeNext() {
-        for (int priority = Lanes.PRIORITIES - 1; priority >= 0; priority--) {
-            if (hasAny(priority)) {
-                return takeHead(priority, ids(priority).first());
-            }
+        int lane = byLane.highestOrdinary();
+        return lane == LaneBounds.NONE ? NONE : takeHead(lane, ids(lane).first());
+    }
+
+    /** Takes the due retry that {@link #isRetryNext} has found. */
+    long takeRetry() {
+        int lane = byLane.highestWithRetries();
+        return takeHead(lane, ids(lane).first());
+    }
+
+    /** Whether a due retry precedes the other free messages, and a taken one unless that is {@link #NONE}. Only for endpoints without partitions. */
+    public boolean isRetryNext(RetryTurn turn, long takenMsgId) {
+        int lane = byLane.highestWithRetries();
+        if (lane == LaneBounds.NONE) {
+            return false;
         }
-        return NONE;
+        long retry = ids(lane).first();
+        int other = byLane.highestOrdinary();
+        return (other == LaneBounds.NONE
+                        || turn.putsRetryFirst(lane, retry, other, ids(other).first()))
+                && (takenMsgId == NONE || turn.putsRetryFirst(lane, retry, laneOf(takenMsgId), takenMsgId));
     }
 
     /** Takes a session's next message of a partitioned queue; {@link #NONE} if there is none. */
-    public long takeNext(Claimant session) {
-        PartitionHeads.Head head = headFor(session);
+    public long takeNext(Claimant session, RetryTurn turn) {
+        PartitionHeads.Head head = headFor(session, turn);
         return head == null ? NONE : takeHead(head.lane(), head.msgId());
     }
 
@@ -340,11 +351,15 @@ public final class FreeMessages {
 
     /** Whether a partitioned queue has a message for the session. */
     public boolean hasAnyFor(Claimant session) {
-        return headFor(session) != null;
+        return headFor(session, RetryTurn.BY_POSITION) != null;
     }
 
-    private PartitionHeads.@Nullable Head headFor(Claimant session) {
-        return heads.next(session.flow(), partition -> owners.mayTakeFrom(partition, session));
+    private PartitionHeads.@Nullable Head headFor(Claimant session, RetryTurn turn) {
+        return heads.next(session.flow(), turn, partition -> owners.mayTakeFrom(partition, session));
+    }
+
+    boolean hasOrdinary() {
+        return byLane.highestOrdinary() != LaneBounds.NONE;
     }
 
     boolean hasAny(int lane) {
@@ -357,24 +372,18 @@ public final class FreeMessages {
             return earlier(bounds.first(), parked.firstKey().orElse(NONE));
         }
         long oldest = parked.firstKey().orElse(NONE);
-        for (Roaring64Bitmap ids : partitions.get(0)) {
-            if (!ids.isEmpty() && (oldest == NONE || ids.first() < oldest)) {
-                oldest = ids.first();
-            }
+        for (int lane = 0; lane < FreeLanes.LIMIT; lane++) {
+            oldest = hasAny(lane) ? earlier(oldest, ids(lane).first()) : oldest;
         }
         return oldest;
     }
 
-    /** Returns whether a free message precedes a taken one in delivery order. Only for endpoints without partitions. */
+    /** Returns whether a free message other than a due retry precedes a taken one. Only for endpoints without partitions. */
     public boolean hasBefore(long takenMsgId) {
-        Roaring64Bitmap[] free = partitions.get(0);
+        int priority = byLane.highestOrdinary();
         int takenPriority = Lanes.priority(laneOf(takenMsgId));
-        for (int priority = free.length - 1; priority > takenPriority; priority--) {
-            if (!free[priority].isEmpty()) {
-                return true;
-            }
-        }
-        return !free[takenPriority].isEmpty() && free[takenPriority].first() < takenMsgId;
+        return priority > takenPriority
+                || (priority == takenPriority && ids(priority).first() < takenMsgId);
     }
 
     /** Takes the oldest message if its id is at most {@code lastMsgId}; otherwise returns {@link #NONE}. */
@@ -398,12 +407,12 @@ public final class FreeMessages {
         ids(lane).removeLong(msgId);
         hiddenCopies.takenFrom(lane, msgId);
         updateLaneIndexes(lane);
-        addTaken(lane, msgId);
+        remember(lane, msgId);
         return msgId;
     }
 
     private Roaring64Bitmap ids(int lane) {
-        return partitions.get(Lanes.partition(lane))[Lanes.priority(lane)];
+        return byLane.get(lane);
     }
 
     private void updateLaneIndexes(int lane) {
@@ -434,25 +443,12 @@ public final class FreeMessages {
 
     /** Returns the number of free messages. The cost grows with that number. */
     public long size() {
-        long size = 0;
-        for (Roaring64Bitmap[] free : partitions) {
-            for (Roaring64Bitmap ids : free) {
-                size += ids.getLongCardinality();
-            }
-        }
-        return size;
+        return byLane.size();
     }
 
     boolean isEmpty() {
-        return owners.areUsed() ? bounds.first() == LaneBounds.NONE : isEmpty(partitions.get(0));
-    }
-
-    private static boolean isEmpty(Roaring64Bitmap[] free) {
-        for (Roaring64Bitmap ids : free) {
-            if (!ids.isEmpty()) {
-                return false;
-            }
-        }
-        return true;
+        return owners.areUsed()
+                ? bounds.first() == LaneBounds.NONE
+                : !hasOrdinary() && byLane.highestWithRetries() == LaneBounds.NONE;
     }
 }

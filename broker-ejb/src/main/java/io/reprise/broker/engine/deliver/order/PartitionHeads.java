@@ -11,7 +11,7 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** The first deliverable message of each partition and priority, in delivery order per consumer. Not thread-safe. */
+/** The first deliverable message of each lane, in delivery order per consumer. Not thread-safe. */
 final class PartitionHeads<C> {
     private static final Comparator<Head> DELIVERY_ORDER =
             Comparator.<Head>comparingInt(head -> -Lanes.priority(head.lane())).thenComparingLong(Head::msgId);
@@ -50,13 +50,20 @@ final class PartitionHeads<C> {
 
     /** Returns a consumer's next message from the partitions that pass the test. */
     @Nullable
-    Head next(C owner, IntPredicate available) {
+    Head next(C owner, RetryTurn turn, IntPredicate available) {
+        Head retry = null;
         for (Head head : byOwner.getOrDefault(owner, Set.of())) {
+            if (retry != null && turn.putsRetryFirst(retry.lane(), retry.msgId(), head.lane(), head.msgId())) {
+                break;
+            }
             if (available.test(Lanes.partition(head.lane()))) {
-                return head;
+                if (!FreeLanes.isRetries(head.lane())) {
+                    return head;
+                }
+                retry = retry == null ? head : retry;
             }
         }
-        return null;
+        return retry;
     }
 
     private void assign(Head head) {

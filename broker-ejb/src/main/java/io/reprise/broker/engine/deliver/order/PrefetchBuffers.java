@@ -3,6 +3,7 @@ package io.reprise.broker.engine.deliver.order;
 import io.reprise.broker.engine.deliver.order.Claimant.Flow;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -28,13 +29,16 @@ public final class PrefetchBuffers {
     }
 
     /**
-     * Takes a session's next message, refilling its buffer first if that is empty.
+     * Takes a session's next message, refilling its buffer first if that is empty. A due retry is never prefetched.
      *
      * @param prefetch the maximum number of prefetched messages, including the returned one; 0 disables prefetching
      * @param idleSessions the number of other sessions that wait for a message
      * @return {@link FreeMessages#NONE} if no message is available
      */
-    public long next(Claimant session, int prefetch, int idleSessions) {
+    public long next(Claimant session, RetryTurn turn, int prefetch, int idleSessions) {
+        if (free.isRetryNext(turn, FreeMessages.NONE) && free.isRetryNext(turn, rivalOfRetry(session, turn))) {
+            return free.takeRetry();
+        }
         Set<Long> buffer = buffers.get(session);
         if (buffer != null && free.hasBefore(buffer.iterator().next())) {
             release(session);
@@ -44,6 +48,17 @@ public final class PrefetchBuffers {
             fill(session, Math.max(prefetch, 1), idleSessions);
         }
         return takeFirst(session);
+    }
+
+    /** Retries also yield to another session's buffer, because that session may be stuck. */
+    private long rivalOfRetry(Claimant session, RetryTurn turn) {
+        boolean steals = turn == RetryTurn.YIELD && isEmpty(session) && size > 0 && !free.hasOrdinary();
+        Set<Long> buffer = buffers.get(steals ? fullest() : session);
+        return buffer == null ? FreeMessages.NONE : buffer.iterator().next();
+    }
+
+    private Claimant fullest() {
+        return Collections.max(buffers.keySet(), Comparator.comparingInt(this::sizeOf));
     }
 
     /** Takes {@link FreeMessages} (a fair share if other sessions are idle), or else steals from the fullest buffer. */
@@ -66,8 +81,7 @@ public final class PrefetchBuffers {
         if (buffers.isEmpty()) {
             return;
         }
-        Claimant fullest =
-                Collections.max(buffers.keySet(), (first, second) -> Integer.compare(sizeOf(first), sizeOf(second)));
+        Claimant fullest = fullest();
         int count = Math.min(maxMessages, (sizeOf(fullest) + 1) / 2);
         for (int i = 0; i < count; i++) {
             add(session, takeFirst(fullest));

@@ -1,12 +1,12 @@
 package io.reprise.broker.engine.deliver.order;
 
 import io.reprise.broker.engine.collection.PackedTable;
-import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.selector.SelectorIndex;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,13 +21,13 @@ public final class SelectorRouter {
     private final FreeMessages free;
     private final List<SelectorScan> scans = new ArrayList<>(0);
 
-    /** Per priority: each free message up to this one is routed, is {@link #pending}, or is left to each scan to test itself. */
-    private final long[] position = new long[Lanes.PRIORITIES];
+    /** Per lane: each free message up to this one is routed, is {@link #pending}, or is left to each scan to test itself. */
+    private final long[] position = new long[FreeLanes.LIMIT];
 
-    /** Priority and id. A message stays here while it is read, so that no session passes it. */
+    /** Lane and id. A message stays here while it is read, so that no session passes it. */
     private final PackedTable pending = new PackedTable(2);
 
-    /** Bit set of the priorities that may have a message to route. */
+    /** Bit set of the lanes that may have a message to route. */
     private int active;
 
     private Selectors selectors = new Selectors(List.of());
@@ -68,8 +68,9 @@ public final class SelectorRouter {
         if (scans.isEmpty()) {
             pending.clear();
             // Selectors on ids use the IdIndex for the existing backlog, so the router can skip it.
-            Arrays.setAll(position, priority -> scan.usesIndex() ? free.last(priority) : FreeMessages.NONE);
-            active = (1 << Lanes.PRIORITIES) - 1;
+            Arrays.setAll(position, lane -> scan.usesIndex() ? free.last(lane) : FreeMessages.NONE);
+            active = 0;
+            IntStream.range(0, FreeLanes.LIMIT).filter(free::hasAny).forEach(lane -> active |= 1 << lane);
         }
         scans.add(scan);
         scan.restart(position);
@@ -90,11 +91,11 @@ public final class SelectorRouter {
     }
 
     /** Records that a message has become free. */
-    void freed(int priority, long msgId) {
+    void freed(int lane, long msgId) {
         if (isUsed()) {
-            active |= 1 << priority;
-            if (msgId <= position[priority]) {
-                pending.put(priority, msgId);
+            active |= 1 << lane;
+            if (msgId <= position[lane]) {
+                pending.put(lane, msgId);
             }
         }
     }
@@ -103,32 +104,32 @@ public final class SelectorRouter {
         return active == 0;
     }
 
-    /** Returns the first free message of a priority that is not routed, or {@link FreeMessages#NONE}. */
-    long next(int priority) {
-        if ((active & (1 << priority)) == 0) {
+    /** Returns the first free message of a lane that is not routed, or {@link FreeMessages#NONE}. */
+    long next(int lane) {
+        if ((active & (1 << lane)) == 0) {
             return FreeMessages.NONE;
         }
-        long msgId = free.firstFreeOf(pending, priority);
-        if (msgId == FreeMessages.NONE && free.hasAny(priority)) {
-            msgId = free.after(priority, position[priority]);
+        long msgId = free.firstFreeOf(pending, lane);
+        if (msgId == FreeMessages.NONE && free.hasAny(lane)) {
+            msgId = free.after(lane, position[lane]);
             if (msgId != FreeMessages.NONE) {
-                position[priority] = msgId;
-                pending.put(priority, msgId);
+                position[lane] = msgId;
+                pending.put(lane, msgId);
             }
         }
         if (msgId == FreeMessages.NONE) {
-            active &= ~(1 << priority);
+            active &= ~(1 << lane);
         }
         return msgId;
     }
 
     /** Returns false if another session has routed the message meanwhile. */
-    public boolean route(int priority, long msgId, Collection<SelectorScan> matching) {
-        if (pending.remove(priority, msgId) == null) {
+    public boolean route(int lane, long msgId, Collection<SelectorScan> matching) {
+        if (pending.remove(lane, msgId) == null) {
             return false;
         }
         for (SelectorScan scan : matching) {
-            if (scan.match(free, priority, msgId) > MAX_MATCHES / scans.size()) {
+            if (scan.match(free, lane, msgId) > MAX_MATCHES / scans.size()) {
                 scan.dropMatches(position);
             }
         }

@@ -24,23 +24,27 @@ public final class SelectorScan {
         TAKE
     }
 
-    public record Step(Action action, int priority, long msgId) {}
+    public record Step(Action action, int lane, long msgId) {
+        public boolean takesRetry() {
+            return action == Action.TAKE && FreeLanes.isRetries(lane);
+        }
+    }
 
     private final Selector selector;
 
     /** Hashes of the ids that the selector requires; empty if it cannot use the {@link IdIndex}. */
     private final long[] hashes;
 
-    /** Per priority: the scan's own pass continues after this message. */
-    private final long[] scannedTo = new long[Lanes.PRIORITIES];
+    /** Per lane: the scan's own pass continues after this message. */
+    private final long[] scannedTo = new long[FreeLanes.LIMIT];
 
-    /** Per priority: the scan's own pass ends with this message. */
-    private final long[] ownPassEnd = new long[Lanes.PRIORITIES];
+    /** Per lane: the scan's own pass ends with this message. */
+    private final long[] ownPassEnd = new long[FreeLanes.LIMIT];
 
-    /** Priority and id of the routed matches. May hold messages that are no longer free. */
+    /** Lane and id of the routed matches. May hold messages that are no longer free. */
     private final PackedTable matches = new PackedTable(2);
 
-    /** Priority and id of messages that the own pass could not read or take. At most one per session. */
+    /** Lane and id of messages that the own pass could not read or take. At most one per session. */
     private final PackedTable undecided = new PackedTable(2);
 
     /** Whether further messages can come only from the router. This keeps the search for a session to wake cheap. */
@@ -71,38 +75,36 @@ public final class SelectorScan {
 
     /** Frees the memory of the routed matches. The own pass finds them again. */
     void dropMatches(long[] routerPosition) {
-        for (int priority = 0; priority < Lanes.PRIORITIES; priority++) {
-            long[] first = matches.higher(priority, NONE);
-            if (first != null && first[0] == priority) {
-                scannedTo[priority] = Math.min(scannedTo[priority], first[1] - 1);
+        for (int lane = 0; lane < FreeLanes.LIMIT; lane++) {
+            long[] first = matches.higher(lane, NONE);
+            if (first != null && first[0] == lane) {
+                scannedTo[lane] = Math.min(scannedTo[lane], first[1] - 1);
             }
-            ownPassEnd[priority] = routerPosition[priority];
+            ownPassEnd[lane] = routerPosition[lane];
         }
         matches.clear();
         exhausted = false;
     }
 
     /** Adds a routed match, and returns how many the scan holds. */
-    int match(FreeMessages free, int priority, long msgId) {
-        free.firstFreeOf(
-                matches,
-                priority); // prunes stale matches, so that an idle consumer does not accumulate messages that others
-        // have consumed
-        matches.put(priority, msgId);
+    int match(FreeMessages free, int lane, long msgId) {
+        // Prunes stale matches, so that an idle consumer does not accumulate messages that others have consumed.
+        free.firstFreeOf(matches, lane);
+        matches.put(lane, msgId);
         exhausted = false;
         return matches.size();
     }
 
     /** Returns the next step, or null. Unless it is {@link Action#ROUTE} or one of the {@link RevealedCopies}, its message counts as seen from now on. */
-    public @Nullable Step next(FreeMessages free) {
-        Step step = peek(free);
+    public @Nullable Step next(FreeMessages free, RetryTurn turn) {
+        Step step = peek(free, turn);
         if (step != null
                 && step.action() != Action.ROUTE
                 && free.hiddenCopies().visible().isEmpty()) {
-            boolean listed = matches.remove(step.priority(), step.msgId()) != null;
-            listed |= undecided.remove(step.priority(), step.msgId()) != null;
+            boolean listed = matches.remove(step.lane(), step.msgId()) != null;
+            listed |= undecided.remove(step.lane(), step.msgId()) != null;
             if (!listed) {
-                scannedTo[step.priority()] = step.msgId();
+                scannedTo[step.lane()] = step.msgId();
             }
         }
         return step;
@@ -118,7 +120,7 @@ public final class SelectorScan {
     }
 
     public boolean hasNext(FreeMessages free) {
-        return peek(free) != null;
+        return peek(free, RetryTurn.BY_POSITION) != null;
     }
 
     /**
@@ -126,15 +128,15 @@ public final class SelectorScan {
      * routed when it returns.
      */
     public void rescan(FreeMessages free, long msgId) {
-        for (int priority = 0; priority < Lanes.PRIORITIES; priority++) {
-            if (free.contains(priority, msgId)) {
-                undecided.put(priority, msgId);
+        for (int lane = 0; lane < FreeLanes.LIMIT; lane++) {
+            if (free.contains(lane, msgId)) {
+                undecided.put(lane, msgId);
                 exhausted = false;
             }
         }
     }
 
-    private @Nullable Step peek(FreeMessages free) {
+    private @Nullable Step peek(FreeMessages free, RetryTurn turn) {
         if (!free.hiddenCopies().visible().isEmpty()) {
             RevealedCopies.Copy copy = copies.next(free.hiddenCopies().visible());
             return copy == null ? null : new Step(Action.TEST, Lanes.priority(copy.lane()), copy.msgId());
@@ -143,34 +145,44 @@ public final class SelectorScan {
             return null;
         }
         for (int priority = Lanes.PRIORITIES - 1; priority >= 0; priority--) {
-            long unrouted = free.router().next(priority);
-            long matched = exhausted ? NONE : free.firstFreeOf(matches, priority);
-            long untested = exhausted
-                    ? NONE
-                    : FreeMessages.earlier(free.firstFreeOf(undecided, priority), nextInOwnPass(free, priority));
-            long first = FreeMessages.earlier(unrouted, FreeMessages.earlier(matched, untested));
-            if (first != NONE) {
-                Action action = first == matched ? Action.TAKE : Action.TEST;
-                return new Step(first == unrouted ? Action.ROUTE : action, priority, first);
+            Step other = peek(free, priority);
+            Step retry = peek(free, FreeLanes.retries(priority));
+            if (retry != null
+                    && (other == null
+                            || turn.putsRetryFirst(retry.lane(), retry.msgId(), other.lane(), other.msgId()))) {
+                return retry;
+            }
+            if (other != null) {
+                return other;
             }
         }
         exhausted = true;
         return null;
     }
 
+    private @Nullable Step peek(FreeMessages free, int lane) {
+        long unrouted = free.router().next(lane);
+        long matched = exhausted ? NONE : free.firstFreeOf(matches, lane);
+        long untested =
+                exhausted ? NONE : FreeMessages.earlier(free.firstFreeOf(undecided, lane), nextInOwnPass(free, lane));
+        long first = FreeMessages.earlier(unrouted, FreeMessages.earlier(matched, untested));
+        Action action = first == matched ? Action.TAKE : Action.TEST;
+        return first == NONE ? null : new Step(first == unrouted ? Action.ROUTE : action, lane, first);
+    }
+
     /** Returns the next message of the own pass that must be read, skipping those that are not free or that the index excludes. */
-    private long nextInOwnPass(FreeMessages free, int priority) {
-        while (scannedTo[priority] < ownPassEnd[priority]) {
-            long msgId = usesIndex()
-                    ? free.index().nextCandidate(hashes, priority, scannedTo[priority])
-                    : free.after(priority, scannedTo[priority]);
-            if (msgId == NONE || msgId > ownPassEnd[priority]) {
-                scannedTo[priority] = ownPassEnd[priority];
-            } else if (free.contains(priority, msgId)
+    private long nextInOwnPass(FreeMessages free, int lane) {
+        while (scannedTo[lane] < ownPassEnd[lane]) {
+            long msgId = usesIndex() && !FreeLanes.isRetries(lane)
+                    ? free.index().nextCandidate(hashes, lane, scannedTo[lane])
+                    : free.after(lane, scannedTo[lane]);
+            if (msgId == NONE || msgId > ownPassEnd[lane]) {
+                scannedTo[lane] = ownPassEnd[lane];
+            } else if (free.contains(lane, msgId)
                     && !(usesIndex() && free.index().excludes(hashes, msgId))) {
                 return msgId;
             } else {
-                scannedTo[priority] = msgId;
+                scannedTo[lane] = msgId;
             }
         }
         return NONE;

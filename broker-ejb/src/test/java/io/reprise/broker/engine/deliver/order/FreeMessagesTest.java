@@ -54,7 +54,7 @@ class FreeMessagesTest {
 
         assertThat(free.size()).isOne();
         assertThat(free)
-                .extracting("partitions", InstanceOfAssertFactories.list(Roaring64Bitmap[].class))
+                .extracting("byLane.partitions", InstanceOfAssertFactories.list(Roaring64Bitmap[].class))
                 .singleElement()
                 .satisfies(byPriority ->
                         assertThat(byPriority[4].serializedSizeInBytes()).isLessThan(1_000));

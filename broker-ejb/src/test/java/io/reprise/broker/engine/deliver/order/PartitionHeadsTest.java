@@ -39,7 +39,7 @@ class PartitionHeadsTest {
             }
             int owner = random.nextInt(consumers);
             int busy = random.nextInt(12);
-            assertThat(heads.next(owner, partition -> partition != busy))
+            assertThat(heads.next(owner, RetryTurn.BY_POSITION, partition -> partition != busy))
                     .isEqualTo(model.values().stream()
                             .filter(head -> Lanes.partition(head.lane()) % consumers == owner
                                     && Lanes.partition(head.lane()) != busy)
@@ -54,7 +54,7 @@ class PartitionHeadsTest {
         IntStream.range(0, 1_000).forEach(partition -> heads.put(Lanes.withPartition(4, partition), 5_000 - partition));
         List<Integer> tested = new ArrayList<>();
 
-        heads.next(0, tested::add);
+        heads.next(0, RetryTurn.BY_POSITION, tested::add);
 
         assertThat(tested).containsExactly(998);
     }

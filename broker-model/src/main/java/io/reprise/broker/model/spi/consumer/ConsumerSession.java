@@ -2,6 +2,7 @@ package io.reprise.broker.model.spi.consumer;
 
 import io.reprise.broker.model.delivery.Delivery;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,9 @@ public interface ConsumerSession extends AutoCloseable {
      * @throws io.reprise.broker.model.error.BrokerException if the attempt cannot be recorded; release the delivery
      */
     boolean present(Delivery taken);
+
+    /** Like {@link #present}, with at most one database write for all. Returns those that the application may get, in order. */
+    List<Delivery> presentAll(List<Delivery> taken);
 
     /**
      * Like {@link #present}, for the first message of a transaction that {@link #extendBatch} may add to. A message

@@ -11,6 +11,7 @@ import io.reprise.broker.model.spi.ThreadPools;
 import io.reprise.broker.model.work.HandOff;
 import io.reprise.broker.model.work.SerialWork;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Pushes the messages of a session to a {@link ConsumerHandler}, one per credit. It starts without credit and holds no
- * thread while it waits. Thread-safe; only {@link #present} and {@link #requestOne} can block.
+ * thread while it waits. Thread-safe; only presenting and {@link #requestOne} can block.
  *
  * <p>Deliveries are settled by {@link Delivery#token}. To accept several atomically, or together with publishes, use a
  * {@link WorkUnit}.
@@ -137,6 +138,11 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
     public boolean present(long token) {
         Delivery delivery = session.find(token);
         return delivery != null && session.present(delivery);
+    }
+
+    /** See {@link ConsumerSession#presentAll}. */
+    public List<Delivery> presentAll(List<Delivery> taken) {
+        return session.presentAll(taken);
     }
 
     /** See {@link ConsumerSession#beginBatch}. */
