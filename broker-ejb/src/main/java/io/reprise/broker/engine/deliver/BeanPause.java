@@ -8,29 +8,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether one flow of a bean is paused, and when it gets its next <em>probe</em>: a single message, to see whether it works again. Its
+ * Whether one flow of a bean is paused. A paused one gets messages only as its {@link ProbeSchedule} allows. Its
  * {@link OutageRule} begins and ends the pause. Guarded by the {@link DispatchMonitor}.
  */
 final class BeanPause {
-    private static final long NEVER = Long.MAX_VALUE;
-
-    /** A probe that has run this long, and for an interval, no longer holds up the next one. */
-    private static final long STALLED_PROBE_MILLIS = 30_000;
+    private record Paused(StoredPause stored, ProbeSchedule probes) {}
 
     private final DispatchMonitor monitor;
     private final OutageRule rule;
-    private volatile @Nullable StoredPause pause;
+    private volatile Optional<Paused> paused = Optional.empty();
 
     /** The bean's oldest pause when one of its flows was unbound, until this one succeeds or resumes. */
     private volatile @Nullable StoredPause inherited;
-
-    private long nextProbeMillis;
-    private @Nullable EngineSession choosing;
-    private @Nullable EngineDelivery probe;
-    private long probeStalledMillis;
-
-    /** The probes that need not wait for the interval. */
-    private int earlyProbes;
 
     /** Deliveries with a lower token began before the end of the latest pause. */
     private long resumedToken;
@@ -46,19 +35,19 @@ final class BeanPause {
         long sinceMillis = current().map(StoredPause::sinceMillis).orElseGet(this::nowMillis);
         pauseUntil(
                 new StoredPause(cause, outage, sinceMillis),
-                interval.isZero() ? NEVER : nowMillis() + interval.toMillis());
+                interval.isZero() ? ProbeSchedule.NEVER : nowMillis() + interval.toMillis());
     }
 
     /** Allows a probe now, or as soon as the running one has failed. */
     void probeEarly() {
-        if (isPaused()) {
-            earlyProbes++;
+        probes().ifPresent(probes -> {
+            probes.addEarlyProbe();
             monitor.pausedBeans().changed(rule);
-        }
+        });
     }
 
     int earlyProbes() {
-        return earlyProbes;
+        return probes().map(ProbeSchedule::earlyProbes).orElse(0);
     }
 
     /** Whether a delivery was already running when the pause began or ended. */
@@ -68,38 +57,23 @@ final class BeanPause {
 
     void succeeded(EngineDelivery delivery) {
         inherited = null;
-        if (delivery.isProbe() || nextProbeMillis != NEVER) {
+        if (delivery.isProbe() || probes().filter(ProbeSchedule::awaitsOperator).isEmpty()) {
             resume();
         }
     }
 
     void pauseUntil(StoredPause next, long dueMillis) {
-        pause = next;
-        nextProbeMillis = dueMillis;
+        ProbeSchedule probes = probes().orElseGet(() -> new ProbeSchedule(monitor));
+        paused = Optional.of(new Paused(next, probes));
+        probes.waitUntil(dueMillis);
         monitor.messages().buffers().releaseAll(rule.flow);
         monitor.pausedBeans().changed(rule);
-        if (dueMillis != NEVER) {
-            setTimer(dueMillis);
-        }
-    }
-
-    /** A timer can fire just before the wall clock reaches its time, and is then set again. */
-    private void setTimer(long dueMillis) {
-        long delayMillis = dueMillis - nowMillis();
-        if (delayMillis > 0) {
-            monitor.context().timer().schedule(delayMillis, () -> {
-                setTimer(dueMillis);
-                monitor.pausedBeans().offerProbes();
-            });
-        }
     }
 
     void resume() {
-        if (pause != null) {
-            pause = null;
+        if (isPaused()) {
+            paused = Optional.empty();
             inherited = null;
-            probe = null;
-            earlyProbes = 0;
             resumedToken = monitor.context().tokens().next();
             monitor.pausedBeans().changed(rule);
         }
@@ -107,7 +81,11 @@ final class BeanPause {
 
     /** Does not need the monitor. */
     Optional<StoredPause> current() {
-        return Optional.ofNullable(pause);
+        return paused.map(Paused::stored);
+    }
+
+    Optional<ProbeSchedule> probes() {
+        return paused.map(Paused::probes);
     }
 
     void inherit(StoredPause oldest) {
@@ -122,59 +100,29 @@ final class BeanPause {
 
     /** Does not need the monitor. */
     boolean isPaused() {
-        return pause != null;
+        return paused.isPresent();
     }
 
     /** Returns from when the flow can get a message; 0 if it is not paused. */
     long dueMillis() {
-        if (!isPaused()) {
-            return 0;
-        }
-        return earlyProbes > 0 ? Math.min(nextProbeMillis, nowMillis()) : nextProbeMillis;
+        return probes().map(ProbeSchedule::waitEndMillis).orElse(0L);
     }
 
     Optional<ConsumerPause> view() {
-        return current()
-                .map(current -> new ConsumerPause(
-                        rule.flow.clientName(),
-                        current.cause(),
-                        current.sinceMillis(),
-                        dueMillis() == NEVER ? 0 : probeDueMillis(),
-                        rule.failed.latest()));
+        return paused.map(now -> new ConsumerPause(
+                rule.flow.clientName(),
+                now.stored().cause(),
+                now.stored().sinceMillis(),
+                dueMillis() == ProbeSchedule.NEVER ? 0 : now.probes().nextProbeMillis(),
+                rule.failed.latest()));
     }
 
-    // ---- Probes ----
-
     boolean blocks(EngineSession session) {
-        return isPaused() && choosing != session && !isProbeDue();
+        return isPaused() && !probes().orElseThrow().admits(session);
     }
 
     boolean isProbeDue() {
-        return isPaused() && choosing == null && probeDueMillis() <= nowMillis();
-    }
-
-    private long probeDueMillis() {
-        boolean running = probe != null
-                && !probe.isJudged()
-                && monitor.messages().claims().deliveryOf(probe.msgId()) == probe;
-        return running ? Math.max(dueMillis(), probeStalledMillis) : dueMillis();
-    }
-
-    /** Keeps the other sessions waiting until {@link #probeChosen}. */
-    void beginChoosing(EngineSession session) {
-        choosing = session;
-    }
-
-    /** @param chosen null if the session found no message */
-    void probeChosen(@Nullable EngineDelivery chosen) {
-        choosing = null;
-        if (chosen != null && isPaused()) {
-            chosen.markProbe();
-            probe = chosen;
-            earlyProbes = Math.max(0, earlyProbes - 1);
-            probeStalledMillis = nowMillis()
-                    + Math.max(STALLED_PROBE_MILLIS, rule.policy.interval().toMillis());
-        }
+        return probes().filter(ProbeSchedule::isDue).isPresent();
     }
 
     private long nowMillis() {

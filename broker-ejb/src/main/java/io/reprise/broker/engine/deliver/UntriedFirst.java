@@ -42,9 +42,7 @@ final class UntriedFirst {
             if (probes && !monitor.mayTake(session)) {
                 return null;
             }
-            if (probes) {
-                rule.pause.beginChoosing(session);
-            }
+            rule.pause.probes().ifPresent(schedule -> schedule.beginChoosing(session));
             newest = rule.isNewestNext();
         }
         EngineDelivery chosen = null;
@@ -166,8 +164,10 @@ final class UntriedFirst {
             if (chosen != null) {
                 rule.tried(newest);
             }
-            if (probes) {
-                rule.pause.probeChosen(chosen);
+            if (probes && chosen != null) {
+                rule.pause.probes().ifPresent(schedule -> schedule.beginProbe(chosen, rule.policy.interval()));
+            } else if (probes) {
+                rule.pause.probes().ifPresent(ProbeSchedule::foundNoMessage);
             }
         });
     }
