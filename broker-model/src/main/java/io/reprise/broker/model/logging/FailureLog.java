@@ -21,10 +21,6 @@ public final class FailureLog {
         this.clock = clock;
     }
 
-    public synchronized boolean hasLogged(String kind) {
-        return logged.contains(kind);
-    }
-
     /** @param kind equal for failures that repeat each other */
     public synchronized void failed(String kind, long msgId, int attempt, String cause) {
         String failure = "message " + msgId + " failed in attempt " + attempt + ": " + cause;

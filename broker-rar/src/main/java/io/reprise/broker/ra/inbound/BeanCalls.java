@@ -2,13 +2,11 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.logging.FailureLog;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.management.ManagedActivation;
 import io.reprise.broker.ra.server.UsedResources;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +22,7 @@ final class BeanCalls {
     private final Map<Thread, Running> running = new ConcurrentHashMap<>();
     private final Set<CompletableFuture<Void>> foreignBatches = ConcurrentHashMap.newKeySet();
     private final UsedResources resources = new UsedResources();
-    private final FailureLog failures;
+    private final BeanFailureLog failures;
     private final InstantSource clock;
     private final Predicate<Delivery> inOutage;
 
@@ -34,7 +32,7 @@ final class BeanCalls {
     BeanCalls(String bean, InstantSource clock, Predicate<Delivery> inOutage) {
         this.inOutage = inOutage;
         this.clock = clock;
-        this.failures = new FailureLog(line -> LOG.log(System.Logger.Level.WARNING, bean + ": " + line), clock);
+        this.failures = new BeanFailureLog(line -> LOG.log(System.Logger.Level.WARNING, bean + ": " + line), clock);
     }
 
     /** Records that the calling thread passes a message to the bean. */
@@ -61,27 +59,13 @@ final class BeanCalls {
 
     /** @param failure null if only its acknowledgement failed */
     void failed(Delivery delivery, @Nullable DeliveryFailure failure) {
-        String type = failure == null
-                ? "it was not acknowledged"
-                : failure.rootCause().exceptionClass();
-        String cause = failure == null ? type : failure.kind();
-        failures.failed(kind(delivery, type), delivery.msgId(), delivery.deliveryCount(), cause);
+        failures.failed(delivery, failure);
     }
 
-    /** Whether the log has the calling thread's failure already. */
+    /** Whether the log has a recent stack trace like that of the calling thread's failure. If not, the caller must log it. */
     boolean repeats(Throwable thrown) {
         Running call = running.get(Thread.currentThread());
-        return call != null
-                && (call.delivery().deliveryCount() > 1 || inOutage.test(call.delivery()))
-                && failures.hasLogged(kind(
-                        call.delivery(),
-                        BeanFailures.describe(thrown).rootCause().exceptionClass()));
-    }
-
-    /** Probes can take another message every second, so in an outage each cause is logged once an hour, whatever the message. */
-    private String kind(Delivery delivery, String cause) {
-        return (inOutage.test(delivery) ? clock.instant().truncatedTo(ChronoUnit.HOURS) : delivery.msgId()) + " "
-                + cause;
+        return call != null && !failures.tryTrace(BeanFailures.describe(thrown), inOutage.test(call.delivery()));
     }
 
     List<ManagedActivation.Call> list() {

@@ -5,12 +5,14 @@ import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.environment.ServerTransactions;
+import io.reprise.broker.ra.jms.ExceptionChains;
 import io.reprise.broker.ra.trace.Tracing;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import jakarta.transaction.RollbackException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
@@ -221,8 +223,10 @@ final class BeanEndpoint {
             target.afterDelivery();
             return null;
         } catch (Exception | Error e) {
+            // A rollback is logged as the failure of its delivery.
+            boolean rolledBack = ExceptionChains.of(e).stream().anyMatch(RollbackException.class::isInstance);
             LOG.log(
-                    Level.WARNING,
+                    rolledBack ? Level.DEBUG : Level.WARNING,
                     "the container reported an error at the end of a delivery's transaction: "
                             + BeanFailures.describe(e).summary());
             return e;

@@ -6,34 +6,39 @@ import java.util.logging.Filter;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 
 /**
- * Drops the stack trace that the container logs when a redelivered message fails as it did before [WILDFLY.md 5]. It is installed while
+ * Drops the stack trace that the container logs when a bean fails as it has just done [WILDFLY.md 5]. It is installed while
  * any bean is active, unless an administrator has set a filter. Thread-safe.
  */
 final class ContainerLogFilter implements Filter {
     static final ContainerLogFilter SERVER = new ContainerLogFilter();
 
+    private static final String CONTAINER = "org.jboss.as.ejb3.invocation";
+    private static final String TRANSACTIONS = "com.arjuna.ats.arjuna";
+
+    /** Narayana's report of a failed synchronization, such as JPA's flush. */
+    private static final String FAILED_FLUSH = "ARJUNA012125";
+
     private final Set<BeanCalls> beans = ConcurrentHashMap.newKeySet();
 
     private ContainerLogFilter() {}
 
-    /** The container holds this logger, so its filter is not garbage-collected. */
-    private static Logger logger() {
-        return Logger.getLogger("org.jboss.as.ejb3.invocation");
+    /** The server holds these loggers, so their filters are not garbage-collected. */
+    private static Stream<Logger> loggers() {
+        return Stream.of(CONTAINER, TRANSACTIONS).map(Logger::getLogger);
     }
 
     synchronized void add(BeanCalls bean) {
         beans.add(bean);
-        if (logger().getFilter() == null) {
-            logger().setFilter(this);
-        }
+        loggers().filter(logger -> logger.getFilter() == null).forEach(logger -> logger.setFilter(this));
     }
 
     synchronized void remove(BeanCalls bean) {
         beans.remove(bean);
-        if (beans.isEmpty() && logger().getFilter() == this) {
-            logger().setFilter(null);
+        if (beans.isEmpty()) {
+            loggers().filter(logger -> logger.getFilter() == this).forEach(logger -> logger.setFilter(null));
         }
     }
 
@@ -41,7 +46,9 @@ final class ContainerLogFilter implements Filter {
     public boolean isLoggable(LogRecord record) {
         Throwable thrown = record.getThrown();
         return thrown == null
-                || logger().isLoggable(Level.FINE)
+                || (TRANSACTIONS.equals(record.getLoggerName())
+                        && !String.valueOf(record.getMessage()).startsWith(FAILED_FLUSH))
+                || Logger.getLogger(CONTAINER).isLoggable(Level.FINE)
                 || beans.stream().noneMatch(bean -> bean.repeats(thrown));
     }
 }

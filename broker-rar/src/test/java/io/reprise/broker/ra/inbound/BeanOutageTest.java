@@ -131,6 +131,25 @@ class BeanOutageTest {
     }
 
     @Test
+    void manyFailingMessagesLogOneStackTraceAMinuteForEachRootCause() throws Exception {
+        List<Throwable> logged = new ArrayList<>();
+        service = () -> {
+            LogRecord trace = new LogRecord(Level.SEVERE, "the container's report");
+            trace.setThrown(redelivered.size() % 2 == 0 ? new ConnectException() : new SQLException());
+            if (ContainerLogFilter.SERVER.isLoggable(trace)) {
+                logged.add(trace.getThrown());
+            }
+            throw trace.getThrown();
+        };
+        queue.set("maxRedelivery", 1);
+
+        deployAndWait(100);
+
+        assertThat(redelivered).hasSizeGreaterThan(40);
+        assertThat(logged).hasSize(2 * 15);
+    }
+
+    @Test
     void probesOfManyMessagesLogOneStackTraceAnHour() throws Exception {
         spec.setOutageExceptions("java.net.ConnectException");
         LogRecord trace = new LogRecord(Level.SEVERE, "the container's report");
