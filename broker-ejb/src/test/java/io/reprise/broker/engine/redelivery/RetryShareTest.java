@@ -3,6 +3,7 @@ package io.reprise.broker.engine.redelivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.ScriptedBean;
+import io.reprise.broker.engine.fixture.SteadyState;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
@@ -157,6 +158,18 @@ class RetryShareTest {
         assertThat(work(stuck, 2)).isEqualTo("ru");
 
         assertThat(work(broker.consume("q"), 5)).isEqualTo("uurur");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, 10_000})
+    void inTheSteadyStateNewMessagesPassAFailingBacklogOfAnySize(int failing) {
+        try (SteadyState steady = SteadyState.small(broker)) {
+            steady.addFailingBacklog("q", failing);
+            steady.send(510);
+        }
+        broker.clock.advance(DELAY);
+
+        assertThat(work(broker.consume("q"), 680)).isEqualTo("ruuu".repeat(170));
     }
 
     private void createQueue(String type, Map<String, ?> changes) {
