@@ -167,7 +167,7 @@ class ArchitectureTest {
     static final ArchRule serverInternalsHaveOneHome = ServerAccessRule.except(
             "EngineFilter",
             "BeanEndpoint",
-            "OutageExceptions",
+            "ExceptionNames",
             "LibraryThreads",
             "ArtemisObjects",
             "ForeignStreams",

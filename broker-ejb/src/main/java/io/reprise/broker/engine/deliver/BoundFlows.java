@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -116,5 +117,11 @@ final class BoundFlows {
             return 0;
         }
         return settings.accessType() == AccessType.NON_EXCLUSIVE ? flows.size() : Math.min(1, flows.size());
+    }
+
+    Optional<String> describeUnfinishedCommit() {
+        return all().stream()
+                .flatMap(flow -> flow.describeUnfinishedCommit().stream())
+                .findFirst();
     }
 }

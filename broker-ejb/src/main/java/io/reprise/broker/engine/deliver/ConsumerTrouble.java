@@ -29,6 +29,8 @@ import java.util.stream.Collectors;
  * @param pause the longest pause of a bean
  * @param lastFailedMsgId the message that failed last since an acknowledgement; 0 if there is none
  * @param namedFilters the subscriptions that the consumers asked for
+ * @param hasBean whether one of the consumers is a bean
+ * @param unfinishedCommit a sentence on the commit for which a bean waits; empty if there is none
  */
 public record ConsumerTrouble(
         Optional<Suspect> suspect,
@@ -43,7 +45,9 @@ public record ConsumerTrouble(
         Set<WaitReason> waitReasons,
         Optional<ConsumerPause> pause,
         long lastFailedMsgId,
-        Set<TopicFilter> namedFilters) {
+        Set<TopicFilter> namedFilters,
+        boolean hasBean,
+        String unfinishedCommit) {
     /** Fewer failures in a row are ordinary retries. */
     public static final int MIN_FAILURES = 3;
 
@@ -92,7 +96,11 @@ public record ConsumerTrouble(
                 monitor.waitReasons(),
                 monitor.pausedBeans().longest(),
                 streak.lastMsgId(),
-                flows.stream().flatMap(flow -> flow.topics().stream()).collect(Collectors.toSet()));
+                flows.stream().flatMap(flow -> flow.topics().stream()).collect(Collectors.toSet()),
+                flows.stream()
+                        .flatMap(flow -> flow.sessions().stream())
+                        .anyMatch(session -> session.beanCommit().isBean()),
+                monitor.flows().describeUnfinishedCommit().orElse(""));
     }
 
     private static boolean selectsNothing(DispatchMonitor monitor) {

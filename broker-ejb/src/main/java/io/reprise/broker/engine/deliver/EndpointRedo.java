@@ -342,6 +342,12 @@ public final class EndpointRedo {
         return replay;
     }
 
+    Optional<String> describeUnfinishedCommit() {
+        synchronized (monitor) {
+            return monitor.flows().describeUnfinishedCommit();
+        }
+    }
+
     long knownOrder() {
         return knownOrder;
     }

@@ -242,6 +242,11 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
         reportedEnding = Optional.of(ending);
     }
 
+    /** Whether its consumer has rejected the message, or has announced that its transaction's rollback does. */
+    boolean endsInRejection() {
+        return ending() == DeliveryEnding.REJECTED;
+    }
+
     private DeliveryEnding ending() {
         if (rejected) {
             return DeliveryEnding.REJECTED;

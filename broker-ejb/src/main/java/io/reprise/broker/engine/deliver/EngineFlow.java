@@ -17,6 +17,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ConsumerPause;
 import io.reprise.broker.model.management.FlowView;
+import io.reprise.broker.model.spi.consumer.CommittingFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.PausePolicy;
@@ -36,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * A consumer's binding to an endpoint. Thread-safe: the {@link DispatchMonitor} guards its counters, and its closed
  * state is volatile.
  */
-public abstract class EngineFlow implements ConsumerFlow, ProbingFlow, WebhookFlow, Revocable, Claimant.Flow {
+public abstract class EngineFlow
+        implements ConsumerFlow, CommittingFlow, ProbingFlow, WebhookFlow, Revocable, Claimant.Flow {
     private static final int DEFAULT_MAX_UNACKED =
             EndpointSettings.defaults(EndpointKind.QUEUE).maxDeliveredUnackedMsgsPerFlow();
     private static final long STALL_MILLIS = 10_000;
@@ -54,6 +56,7 @@ public abstract class EngineFlow implements ConsumerFlow, ProbingFlow, WebhookFl
     private volatile Optional<FlowEnd> end = Optional.empty();
     private volatile Optional<String> webhookOutage = Optional.empty();
     private volatile String node = "";
+    private volatile String unfinishedCommit = "";
     private final AtomicInteger enlisted = new AtomicInteger();
     private final AtomicBoolean unbindCounted = new AtomicBoolean();
     // The following fields are guarded by the dispatch monitor.
@@ -225,6 +228,17 @@ public abstract class EngineFlow implements ConsumerFlow, ProbingFlow, WebhookFl
     @Override
     public void resume() {
         dispatch.pausedBeans().resume(this);
+    }
+
+    @Override
+    public void reportUnfinishedCommit(String commit) {
+        unfinishedCommit = commit;
+    }
+
+    Optional<String> describeUnfinishedCommit() {
+        return Optional.of(unfinishedCommit)
+                .filter(commit -> !commit.isEmpty())
+                .map(commit -> "Bean '" + clientName() + "' waits for an earlier commit. " + commit);
     }
 
     /** Returns null unless the consumer is a bean that can pause. */

@@ -401,6 +401,9 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
 
     /** Returns why the message must be dead-lettered, or null if it may be delivered. */
     private @Nullable DeathReason deadLetterReason(Placement placement, ClaimInfo claimInfo) {
+        if (claimInfo.rejected()) {
+            return DeathReason.REJECTED;
+        }
         long expirationMillis = placement.expirationMillis();
         if (expirationMillis != 0 && dispatch.context().clock().millis() >= expirationMillis) {
             return DeathReason.TTL;

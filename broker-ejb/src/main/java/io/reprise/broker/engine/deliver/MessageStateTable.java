@@ -53,6 +53,7 @@ final class MessageStateTable {
     private final UndeliverableMessages undeliverable = new UndeliverableMessages(claims::wakeAll);
     private final PackedMap attempts = new PackedMap();
     private final PackedMap oftenFailed = new PackedMap();
+    private final PackedMap rejected = new PackedMap();
     /** The expiry times of the replayed copies that expire. */
     private final PackedMap expirations = new PackedMap();
 
@@ -152,6 +153,7 @@ final class MessageStateTable {
         if (attempts.remove(msgId)) {
             oftenFailed.remove(msgId);
         }
+        takeRejection(msgId);
         expirations.remove(msgId);
         remoteHistory.forget(msgId);
         soloAttempts.forget(msgId);
@@ -209,6 +211,15 @@ final class MessageStateTable {
             oftenFailed.remove(msgId);
             raiseAttempts(msgId, attempt - 1);
         }
+    }
+
+    /** The rollback of a prepared transaction cannot dead-letter a message, so the next session that takes it does. */
+    void rejectAtNextClaim(long msgId) {
+        rejected.put(msgId, 0);
+    }
+
+    boolean takeRejection(long msgId) {
+        return !rejected.isEmpty() && rejected.remove(msgId);
     }
 
     /** Returns the oldest message that has failed as often as a standard queue would allow. */

@@ -79,10 +79,10 @@ final class PausedBeans {
         }
     }
 
-    /** Decides what a failed delivery costs. A second call does nothing. */
+    /** Decides what a failed delivery costs. A second call does nothing, and a rejection says nothing about an outage. */
     void judge(EngineDelivery delivery) {
         OutageRule rule = delivery.session().flow().outageRule();
-        if (rule != null) {
+        if (rule != null && !delivery.endsInRejection()) {
             monitor.change(() -> {
                 if (!delivery.isJudged() && monitor.messages().claims().deliveryOf(delivery.msgId()) == delivery) {
                     delivery.verdict(rule.judge(delivery));
@@ -100,6 +100,12 @@ final class PausedBeans {
         EngineDelivery delivery;
         synchronized (monitor) {
             delivery = monitor.isCurrent(ack) ? monitor.messages().claims().deliveryOf(ack.msgId()) : null;
+            if (delivery != null
+                    && delivery.endsInRejection()
+                    && !delivery.replayScope().isSerial()) {
+                monitor.messages().rejectAtNextClaim(ack.msgId());
+                return FailureVerdict.COUNTED_WITHOUT_DELAY;
+            }
         }
         if (delivery == null) {
             return FailureVerdict.COUNTED;

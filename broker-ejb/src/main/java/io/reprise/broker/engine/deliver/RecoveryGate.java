@@ -5,7 +5,9 @@ import io.reprise.broker.engine.log.WorkOrder;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +20,9 @@ public final class RecoveryGate {
     private final Map<EndpointRedo, Integer> generations;
     private final int batchSize;
     private final AtomicLong highestCommitted = new AtomicLong();
-    private volatile @Nullable EngineSession lastCommitter;
+    private final AtomicReference<@Nullable EngineSession> lastCommitter = new AtomicReference<>();
+    private volatile boolean resumed;
+    private volatile String unfinishedCommits = "";
     private volatile @Nullable Consumption overtaken;
     private volatile @Nullable EngineRedoBatch latestBatch;
 
@@ -49,10 +53,42 @@ public final class RecoveryGate {
 
     /** Whether a bean's database may still be committing what the broker has committed. */
     public boolean isCommitting() {
-        EngineSession session = lastCommitter;
-        return session != null
-                && !session.isClosed()
-                && session.beanCommit().unfinishedMsgId().isPresent();
+        return resumed || isCommitting(lastCommitter.get());
+    }
+
+    private static boolean isCommitting(@Nullable EngineSession session) {
+        return session != null && session.beanCommit().unfinishedMsgId().isPresent();
+    }
+
+    /** Notes that an earlier owner of the VPN began the redo, and may have left a commit unfinished. */
+    public void markResumed() {
+        resumed = generations.keySet().stream()
+                .anyMatch(endpoint -> endpoint.replay().scope().isSerial());
+    }
+
+    /**
+     * Asks the transaction managers if no session is left to report the end of the last commit.
+     *
+     * @param unfinished describes the commits that they have yet to finish; empty for none. It may block
+     */
+    public void checkAbandonedCommit(Supplier<String> unfinished) {
+        EngineSession session = lastCommitter.get();
+        boolean abandoned = resumed || (session != null && session.isClosed() && isCommitting(session));
+        String found = abandoned ? unfinished.get() : "";
+        unfinishedCommits = found;
+        if (abandoned && found.isEmpty()) {
+            lastCommitter.compareAndSet(session, null);
+            resumed = false;
+        }
+    }
+
+    /** Describes the commit that keeps the next transaction waiting, unless it is just running. Must be called outside every monitor. */
+    public Optional<String> describeUnfinishedCommit() {
+        return Optional.of(unfinishedCommits)
+                .filter(text -> !text.isEmpty())
+                .or(() -> generations.keySet().stream()
+                        .flatMap(endpoint -> endpoint.describeUnfinishedCommit().stream())
+                        .findFirst());
     }
 
     boolean redoes(EndpointRedo endpoint) {
@@ -129,7 +165,7 @@ public final class RecoveryGate {
         EngineDelivery delivery = step.delivery;
         RedoStep first = after(0);
         if (delivery != null) {
-            lastCommitter = delivery.session();
+            lastCommitter.set(delivery.session());
             if (first != null && first != step && !first.ranBefore(delivery)) {
                 overtaken = first.original;
             }

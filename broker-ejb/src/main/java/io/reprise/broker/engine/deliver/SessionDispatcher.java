@@ -267,7 +267,8 @@ final class SessionDispatcher {
                     monitor.horizon().isBeyond(priority, msgId),
                     suspect || monitor.messages().remoteHistory().isSuspect(msgId),
                     monitor.messages().remoteHistory().strikes(msgId),
-                    monitor.messages().remoteHistory().annotations().of(msgId));
+                    monitor.messages().remoteHistory().annotations().of(msgId),
+                    monitor.messages().takeRejection(msgId));
         }
     }
 

@@ -85,6 +85,10 @@ public final class ConditionCheck {
 
     private Optional<EndpointHealth> consumerFault() {
         return webhookDown()
+                .or(() -> when(
+                        !trouble.unfinishedCommit().isEmpty(),
+                        EndpointCondition.COMMIT_UNFINISHED,
+                        trouble.unfinishedCommit()))
                 .or(this::consumerPaused)
                 .or(this::stuck)
                 .or(() -> blocked().or(this::consumerFailing).map(this::withLatestAttempt));
@@ -173,8 +177,20 @@ public final class ConditionCheck {
                 .orElse("");
         return health(
                 failing.condition(),
-                present + failing.reason() + lastAnswer() + lastFailure(failing.msgId(), failing.reason()),
+                present
+                        + failing.reason()
+                        + lastAnswer()
+                        + lastFailure(failing.msgId(), failing.reason())
+                        + remedy(failing),
                 failing.msgId());
+    }
+
+    private String remedy(EndpointHealth failing) {
+        return failing.condition() == EndpointCondition.BLOCKED
+                        && trouble.hasBean()
+                        && !endpoint.redo().isSerial()
+                ? " To dead-letter such messages at once, name the exception in the bean's rejectExceptions."
+                : "";
     }
 
     /** Remote clients may acknowledge in batches, so they are stuck only if other messages wait. */

@@ -12,6 +12,9 @@ public enum EndpointCondition {
     REFUSING_SENDS(Severity.CRITICAL),
     /** The target of the endpoint's webhook cannot be reached, or fails every message. */
     WEBHOOK_DOWN(Severity.CRITICAL),
+    /** A bean that works one transaction at a time waits until its database has finished a commit. */
+    @SinceLevel(value = 5, fallback = "STUCK")
+    COMMIT_UNFINISHED(Severity.CRITICAL),
     /** A bean has paused after failures, and gets only probes. */
     @SinceLevel(value = 3, fallback = "CONSUMER_FAILING")
     CONSUMER_PAUSED(Severity.CRITICAL),

@@ -28,6 +28,7 @@ public final class SystemProperties {
             "outageExceptions",
             "overlapXa",
             "redeployOnRecovery",
+            "rejectExceptions",
             "sharedDataSource",
             "sharedDataSourceRequired",
             "testMode");

@@ -10,8 +10,11 @@ import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last resource of a two-phase commit with the broker. It has no work of its own. If another resource fails to commit, this one fails
- * too, and so stays in the transaction's record until {@link KeptDecisions} lets it go.
+ * Prevents the rollback of rows whose message is already acknowledged [WILDFLY.md 68].
+ *
+ * <p>Suppose that a bean's connection breaks during {@code XA COMMIT}, and MariaDB has not noticed. It then tells recovery that it does not know
+ * the branch, because the old session owns it. Narayana deletes the transaction's record, and later rolls the branch back as an orphan. It keeps
+ * the record while another participant is unfinished. This resource is that participant: it commits last, and fails if another one has failed.
  */
 final class DecisionKeeper implements XAResource {
     private final CommitNote note;

@@ -6,6 +6,7 @@ import io.reprise.broker.model.spi.management.ServerCommits;
 import io.reprise.broker.ra.environment.ServerTransactions;
 import io.reprise.broker.ra.server.EnlistedResources;
 import io.reprise.broker.ra.server.ForeignBranch;
+import io.reprise.broker.ra.server.LoggedTransaction;
 import io.reprise.broker.ra.server.NamedResource;
 import io.reprise.broker.ra.xa.Branch;
 import io.reprise.broker.ra.xa.BranchState;
@@ -94,6 +95,11 @@ final class KeeperEnlistment implements Synchronization {
 
     @Override
     public void afterCompletion(int status) {
+        Optional.ofNullable(keeper)
+                .filter(DecisionKeeper::hasRefused)
+                .flatMap(DecisionKeeper::prepared)
+                .map(LoggedTransaction::idOf)
+                .ifPresent(branch::markCommitUnfinished);
         Optional.ofNullable(keeper).ifPresent(running::remove);
     }
 }

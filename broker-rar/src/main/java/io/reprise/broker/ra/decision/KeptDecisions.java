@@ -5,6 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.management.ServerCommits;
+import io.reprise.broker.model.spi.management.ServerCommits.Unfinished;
 import io.reprise.broker.ra.environment.ServerTransactions;
 import io.reprise.broker.ra.server.ForeignBranch;
 import io.reprise.broker.ra.server.LoggedTransaction;
@@ -31,9 +32,6 @@ import javax.transaction.xa.Xid;
 /**
  * Keeps a decision to commit for as long as a database lists one of the transaction's branches [WILDFLY.md 68]. Thread-safe.
  *
- * <p>Suppose that a connection breaks during {@code XA COMMIT}, and MariaDB has not noticed. It then tells recovery that it does not know the
- * branch, because the old session owns it. Narayana would delete its record, and later roll the branch back. Instead:
- *
  * <ol>
  *   <li>A {@link DecisionKeeper} stays in the record, after a failed commit as after a crash.
  *   <li>Each recovery scan asks the broker to commit that keeper.
@@ -43,6 +41,8 @@ import javax.transaction.xa.Xid;
  */
 public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
     private static final System.Logger LOG = SafeLogger.of(KeptDecisions.class);
+    private static final Set<Integer> HEURISTIC_CODES =
+            Set.of(XAException.XA_HEURCOM, XAException.XA_HEURRB, XAException.XA_HEURMIX, XAException.XA_HEURHAZ);
 
     private final ServerTransactions transactions;
     private final NarayanaLog log;
@@ -124,11 +124,12 @@ public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
         }
     }
 
-    /** Returns why the branch is still unfinished. */
+    /** Returns why the branch is still unfinished. Waiting would not change a heuristic outcome, which gets an alarm of its own. */
     private Optional<String> finish(LoggedTransaction record, ForeignBranch branch) {
         if (!branch.isDataSource()) {
             return Optional.of("XA recovery has not completed it")
-                    .filter(cause -> record.foreignNames().contains(branch.jndiName()));
+                    .filter(cause ->
+                            !record.heuristic() && record.foreignNames().contains(branch.jndiName()));
         }
         try {
             if (new NarayanaRecovery(log.narayana()).commitIfListed(branch.xid(), branch.jndiName())) {
@@ -137,7 +138,9 @@ public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
             }
             return Optional.empty();
         } catch (Exception e) {
-            return Optional.of(describe(e));
+            return e instanceof XAException error && HEURISTIC_CODES.contains(error.errorCode) && record.heuristic()
+                    ? Optional.empty()
+                    : Optional.of(describe(e));
         }
     }
 

@@ -11,7 +11,7 @@ final class ActivationCounters {
     void recordOutcome(DeliveryOutcome outcome) {
         switch (outcome) {
             case DONE -> delivered.increment();
-            case FAILED -> failed.increment();
+            case FAILED, REJECTED -> failed.increment();
             case REFUSED, BATCH_FAILED, IN_DOUBT -> {}
         }
     }

@@ -11,6 +11,7 @@ import static io.reprise.broker.ra.inbound.ActivationProperty.REDELIVERY_DELAY_E
 import static io.reprise.broker.ra.inbound.ActivationProperty.REDELIVERY_DELAY_INITIAL_INTERVAL;
 import static io.reprise.broker.ra.inbound.ActivationProperty.REDELIVERY_DELAY_MAX_INTERVAL;
 import static io.reprise.broker.ra.inbound.ActivationProperty.REDELIVERY_DELAY_MULTIPLIER;
+import static io.reprise.broker.ra.inbound.ActivationProperty.REJECT_EXCEPTIONS;
 import static io.reprise.broker.ra.inbound.ActivationProperty.SHARED_DATA_SOURCE_REQUIRED;
 
 import io.reprise.broker.model.endpoint.EndpointAttributes;
@@ -70,11 +71,12 @@ final class ActivationParser {
             REDELIVERY_DELAY_INITIAL_INTERVAL,
             REDELIVERY_DELAY_MAX_INTERVAL,
             REDELIVERY_DELAY_MULTIPLIER,
+            REJECT_EXCEPTIONS,
             REPLAY_FROM);
 
     /** A system property can give all beans these. */
     static final List<ActivationProperty> SERVER_WIDE =
-            List.of(MAX_SEQUENTIAL_DELIVERY_FAILURES, FAILURE_PAUSE_INTERVAL, OUTAGE_EXCEPTIONS);
+            List.of(MAX_SEQUENTIAL_DELIVERY_FAILURES, FAILURE_PAUSE_INTERVAL, OUTAGE_EXCEPTIONS, REJECT_EXCEPTIONS);
 
     private final RawActivationProperties rawProperties;
 
@@ -291,8 +293,8 @@ final class ActivationParser {
         Duration interval = rawProperties
                 .duration(FAILURE_PAUSE_INTERVAL, Duration.ofMillis(1))
                 .orElse(Duration.ZERO);
-        OutageExceptions outages =
-                rawProperties.parse(OUTAGE_EXCEPTIONS, OutageExceptions::parse).orElse(OutageExceptions.NONE);
+        ExceptionNames outages =
+                rawProperties.parse(OUTAGE_EXCEPTIONS, ExceptionNames::parse).orElse(ExceptionNames.NONE);
         boolean shares = SharingSettings.ofBean(rawProperties.text(SHARED_DATA_SOURCE), Optional.of(false))
                 .isPresent();
         if (ownInterval
@@ -303,7 +305,11 @@ final class ActivationParser {
             rawProperties.addConflict(
                     FAILURE_PAUSE_INTERVAL, MAX_SEQUENTIAL_DELIVERY_FAILURES, "pausing after failures is not enabled");
         }
-        return new ActivationSettings.Pause(failures, interval, outages);
+        return new ActivationSettings.Pause(
+                failures,
+                interval,
+                outages,
+                rawProperties.parse(REJECT_EXCEPTIONS, ExceptionNames::parse).orElse(ExceptionNames.NONE));
     }
 
     private ActivationSettings.Setup setup() {

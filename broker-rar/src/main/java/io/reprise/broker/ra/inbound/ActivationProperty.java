@@ -185,6 +185,11 @@ public enum ActivationProperty {
             "none",
             "Exceptions that mean an [outage](../redelivery.md#outages), with their subclasses, anywhere in the chain"
                     + " of causes. They use up no attempt. Any list also covers a lost database connection."),
+    REJECT_EXCEPTIONS(
+            "rejectExceptions",
+            "fully qualified class names, separated by commas; `none`",
+            "none",
+            "Exceptions that [dead-letter the message at once](../redelivery.md#rejecting-a-message)."),
 
     REPLAY_FROM(
             ReplayOptions.FROM,

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The validated settings of an activation. The destination is resolved later. Immutable. */
@@ -89,7 +90,8 @@ public record ActivationSettings(
                 + flow.live().map(options -> ", " + options).orElse("")
                 + ", maxSequentialDeliveryFailures=" + pause.failures()
                 + ", failurePauseInterval=" + pause.interval() + ", outageExceptions="
-                + pause.outageExceptions().names()
+                + pause.outageExceptions().names() + ", rejectExceptions="
+                + pause.rejectExceptions().names()
                 + ", deserializationAllowList="
                 + (delivery.allowList().everything()
                         ? "*"
@@ -175,8 +177,16 @@ public record ActivationSettings(
             Optional<String> sharedDataSource,
             Optional<Boolean> sharedDataSourceRequired) {}
 
-    /** See {@link PausePolicy}. */
-    public record Pause(int failures, Duration interval, OutageExceptions outageExceptions) {}
+    /** Which failures pause the bean; see {@link PausePolicy}. */
+    public record Pause(
+            int failures, Duration interval, ExceptionNames outageExceptions, ExceptionNames rejectExceptions) {
+        ExceptionNames namedExceptions() {
+            return new ExceptionNames(
+                    Stream.concat(outageExceptions.names().stream(), rejectExceptions.names().stream())
+                            .distinct()
+                            .toList());
+        }
+    }
 
     /** The retry settings for a missing destination; -1 attempts means no limit. */
     public record Setup(int attempts, Duration interval) {

@@ -23,8 +23,7 @@ record AutoSettlement(CreditReceiver receiver, VpnAccess access) implements Sett
         if (attempt.failure() == null && tryAcknowledge(delivery)) {
             return DeliveryOutcome.DONE;
         }
-        receiver.settle(delivery.token(), Outcome.FAIL);
-        return DeliveryOutcome.FAILED;
+        return attempt.settleFailure(receiver, delivery);
     }
 
     private boolean tryAcknowledge(Delivery delivery) {

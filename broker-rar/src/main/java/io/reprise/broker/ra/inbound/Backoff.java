@@ -24,7 +24,7 @@ final class Backoff {
                 refusals = 0;
                 yield Duration.ZERO;
             }
-            case BATCH_FAILED -> Duration.ZERO;
+            case BATCH_FAILED, REJECTED -> Duration.ZERO;
             case FAILED -> AFTER_FAILURE.delayAfter(failures++);
             case REFUSED -> AFTER_REFUSAL.delayAfter(++refusals);
         };

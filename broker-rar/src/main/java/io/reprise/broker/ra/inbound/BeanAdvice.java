@@ -70,11 +70,11 @@ public final class BeanAdvice {
         beans.stream()
                 .filter(bean -> bean.isIn(vpn))
                 .flatMap(bean -> bean.unknownExceptions().stream())
-                .filter(name -> beans.stream().noneMatch(bean -> bean.loadsOutageException(name)))
+                .filter(name -> beans.stream().noneMatch(bean -> bean.loadsException(name)))
                 .forEach(name -> report.add(
                         AdviceCode.UNKNOWN_OUTAGE_EXCEPTION,
                         name,
-                        "No bean can load an exception of this name." + OutageExceptions.suggestionFor(name)));
+                        "No bean can load an exception of this name." + ExceptionNames.suggestionFor(name)));
     }
 
     private static void checkFactory(BeanProfile bean, Report report) {

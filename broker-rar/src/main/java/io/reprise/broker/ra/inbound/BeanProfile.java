@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *
  * @param sharedResource the name under which its shared datasource takes part in transactions; empty if it has none
  * @param usedResources those that its transactions have used so far
- * @param unknownExceptions the outage exceptions that it cannot load
+ * @param unknownExceptions the outage and reject exceptions that it cannot load
  */
 record BeanProfile(
         String activation,
@@ -25,8 +25,8 @@ record BeanProfile(
         return activation.replaceFirst("#\\d+$", "");
     }
 
-    boolean loadsOutageException(String name) {
-        return settings.pause().outageExceptions().names().contains(name) && !unknownExceptions.contains(name);
+    boolean loadsException(String name) {
+        return settings.pause().namedExceptions().names().contains(name) && !unknownExceptions.contains(name);
     }
 
     boolean isIn(String vpnName) {

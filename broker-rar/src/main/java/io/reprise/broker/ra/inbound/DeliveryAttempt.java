@@ -1,5 +1,8 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,24 +12,36 @@ import org.jspecify.annotations.Nullable;
  * @param wasRefused whether the container withheld the message, so the delivery is not counted [WILDFLY.md 5]
  * @param failure the exception that was thrown, if any
  * @param cause why the delivery cannot have succeeded: that exception, a rollback or a failed commit; null if nothing suggests that
+ * @param isRejection whether that cause rejects the message
  */
 record DeliveryAttempt(
         boolean wasRefused,
         @Nullable Throwable failure,
-        @Nullable Throwable cause) {
+        @Nullable Throwable cause,
+        boolean isRejection) {
     static DeliveryAttempt returned() {
-        return new DeliveryAttempt(false, null, null);
+        return new DeliveryAttempt(false, null, null, false);
     }
 
     static DeliveryAttempt threw(Throwable failure) {
-        return new DeliveryAttempt(false, failure, failure);
+        return new DeliveryAttempt(false, failure, failure, false);
     }
 
     static DeliveryAttempt refused(Throwable failure) {
-        return new DeliveryAttempt(true, failure, failure);
+        return new DeliveryAttempt(true, failure, failure, false);
     }
 
     DeliveryAttempt withCause(Throwable reason) {
-        return new DeliveryAttempt(wasRefused, failure, reason);
+        return new DeliveryAttempt(wasRefused, failure, reason, isRejection);
+    }
+
+    DeliveryAttempt asRejection() {
+        return new DeliveryAttempt(wasRefused, failure, cause, true);
+    }
+
+    /** Fails or rejects its delivery. */
+    DeliveryOutcome settleFailure(CreditReceiver receiver, Delivery delivery) {
+        receiver.settle(delivery.token(), isRejection ? Outcome.REJECT : Outcome.FAIL);
+        return isRejection ? DeliveryOutcome.REJECTED : DeliveryOutcome.FAILED;
     }
 }

@@ -5,6 +5,8 @@ enum DeliveryOutcome {
     DONE,
     /** The delivery failed. The message is redelivered, and the attempt is counted. */
     FAILED,
+    /** The bean threw a reject exception. The message is dead-lettered. */
+    REJECTED,
     /** The bean did not get the message. It is redelivered without counting an attempt. */
     REFUSED,
     /** Its batch failed. The message is redelivered in a transaction of its own, and no attempt is counted. */

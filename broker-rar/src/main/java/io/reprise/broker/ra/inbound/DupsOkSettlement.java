@@ -54,8 +54,7 @@ final class DupsOkSettlement implements Settlement {
             return DeliveryOutcome.REFUSED;
         }
         if (attempt.failure() != null) {
-            receiver.settle(delivery.token(), Outcome.FAIL);
-            return DeliveryOutcome.FAILED;
+            return attempt.settleFailure(receiver, delivery);
         }
         addToBatch(delivery);
         return DeliveryOutcome.DONE;

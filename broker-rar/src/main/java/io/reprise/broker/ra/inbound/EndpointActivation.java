@@ -162,7 +162,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                         .map(SharedDataSource::resourceName)
                         .orElse(""),
                 calls.usedResources(),
-                presenters.unknownToBean(settings.pause().outageExceptions()));
+                presenters.unknownToBean(settings.pause().namedExceptions()));
     }
 
     /** Another bean's session can call this one in a recovery. Returns false if such a batch outlasts the timeout. */
@@ -415,7 +415,13 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         ConsumerFlow flow = endpoint.bind(broker);
         FlowDelivery created = new FlowDelivery(flow, sessions, this::sessionClosed);
         Outages outages = new Outages(settings.pause().outageExceptions(), presenters.sharedDataSource());
-        FlowPause pause = new FlowPause(flow, settings.pausePolicy(name), outages, counters, this::unbindAfterFailures);
+        FlowPause pause = new FlowPause(
+                flow,
+                settings.pausePolicy(name),
+                outages,
+                settings.pause().rejectExceptions(),
+                counters,
+                this::unbindAfterFailures);
         BoundBean bean = presenters.boundTo(flow, calls, pause);
         synchronized (this) {
             delivery = created;

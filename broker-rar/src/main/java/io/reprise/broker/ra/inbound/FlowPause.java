@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.management.ConsumerPause;
 import io.reprise.broker.model.spi.consumer.ConsecutiveFailures;
@@ -7,6 +8,7 @@ import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.FlowDecorator;
 import io.reprise.broker.model.spi.consumer.PausePolicy;
 import io.reprise.broker.model.spi.consumer.ProbingFlow;
+import io.reprise.broker.ra.jms.ExceptionChains;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -20,6 +22,7 @@ final class FlowPause implements Presenter.OutcomeListener {
     private final @Nullable ProbingFlow flow;
     private final PausePolicy policy;
     private final Outages outages;
+    private final ExceptionNames rejections;
     private final ActivationCounters counters;
     private final BiConsumer<String, Duration> unbind;
     private final ConsecutiveFailures streak;
@@ -30,11 +33,13 @@ final class FlowPause implements Presenter.OutcomeListener {
             ConsumerFlow flow,
             PausePolicy policy,
             Outages outages,
+            ExceptionNames rejections,
             ActivationCounters counters,
             BiConsumer<String, Duration> unbind) {
         this.flow = FlowDecorator.unwrap(flow) instanceof ProbingFlow able ? able : null;
         this.policy = policy;
         this.outages = outages;
+        this.rejections = rejections;
         this.counters = counters;
         this.unbind = unbind;
         this.streak = new ConsecutiveFailures(policy.failures());
@@ -69,11 +74,14 @@ final class FlowPause implements Presenter.OutcomeListener {
     }
 
     @Override
-    public void onFailure(Delivery first, Throwable cause) {
-        outages.find(first, cause)
-                .ifPresent(outage -> probing.ifPresentOrElse(
-                        engine -> engine.markOutage(first.msgId(), outage),
-                        () -> unbind.accept(outage, policy.intervalAfter(true))));
+    public Outcome onFailure(Delivery first, Throwable cause) {
+        Optional<String> found = outages.find(first, cause);
+        found.ifPresent(outage -> probing.ifPresentOrElse(
+                engine -> engine.markOutage(first.msgId(), outage),
+                () -> unbind.accept(outage, policy.intervalAfter(true))));
+        return found.isEmpty() && rejections.match(ExceptionChains.of(cause)).isPresent()
+                ? Outcome.REJECT
+                : Outcome.FAIL;
     }
 
     @Override

@@ -224,11 +224,11 @@ public final class InboundDelivery {
 
     private static void warnOfUnknownExceptions(String name, ActivationSettings settings, @Nullable Class<?> bean) {
         List<String> unknown =
-                bean == null ? List.of() : settings.pause().outageExceptions().unknownTo(bean.getClassLoader());
+                bean == null ? List.of() : settings.pause().namedExceptions().unknownTo(bean.getClassLoader());
         if (!unknown.isEmpty()) {
             LOG.log(
                     Level.WARNING,
-                    "{0}: the bean sees no exception class named {1}; check the spelling in outageExceptions",
+                    "{0}: the bean sees no exception class named {1}; check the spelling in outageExceptions and rejectExceptions",
                     name,
                     unknown);
         }

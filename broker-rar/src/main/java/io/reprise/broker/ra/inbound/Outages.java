@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Recognises the failures of one bean that mean an outage. Thread-safe. */
-record Outages(OutageExceptions exceptions, Optional<SharedDataSource> sharedDataSource) {
+record Outages(ExceptionNames exceptions, Optional<SharedDataSource> sharedDataSource) {
     boolean canOccur() {
         return !exceptions.names().isEmpty() || sharedDataSource.isPresent();
     }

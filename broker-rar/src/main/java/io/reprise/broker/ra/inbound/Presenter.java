@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.logging.SafeLogger;
@@ -28,8 +29,10 @@ record Presenter(
     interface OutcomeListener {
         void onOutcome(Delivery delivery, DeliveryOutcome outcome);
 
-        /** Called before a failed transaction is settled. */
-        default void onFailure(Delivery first, Throwable cause) {}
+        /** Called before a failed transaction is settled. Returns whether the cause fails or rejects a message. */
+        default Outcome onFailure(Delivery first, Throwable cause) {
+            return Outcome.FAIL;
+        }
 
         /** Whether the bean can have failures that are not counted, after which only {@code JMSRedelivered} shows a repeat. */
         default boolean expectsUncountedFailures() {
@@ -44,6 +47,9 @@ record Presenter(
 
     /** Runs one transaction, which begins with this delivery. */
     DeliveryOutcome present(Delivery delivery) {
+        if (releaseIfHeldBack(delivery)) {
+            return DeliveryOutcome.REFUSED;
+        }
         settlement.begin(delivery);
         DeliveryBatch batch = new DeliveryBatch(this, delivery);
         DeliveryAttempt attempt;
@@ -58,6 +64,26 @@ record Presenter(
         return outcome;
     }
 
+    boolean awaitsCommit() {
+        return settlement.commitWait().filter(CommitWait::isWaiting).isPresent();
+    }
+
+    /** Also releases the delivery if the transaction log cannot be read. */
+    private boolean releaseIfHeldBack(Delivery delivery) {
+        boolean heldBack = true;
+        try {
+            heldBack = settlement
+                    .commitWait()
+                    .filter(wait -> wait.holdsBack(delivery))
+                    .isPresent();
+            return heldBack;
+        } finally {
+            if (heldBack) {
+                receiver.settle(delivery.token(), Outcome.RELEASE);
+            }
+        }
+    }
+
     /** Records the cause of a failure first, because the entry that counts the attempt may also dead-letter the message. */
     private DeliveryOutcome settle(DeliveryBatch batch, DeliveryAttempt attempt) {
         List<Delivery> deliveries = batch.deliveries();
@@ -69,6 +95,7 @@ record Presenter(
             DeliveryFailure recorded = deliveries.size() == 1 ? failure : BeanFailures.forBatch(failure);
             deliveries.forEach(each -> each.recordFailure(recorded));
         }
+        Outcome wanted = Outcome.FAIL;
         if (failure != null && batch.isRedoBatch()) {
             // The single attempts will show which bean has an outage, if any has.
             LOG.log(
@@ -76,10 +103,12 @@ record Presenter(
                     "A recovery's batch of " + deliveries.size() + " messages, from message " + first.msgId()
                             + ", failed with " + failure.kind() + ". They are redone singly");
         } else if (cause != null && !attempt.wasRefused()) {
-            bean.outcomes().onFailure(first, cause);
+            wanted = bean.outcomes().onFailure(first, cause);
         }
-        DeliveryOutcome outcome = settlement.end(first, attempt);
-        if (outcome == DeliveryOutcome.FAILED) {
+        // A failed batch is retried singly, which shows the message to reject.
+        boolean rejects = wanted == Outcome.REJECT && deliveries.size() == 1;
+        DeliveryOutcome outcome = settlement.end(first, rejects ? attempt.asRejection() : attempt);
+        if (outcome == DeliveryOutcome.FAILED || outcome == DeliveryOutcome.REJECTED) {
             bean.calls().failed(first, failure);
         }
         return outcome;

@@ -74,7 +74,7 @@ final class PresenterFactory {
         return Optional.empty();
     }
 
-    List<String> unknownToBean(OutageExceptions exceptions) {
+    List<String> unknownToBean(ExceptionNames exceptions) {
         Class<?> bean = factory.getEndpointClass();
         return bean == null ? List.of() : exceptions.unknownTo(bean.getClassLoader());
     }
@@ -103,19 +103,26 @@ final class PresenterFactory {
     }
 
     Presenter create(CreditReceiver receiver, String vpnName, BoundBean bean, Supplier<List<BoundBean>> partners) {
-        Settlement settlement = settlement(receiver, environment.engine().vpn(vpnName));
+        Settlement settlement =
+                settlement(receiver, bean.flow(), environment.engine().vpn(vpnName));
         BeanEndpoint endpoint = new BeanEndpoint(
                 factory, environment.transactions(), settings.transactionTimeout(), settlement.resource());
         return new Presenter(
                 receiver, endpoint, settlement, BatchLimit.of(settings, environment.clock()), bean, partners);
     }
 
-    private Settlement settlement(CreditReceiver receiver, VpnAccess vpn) {
+    private Settlement settlement(CreditReceiver receiver, ConsumerFlow flow, VpnAccess vpn) {
         if (live) {
             return new LiveSettlement(receiver);
         }
         if (transacted) {
-            return new TransactedSettlement(receiver, vpn, environment.executor(), sharedDataSource, overlap);
+            return new TransactedSettlement(
+                    receiver,
+                    vpn,
+                    environment.executor(),
+                    sharedDataSource,
+                    overlap,
+                    new CommitWait(vpn, flow, settings.maxSession() == 1));
         }
         return settings.dupsOk()
                 ? new DupsOkSettlement(receiver, vpn, System::nanoTime)

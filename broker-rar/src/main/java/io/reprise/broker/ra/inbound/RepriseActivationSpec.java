@@ -179,6 +179,10 @@ public class RepriseActivationSpec extends RemoteActivationProperties implements
         putProperty("outageExceptions", value);
     }
 
+    public void setRejectExceptions(String value) {
+        putProperty("rejectExceptions", value);
+    }
+
     public void setShareSubscriptions(String value) {
         putProperty("shareSubscriptions", value);
     }

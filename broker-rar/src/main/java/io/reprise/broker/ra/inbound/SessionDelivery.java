@@ -119,12 +119,16 @@ final class SessionDelivery implements ConsumerHandler {
             return;
         }
         try {
+            if (presenter.awaitsCommit()) {
+                requestAfter(CommitWait.POLL_INTERVAL);
+                return;
+            }
             presenter.open();
             receiver.requestOne();
         } catch (UnavailableException e) {
             requestAfter(backoff.delayAfter(DeliveryOutcome.REFUSED));
         } catch (RuntimeException | Error e) {
-            LOG.log(Level.ERROR, "Cannot create a message endpoint; retrying", e);
+            LOG.log(Level.ERROR, "Cannot prepare the next delivery; retrying", e);
             requestAfter(ERROR_DELAY);
         }
     }

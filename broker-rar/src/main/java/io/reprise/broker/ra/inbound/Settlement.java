@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.Delivery;
+import java.util.Optional;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,11 @@ interface Settlement {
     /** Returns the resource that the container enlists in a delivery's transaction, or null if none is enlisted. */
     default @Nullable XAResource resource() {
         return null;
+    }
+
+    /** Returns empty if deliveries have no transaction. */
+    default Optional<CommitWait> commitWait() {
+        return Optional.empty();
     }
 
     /** Called before a delivery is passed to the container. */

@@ -3,6 +3,8 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.DeliveryEnding;
+import io.reprise.broker.model.spi.consumer.ExplainableDelivery;
 import io.reprise.broker.ra.environment.AdapterExecutor;
 import io.reprise.broker.ra.shared.SharedDataSource;
 import io.reprise.broker.ra.xa.Branch;
@@ -14,6 +16,7 @@ import io.reprise.broker.ra.xa.VpnXaResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,7 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     private final VpnXaResource resource;
     private final @Nullable SharedDataSource sharedDataSource;
     private final ContainerWait containerWait;
+    private final CommitWait commitWait;
     private final List<Delivery> deliveries = new ArrayList<>();
     private volatile @Nullable Branch branch;
     private boolean mustRollBack;
@@ -41,7 +45,9 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
             VpnAccess access,
             AdapterExecutor executor,
             @Nullable SharedDataSource sharedDataSource,
-            @Nullable OverlapHost overlapHost) {
+            @Nullable OverlapHost overlapHost,
+            CommitWait commitWait) {
+        this.commitWait = commitWait;
         this.containerWait = new ContainerWait(executor);
         this.receiver = receiver;
         this.sharedDataSource = sharedDataSource;
@@ -51,6 +57,11 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     @Override
     public XAResource resource() {
         return resource;
+    }
+
+    @Override
+    public Optional<CommitWait> commitWait() {
+        return Optional.of(commitWait);
     }
 
     @Override
@@ -133,15 +144,22 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
 
     @Override
     public DeliveryOutcome end(Delivery delivery, DeliveryAttempt attempt) {
+        if (attempt.isRejection() && delivery instanceof ExplainableDelivery explainable) {
+            // After a prepare or in a slot, the rollback settles the delivery.
+            explainable.recordEnding(DeliveryEnding.REJECTED);
+        }
         completeDeferred();
         BranchState outcome = branch == null ? BranchState.ROLLED_BACK : branch.rollBackIfAbandoned();
+        if (branch != null) {
+            commitWait.transactionEnded(delivery, branch);
+        }
         List<Delivery> ended = List.copyOf(deliveries);
         deliveries.clear();
         boolean uncounted = containerWait.end(attempt) || attempt.wasRefused();
         return switch (outcome) {
             case COMMITTED -> DeliveryOutcome.DONE;
             case PREPARED -> DeliveryOutcome.IN_DOUBT;
-            default -> ended.size() > 1 ? failBatch(ended, uncounted) : releaseOrFail(delivery, uncounted);
+            default -> ended.size() > 1 ? failBatch(ended, uncounted) : releaseOrFail(delivery, attempt, uncounted);
         };
     }
 
@@ -178,12 +196,11 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
         return refused ? DeliveryOutcome.REFUSED : DeliveryOutcome.BATCH_FAILED;
     }
 
-    private DeliveryOutcome releaseOrFail(Delivery delivery, boolean uncounted) {
+    private DeliveryOutcome releaseOrFail(Delivery delivery, DeliveryAttempt attempt, boolean uncounted) {
         if (uncounted) {
             receiver.settle(delivery.token(), Outcome.RELEASE);
             return DeliveryOutcome.REFUSED;
         }
-        receiver.settle(delivery.token(), Outcome.FAIL);
-        return DeliveryOutcome.FAILED;
+        return attempt.settleFailure(receiver, delivery);
     }
 }

@@ -8,6 +8,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import javax.transaction.xa.Xid;
@@ -25,6 +26,7 @@ public final class Branch {
     private final WorkUnit unit = new WorkUnit();
     private final List<BranchParticipant> participants = new ArrayList<>(2);
     private volatile BranchName id;
+    private volatile Optional<String> unfinishedCommit = Optional.empty();
     private @Nullable PendingOutcome startedStep;
     private BranchState state = BranchState.ACTIVE;
     private boolean commitAttempted;
@@ -63,6 +65,15 @@ public final class Branch {
     /** Returns the work unit. One participant at a time adds to it while the branch is active. */
     public WorkUnit unit() {
         return unit;
+    }
+
+    /** Records that another resource has failed to commit, so that recovery must finish the transaction with this id. */
+    public void markCommitUnfinished(String transactionId) {
+        unfinishedCommit = Optional.of(transactionId);
+    }
+
+    public Optional<String> unfinishedCommit() {
+        return unfinishedCommit;
     }
 
     public synchronized BranchState state() {

@@ -60,7 +60,7 @@ public final class BranchRegistry {
     }
 
     /** Returns empty outside a server. */
-    Optional<DecisionHost> decisions() {
+    public Optional<DecisionHost> decisions() {
         return decisions;
     }
 

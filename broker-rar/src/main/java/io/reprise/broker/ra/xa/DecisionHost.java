@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.xa;
 
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.spi.management.ServerCommits;
 import java.util.List;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.Xid;
@@ -18,4 +19,7 @@ public interface DecisionHost {
 
     /** Returns whether a running transaction's decision will be kept for this branch of a datasource. */
     boolean protects(Xid xid);
+
+    /** See {@link ServerCommits#unfinished}. */
+    List<ServerCommits.Unfinished> unfinished(String vpnName);
 }

@@ -75,7 +75,7 @@ class PauseSettingsTest {
         CheckedInDocument.named("reference/system-properties.md").assertSectionEquals("Beans", table);
     }
 
-    private static OutageExceptions parse(String names) throws InvalidPropertyException {
+    private static ExceptionNames parse(String names) throws InvalidPropertyException {
         return ActivationParser.parse(Map.of("destination", "q", "outageExceptions", names))
                 .pause()
                 .outageExceptions();

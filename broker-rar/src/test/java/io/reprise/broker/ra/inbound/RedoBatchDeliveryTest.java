@@ -87,6 +87,16 @@ class RedoBatchDeliveryTest {
     }
 
     @Test
+    void aSerialRecoveryWaitsAtARejectedMessage() throws Exception {
+        System.setProperty("reprise.rejectExceptions", "java.lang.AssertionError");
+        try {
+            assertThat(String.join(" ", recover("q1"))).isEqualTo("q1 q1! r2 q3 q4 r5 q6");
+        } finally {
+            System.clearProperty("reprise.rejectExceptions");
+        }
+    }
+
+    @Test
     void aBeanWithoutATransactionJoinsNoBatch() throws Exception {
         payments.withoutTransaction();
 

@@ -497,7 +497,8 @@ class SessionDeliveryTest {
                 access(),
                 new ManualAdapterExecutor(broker),
                 null,
-                XaOverlap.ifEnabled(TestTransactions.server())));
+                XaOverlap.ifEnabled(TestTransactions.server()),
+                new CommitWait(access(), Objects.requireNonNull(flow), true)));
     }
 
     private SessionDelivery start(Function<CreditReceiver, Settlement> settlement) {

@@ -45,7 +45,9 @@ enum Command {
     @SinceLevel(4)
     RECORD_ENDING,
     @SinceLevel(5)
-    PRESENT_ALL;
+    PRESENT_ALL,
+    @SinceLevel(5)
+    REPORT_COMMIT;
 
     private static final Command[] ALL = values();
 

@@ -5,6 +5,7 @@ import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.CommittingFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.FlowDecorator;
 import io.reprise.broker.model.spi.consumer.PausePolicy;
@@ -31,6 +32,10 @@ record HostedFlow(Link link, long id, ConsumerFlow flow, VpnSpi vpn, Executor re
     void enableProbes(PausePolicy policy) {
         probing().enableProbes(policy, this::reportPause);
         reportPause();
+    }
+
+    void reportUnfinishedCommit(String commit) {
+        ((CommittingFlow) FlowDecorator.unwrap(flow)).reportUnfinishedCommit(commit);
     }
 
     void resume() {

@@ -92,6 +92,7 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
             case MARK_OUTAGE ->
                 flows.find(id).ifPresent(flow -> flow.probing().markOutage(frame.readVarLong(), frame.readString()));
             case RESUME -> flows.find(id).ifPresent(HostedFlow::resume);
+            case REPORT_COMMIT -> flows.find(id).ifPresent(flow -> flow.reportUnfinishedCommit(frame.readString()));
             case CLOSE_SESSION -> sessions.release(id);
             case UNBIND -> flows.release(id);
             case UNLOCK -> locks.unlock(id);

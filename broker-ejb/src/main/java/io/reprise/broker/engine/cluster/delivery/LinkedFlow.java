@@ -11,6 +11,7 @@ import io.reprise.broker.model.management.ConsumerPause;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.spi.consumer.CommittingFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.PausePolicy;
@@ -22,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** A local consumer's flow, bound on the node that owns the VPN. It ends with the connection (link) to that node. Thread-safe. */
-final class LinkedFlow implements ConsumerFlow, ProbingFlow, LinkedOwner.Target {
+final class LinkedFlow implements ConsumerFlow, CommittingFlow, ProbingFlow, LinkedOwner.Target {
     final LinkedOwner owner;
     final long id;
     final boolean selective;
@@ -127,6 +128,14 @@ final class LinkedFlow implements ConsumerFlow, ProbingFlow, LinkedOwner.Target 
     @SinceLevel(3)
     public void markOutage(long msgId, String cause) {
         owner.send(Command.MARK_OUTAGE.to(id).writeVarLong(msgId).writeString(cause));
+    }
+
+    @Override
+    @SinceLevel(5)
+    public void reportUnfinishedCommit(String commit) {
+        if (owner.link().formatLevel().allows(FormatLevel.FIVE)) {
+            owner.send(Command.REPORT_COMMIT.to(id).writeString(commit));
+        }
     }
 
     @Override

@@ -11,9 +11,15 @@ import java.util.OptionalInt;
  * @param strikes present if it was unsettled on a lost connection, with the number of losses attributed to it; see
  *     {@code RemoteDeliveryHistory}
  * @param annotations see {@code ConsumerAnnotations}
+ * @param rejected whether its last delivery ended in a rollback that rejected it
  */
 public record ClaimInfo(
-        int attempts, boolean isBeyondHorizon, boolean suspect, OptionalInt strikes, byte[] annotations) {
+        int attempts,
+        boolean isBeyondHorizon,
+        boolean suspect,
+        OptionalInt strikes,
+        byte[] annotations,
+        boolean rejected) {
     /** Returns whether this delivery must be stored in the database before the application receives it. */
     public boolean mustMark() {
         return attempts > 0 || suspect;

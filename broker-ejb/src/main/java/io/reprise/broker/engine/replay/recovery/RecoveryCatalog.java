@@ -43,6 +43,7 @@ public final class RecoveryCatalog implements RecoveryHistory {
     private final VpnCore core;
     private final NodeCommits commits;
     private final Map<Long, AwaitedCommits> awaitedById = new ConcurrentHashMap<>();
+    private final Map<Long, AwaitedCommits> abandonedById = new ConcurrentHashMap<>();
     private final Map<Long, RedoPace> paceById = new ConcurrentHashMap<>();
     private final RestorePointCatalog points;
     private final RecoveryHolds holds;
@@ -57,6 +58,8 @@ public final class RecoveryCatalog implements RecoveryHistory {
         this.points = new RestorePointCatalog(core, this);
         core.store().acks().recoveries().forEach(row -> put(RedoRecord.of(row)));
         unfinished().forEach(this::setGates);
+        unfinished()
+                .forEach(recovery -> new RecoveryCheck(core, recovery).gate().ifPresent(RecoveryGate::markResumed));
         unfinished().forEach(holds::update);
     }
 
@@ -291,6 +294,21 @@ public final class RecoveryCatalog implements RecoveryHistory {
         return awaitedById.computeIfAbsent(
                 recovery.id(),
                 id -> new AwaitedCommits(core, commits, recovery.generations().keySet()));
+    }
+
+    /** See {@link RecoveryGate#checkAbandonedCommit}. May block on other nodes. */
+    String describeAbandonedCommits(StoredRecovery recovery) {
+        abandonedById.keySet().retainAll(recoveries.keySet());
+        List<String> awaited = abandonedById
+                .computeIfAbsent(
+                        recovery.id(),
+                        id -> new AwaitedCommits(
+                                core, commits, recovery.generations().keySet()))
+                .check(true);
+        if (awaited.isEmpty()) {
+            abandonedById.remove(recovery.id());
+        }
+        return AwaitedCommits.summarize(awaited);
     }
 
     /** Returns the remaining time of a redo, if that is known. Call it periodically. */

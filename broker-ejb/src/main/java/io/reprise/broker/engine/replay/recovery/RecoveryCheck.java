@@ -163,7 +163,8 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
                         && endpoint.pauseGate().isClosed())
                 .findFirst()
                 .map(endpoint -> "Waiting for the end of a backup's pause of "
-                        + endpoint.config().label() + ".");
+                        + endpoint.config().label() + ".")
+                .or(() -> gate().flatMap(RecoveryGate::describeUnfinishedCommit));
     }
 
     /** A parallel recovery waits at no single message. */

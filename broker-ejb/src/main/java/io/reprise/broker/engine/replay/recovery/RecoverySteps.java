@@ -164,6 +164,7 @@ public final class RecoverySteps implements BackgroundTask {
     public void runOnce() {
         for (StoredRecovery seen : catalog.unfinished()) {
             RecoveryCheck check = new RecoveryCheck(core, advanceApplications(seen));
+            check.gate().ifPresent(gate -> gate.checkAbandonedCommit(() -> catalog.describeAbandonedCommits(seen)));
             check.gate().ifPresent(RecoveryGate::wakeNext);
             check.endpoints().forEach(endpoint -> endpoint.redo().measureWaitMillis());
             catalog.measurePace(seen);

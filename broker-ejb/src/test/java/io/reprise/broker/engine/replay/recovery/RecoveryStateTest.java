@@ -4,6 +4,7 @@ import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.fixture.FakeTransactionLog;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
@@ -365,6 +366,31 @@ class RecoveryStateTest extends RecoveryFixture {
 
         assertThat(second.take(Duration.ZERO)).isNull();
         assertThat(first.take(Duration.ZERO) == null).isEqualTo(parallel);
+    }
+
+    @Test
+    void aSerialRecoveryWaitsForTheUnfinishedCommitOfABeanThatHasStopped() {
+        FakeTransactionLog log = new FakeTransactionLog("1").attachTo(broker.broker());
+        process("a", "b");
+        long id = recover(RecoveryOptions.DEFAULT);
+        try (ConsumerSession first = beanSession()) {
+            BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
+            Delivery delivery = Objects.requireNonNull(first.take(TestVpn.SOON));
+            first.present(delivery);
+            broker.vpn().prepare(branch, WorkUnit.acknowledging(delivery)).orThrow();
+            broker.vpn().commitPrepared(branch).orThrow();
+            log.leaveUnfinished("7", "q");
+        }
+
+        soon().until(() -> recoveries().get(id).reason().contains("has yet to commit in java:/Shop"));
+        assertThat(beanSession().take(Duration.ZERO)).isNull();
+        broker = broker.restarted();
+        log.attachTo(broker.broker());
+        soon().until(() -> recoveries().get(id).reason().contains("has yet to commit in java:/Shop"));
+        assertThat(beanSession().take(Duration.ZERO)).isNull();
+
+        log.commits.clear();
+        assertThat(beanSession().take(TestVpn.SOON)).isNotNull();
     }
 
     private ConsumerSession beanSession() {

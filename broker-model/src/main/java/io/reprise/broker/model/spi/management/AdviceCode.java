@@ -58,7 +58,7 @@ public enum AdviceCode {
             "Take each backup of an application through 'reprise restore-point create'.", "recovery.md#back-up"),
     UNKNOWN_PROPERTY("Correct or remove the system property.", "reference/system-properties.md"),
     UNKNOWN_OUTAGE_EXCEPTION(
-            "Correct the name in outageExceptions, or name a superclass that the bean can load.",
+            "Correct the name in outageExceptions or rejectExceptions, or name a superclass that the bean can load.",
             "redelivery.md#outages"),
     NOT_CHECKED("Ask again when the cause is gone, or check these items yourself.", "production.md");
 

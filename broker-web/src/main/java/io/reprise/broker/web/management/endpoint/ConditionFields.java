@@ -7,7 +7,7 @@ import io.reprise.broker.model.management.EndpointView;
 /**
  * An endpoint's condition, effective limit and quota use, as attributes of the monitor API.
  *
- * @param condition what is wrong: ok, unavailable, refusing-sends, webhook-down, consumer-paused, stuck, blocked, consumer-failing,
+ * @param condition what is wrong: ok, unavailable, refusing-sends, webhook-down, commit-unfinished, consumer-paused, stuck, blocked, consumer-failing,
  *     discarding, nearly-full, dead-letters, disabled, awaiting-drain, no-consumer, no-selector-match, falling-behind or leftover-subscription
  * @param conditionSeverity the condition's severity: ok, info, warning or critical
  * @param conditionReason a short explanation of the condition; empty if it is ok

@@ -7,12 +7,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The exceptions that mean an outage. They are compared by name, because the bean's class loader may not see a driver's classes. Immutable.
+ * A bean's outage or reject exceptions. They are compared by name, because the bean's class loader may not see a driver's classes. Immutable.
  *
  * @param names fully qualified; a nested class may follow a {@code .} or a {@code $}
  */
-public record OutageExceptions(List<String> names) {
-    static final OutageExceptions NONE = new OutageExceptions(List.of());
+public record ExceptionNames(List<String> names) {
+    static final ExceptionNames NONE = new ExceptionNames(List.of());
 
     private static final String IDENTIFIER = "\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*";
     private static final Pattern CLASS_NAME = Pattern.compile(IDENTIFIER + "(\\." + IDENTIFIER + "){1,50}");
@@ -40,7 +40,7 @@ public record OutageExceptions(List<String> names) {
     }
 
     /** @throws IllegalArgumentException if a part is not a fully qualified class name */
-    static OutageExceptions parse(String text) {
+    static ExceptionNames parse(String text) {
         if (text.equalsIgnoreCase("none")) {
             return NONE;
         }
@@ -52,7 +52,7 @@ public record OutageExceptions(List<String> names) {
         if (names.isEmpty() || !names.stream().allMatch(CLASS_NAME.asMatchPredicate())) {
             throw new IllegalArgumentException("not a class name");
         }
-        return new OutageExceptions(names);
+        return new ExceptionNames(names);
     }
 
     /** Returns the first name that is the class or a superclass of one of the exceptions. */

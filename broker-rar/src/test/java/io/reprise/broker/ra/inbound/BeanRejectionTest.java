@@ -1,0 +1,173 @@
+package io.reprise.broker.ra.inbound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.fixture.ScriptedBean;
+import io.reprise.broker.engine.fixture.SettableClock;
+import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.ra.environment.AdapterEnvironment;
+import io.reprise.broker.ra.environment.EngineAccess;
+import io.reprise.broker.ra.fake.ForeignResource;
+import io.reprise.broker.ra.fake.ManualAdapterExecutor;
+import io.reprise.broker.ra.fake.ObservedBroker;
+import io.reprise.broker.ra.fake.ObservedEndpoint;
+import io.reprise.broker.ra.fake.ObservedVpn;
+import io.reprise.broker.ra.fake.TestContainer;
+import io.reprise.broker.ra.fake.TestTransactions;
+import jakarta.jms.Message;
+import jakarta.transaction.TransactionManager;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.naming.NameNotFoundException;
+import javax.transaction.xa.XAException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An ordered queue with delays of a minute, and a bean that pauses after two failures. Messages that start with {@code bad} fail. */
+class BeanRejectionTest {
+    private final SettableClock clock = new SettableClock();
+    private final InMemoryBroker engine = InMemoryBroker.startAt(FormatLevel.FOUR, clock, settings -> settings);
+
+    @RegisterExtension
+    private final ObservedBroker broker = new ObservedBroker(engine);
+
+    private final TransactionManager manager = TestTransactions.manager();
+    private final ManualAdapterExecutor executor = new ManualAdapterExecutor(broker);
+    private final ObservedVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
+    private final ObservedEndpoint queue = vpn.createQueue("q");
+    private final TestContainer bean = new TestContainer(manager, this::onMessage);
+    private final RepriseActivationSpec spec = new RepriseActivationSpec();
+    private final EngineAccess access = new EngineAccess(executor, () -> broker::spi);
+    private final InboundDelivery inbound =
+            new InboundDelivery(new AdapterEnvironment(access, executor, TestTransactions.server(), clock), name -> {
+                throw new NameNotFoundException(name);
+            });
+    private final List<String> calls = new ArrayList<>();
+    private Executable failure = () -> {
+        throw new NumberFormatException("no number");
+    };
+
+    BeanRejectionTest() {
+        Map.of(
+                        "accessType",
+                        "exclusive",
+                        "maxRedelivery",
+                        40,
+                        "redeliveryDelayEnabled",
+                        true,
+                        "redeliveryDelayInitialInterval",
+                        60_000,
+                        "redeliveryDelayOrderEnabled",
+                        true)
+                .forEach(queue::set);
+        spec.setDestination("q");
+        spec.setMaxSession("1");
+        spec.setMaxSequentialDeliveryFailures("2");
+        System.setProperty("reprise.rejectExceptions", "java.lang.IllegalArgumentException");
+    }
+
+    @AfterEach
+    void clearSystemProperty() {
+        System.clearProperty("reprise.rejectExceptions");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"transacted", "auto", "dups-ok", "batch", "prepare", "batch prepare"})
+    void rejectedMessagesAreDeadLetteredAtOnceAndCauseNoPause(String mode) throws Exception {
+        spec.setMaxMessagesPerTransaction(mode.startsWith("batch") ? "5" : "1");
+        if (mode.equals("auto") || mode.equals("dups-ok")) {
+            bean.withoutTransaction();
+            spec.setAcknowledgeMode(mode + "-acknowledge");
+        } else if (mode.endsWith("prepare")) {
+            spec.setRejectExceptions(XAException.class.getName());
+            failure = () -> manager.getTransaction().enlistResource(new ForeignResource().refusingToPrepare());
+        }
+
+        deploy("a", "bad1", "bad2", "bad3", "b");
+
+        assertThat(vpn.acknowledged()).hasSize(2);
+        assertThat(ScriptedBean.deadLetters(engine.vpn())).isEqualTo(Map.of("bad1", 1, "bad2", 1, "bad3", 1));
+        assertThat(engine.administration()
+                        .messages(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE")
+                        .after(0, 9))
+                .allSatisfy(dead -> {
+                    assertThat(dead.deadLetter().orElseThrow().reason()).isEqualTo(DeathReason.REJECTED);
+                    assertThat(dead.lastFailure().orElseThrow().stackTrace())
+                            .contains(mode.endsWith("prepare") ? "XAException" : "NumberFormatException");
+                });
+    }
+
+    @Test
+    void anOutageComesFirstIfBothListsMatch() throws Exception {
+        spec.setOutageExceptions("java.lang.NumberFormatException");
+
+        deploy("bad", "b");
+
+        assertThat(queue.waiting()).containsExactly("bad:0", "b:0");
+    }
+
+    @Test
+    void withoutTheListTheQueueIsBlockedAndItsConditionNamesTheRemedy() throws Exception {
+        spec.setRejectExceptions("none");
+
+        deploy("bad", "b");
+        passDelay();
+        passDelay();
+
+        assertThat(calls).containsExactly("bad", "bad", "bad");
+        assertThat(engine.administration()
+                        .endpointHealth(EndpointKind.QUEUE, "q")
+                        .reason())
+                .contains("1 waiting behind it", "NumberFormatException", "rejectExceptions");
+    }
+
+    @Test
+    void aMessageThatTheDeadMessageQueueRefusesComesAgain() throws Exception {
+        ObservedEndpoint dead = vpn.createQueue("dead");
+        dead.set("ingressEnabled", false);
+        queue.set("deadMsgQueue", "dead");
+        deploy("bad", "b");
+
+        dead.set("ingressEnabled", true);
+        passDelay();
+
+        assertThat(calls).containsExactly("bad", "bad", "b");
+        assertThat(dead.waiting()).containsExactly("bad:0");
+    }
+
+    private void deploy(String... texts) throws Exception {
+        Stream.of(texts).forEach(text -> vpn.put("q", text));
+        access.open();
+        inbound.activate(bean, spec);
+        executor.runAll();
+        engine.flush(Broker.DEFAULT_VPN);
+    }
+
+    private void passDelay() {
+        clock.advance(Duration.ofMinutes(4));
+        executor.elapseDelays();
+        executor.runAll();
+    }
+
+    private void onMessage(Message message) {
+        try {
+            calls.add(message.getBody(String.class));
+            if (message.getBody(String.class).startsWith("bad")) {
+                failure.execute();
+            }
+        } catch (Throwable e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
