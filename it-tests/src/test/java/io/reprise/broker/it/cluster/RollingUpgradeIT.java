@@ -203,10 +203,10 @@ class RollingUpgradeIT {
                 .replace("/path/to/broker-ear.ear", ear.toString())
                 .replace(
                         "--connect",
-                        "--connect --timeout=60000 --controller=127.0.0.1:"
-                                + node.server().managementPort());
+                        "--connect --controller=127.0.0.1:" + node.server().managementPort());
         return new PageShell(folder)
                 .withPrograms(ear.resolveSibling("server"))
+                .withLongConnectTimeout()
                 .with(Map.of(
                         "JBOSS_HOME",
                                 WildFlyHome.fromBuild()
