@@ -151,7 +151,7 @@ class SendsCheckTest extends RecoveryFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"a3 b4,COMPLETE", "a3 b5,INCOMPLETE"})
+    @CsvSource({"a3 b4,COMPLETE", "a3 b5,INCOMPLETE", "b4 a3,INCOMPLETE"})
     void mapsFromBeforeFinalizingAreStillComparedEvenInParts(String again, RecoveryState state) {
         startAgainAt(FormatLevel.FOUR);
         publish("q", "a", "b", "c");
