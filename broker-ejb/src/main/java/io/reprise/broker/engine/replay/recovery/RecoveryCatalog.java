@@ -240,6 +240,7 @@ public final class RecoveryCatalog implements RecoveryHistory {
 
     private void stored(StoredRecovery recovery) {
         setGates(recovery);
+        holds.update(recovery);
         StoredRecovery before = recoveries.put(recovery.id(), recovery);
         if (before != null && before.state() == recovery.state()) {
             return;
