@@ -85,8 +85,7 @@ public final class ReplayLogQuota {
         if (draft.loggedBytes() == 0 && draft.reservedLogBytes() <= 0) {
             return;
         }
-        long usedBytes =
-                state.log().sizeBytes() + state.reservedLogBytes() + draft.loggedBytes() + draft.reservedLogBytes();
+        long usedBytes = usedBytes(draft);
         long excessBytes = usedBytes - ReplayLogTrim.thresholdBytes(quotaBytes());
         ReplayLogConfig log = directory.replayLog();
         if (log == null || excessBytes <= 0) {
@@ -115,8 +114,11 @@ public final class ReplayLogQuota {
     }
 
     boolean fitsUntrimmed(Draft draft) {
-        return state.log().sizeBytes() + state.reservedLogBytes() + draft.loggedBytes() + draft.reservedLogBytes()
-                <= quotaBytes();
+        return usedBytes(draft) <= quotaBytes();
+    }
+
+    private long usedBytes(Draft draft) {
+        return state.log().sizeBytes() + state.reservedLogBytes() + draft.loggedBytes() + draft.reservedLogBytes();
     }
 
     /** Checks the invariant that the log never exceeds its quota. Without a replay log, the quota is 0. */
