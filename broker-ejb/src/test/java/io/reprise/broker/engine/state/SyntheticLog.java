@@ -1,11 +1,13 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.log.BodyLocation;
+import io.reprise.broker.engine.log.CommitBlock;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.log.TestSlots;
+import io.reprise.broker.engine.store.CheckpointBatch;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.VpnStore;
@@ -20,6 +22,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Appends a long replay log to a VPN that no broker serves, much faster than commits could: one 30-byte message a commit, at 100 commits a
@@ -31,6 +34,7 @@ public final class SyntheticLog {
     public static final int WAITING_EVERY = 10_000;
 
     private static final int COMMITS_PER_CHECKPOINT = 1 << 15;
+    private static final int LAST_WITH_ROWS = 5_000;
 
     private final VpnStore store;
     private final VpnState state;
@@ -38,6 +42,8 @@ public final class SyntheticLog {
     private final byte[] body = MessageCodec.encode(message());
     private final BodyLocation location =
             new BodyLocation(null, 0, body.length, EntryCodec.crc32c(body, 0, body.length));
+
+    private CompletableFuture<Void> writing = CompletableFuture.completedFuture(null);
 
     private SyntheticLog(VpnStore store, long queueId) {
         this.store = store;
@@ -49,12 +55,13 @@ public final class SyntheticLog {
         return TestVpn.message(TOPIC, "x".repeat(MESSAGE_BYTES - TOPIC.length()));
     }
 
-    /** @param withRows how many of the last commits get their row in {@code log_entry}; the others are only in the index */
+    /** @param withRows how many of the first commits get their row in {@code log_entry}, like the last few. The others are only in the index */
     public static void append(String url, String user, String password, long queueId, long commits, long withRows) {
         try (Database database = Database.connect(
                         url, user, password, DatabaseOptions.defaults().withOwnerSilence(Duration.ofHours(1)));
                 VpnStore store = database.openVpn(Broker.DEFAULT_VPN, "filler");
-                Connection connection = DriverManager.getConnection(url, user, password);
+                Connection connection = DriverManager.getConnection(
+                        url + (url.contains("?") ? "&" : "?") + "useBulkStmts=true", user, password);
                 PreparedStatement insert = connection.prepareStatement(
                         "INSERT INTO log_entry (vpn, commit_no, epoch, nonce, first_msg_id,"
                                 + " last_msg_id, first_time, last_time, body_bytes, head, body) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")) {
@@ -67,14 +74,33 @@ public final class SyntheticLog {
 
     private void fill(long commits, long withRows, PreparedStatement insert) throws SQLException {
         long endMillis = state.lastTimeMillis() - Duration.ofHours(1).toMillis();
-        byte[] encoded = {};
+        long commitNo = state.lastCommitNo();
+        long msgId = state.lastMsgId();
+        EntryHead first = head(msgId + 1, endMillis);
+        EntryUsage usage = EntryUsage.estimate(first, EntryCodec.encode(first).length, body.length);
         for (long left = commits; left > 0; left--) {
-            EntryHead head = next(endMillis - 10 * left);
-            if (left <= withRows || encoded.length == 0) {
-                encoded = EntryCodec.encode(head);
-                addRow(head, encoded, insert);
+            commitNo++;
+            msgId++;
+            long timeMillis = endMillis - 10 * left;
+            boolean hasRow = commits - left < withRows || left <= LAST_WITH_ROWS;
+            if (hasRow || msgId % WAITING_EVERY == 0 || commitNo == CommitBlock.blockEnd(commitNo)) {
+                EntryHead head = head(msgId, timeMillis);
+                state.apply(commitNo, head, body.length);
+                if (hasRow) {
+                    addRow(head, insert);
+                }
+            } else {
+                state.entries()
+                        .append(
+                                commitNo,
+                                msgId,
+                                1,
+                                body.length,
+                                1,
+                                IndexBlock.LOGGED,
+                                new LoggedPart(1, MESSAGE_BYTES, timeMillis, msgId));
+                state.entries().setEstimate(commitNo, usage, 0);
             }
-            state.apply(state.lastCommitNo() + 1, head, encoded.length, body.length);
             if (left % COMMITS_PER_CHECKPOINT == 1) {
                 insert.executeBatch();
                 insert.getConnection().commit();
@@ -82,10 +108,11 @@ public final class SyntheticLog {
             }
         }
         checkpoint();
+        writing.join();
     }
 
-    private EntryHead next(long timeMillis) {
-        long msgId = state.lastMsgId() + 1;
+    /** All of the VPN's messages are of this kind, so the totals follow from the id. */
+    private EntryHead head(long msgId, long timeMillis) {
         MessageSlot slot = TestSlots.published(
                 msgId,
                 TOPIC,
@@ -97,17 +124,11 @@ public final class SyntheticLog {
                 0,
                 msgId % WAITING_EVERY == 0 ? onQueue : List.of(),
                 location);
-        return new EntryHead(
-                msgId,
-                timeMillis,
-                state.log().loggedCount() + 1,
-                state.log().loggedBytes() + MESSAGE_BYTES,
-                List.of(slot),
-                List.of());
+        return new EntryHead(msgId, timeMillis, msgId, msgId * MESSAGE_BYTES, List.of(slot), List.of());
     }
 
-    private void addRow(EntryHead head, byte[] encoded, PreparedStatement insert) throws SQLException {
-        long commitNo = state.lastCommitNo() + 1;
+    private void addRow(EntryHead head, PreparedStatement insert) throws SQLException {
+        long commitNo = state.lastCommitNo();
         List<Object> values = List.of(
                 store.vpn(),
                 commitNo,
@@ -118,7 +139,7 @@ public final class SyntheticLog {
                 head.lastTimeMillis(),
                 head.lastTimeMillis(),
                 body.length,
-                encoded,
+                EntryCodec.encode(head),
                 body);
         for (int i = 0; i < values.size(); i++) {
             insert.setObject(i + 1, values.get(i));
@@ -126,10 +147,12 @@ public final class SyntheticLog {
         insert.addBatch();
     }
 
-    /** Returns the new start of the tail. */
+    /** Writes on another thread, and returns the new start of the tail. */
     private long checkpoint() {
         CheckpointCopier copier = new CheckpointCopier(store.vpn(), state);
-        store.writeCheckpoint(copier.copy());
+        CheckpointBatch batch = copier.copy();
+        writing.join();
+        writing = CompletableFuture.runAsync(() -> store.writeCheckpoint(batch));
         copier.batchWritten();
         return copier.tailFrom();
     }
