@@ -58,7 +58,10 @@ final class FanOutBenchmark {
                 FanOutClients clients = new FanOutClients(StreamServer.USER, target.name())) {
             publisher.connect(
                     "publisher", StreamServer.USER.name(), StreamServer.USER.password(), MqttPeer.CLEAN, "", "");
-            publisher.publish(target.name(), 1, MqttPeer.RETAIN, TEXT, FanOutClients.PAYLOAD);
+            publisher.startPublish(target.name(), 1, MqttPeer.RETAIN, 1, TEXT, FanOutClients.PAYLOAD);
+            publisher.flush();
+            // Mosquitto's PUBACK has the reason "no matching subscribers".
+            publisher.read();
             clients.connect(target.kind(), target.port(), SUBSCRIBERS);
             for (int round = target.isReprise() ? 1 - options.warmUpRounds() : 1; round <= options.rounds(); round++) {
                 for (int burst : BURSTS) {
@@ -91,10 +94,11 @@ final class FanOutBenchmark {
 
     private void record(Target target, int burst, long bursts, ThreadTimes used) {
         double microsPerNano = 1e-3 / (bursts * burst * SUBSCRIBERS);
-        // Threads that have ended take their time with them.
+        // The JIT compiler needs minutes to finish on two cores, and threads that have ended take their time with them.
         double micros = microsPerNano
-                * used.byName().values().stream()
-                        .mapToLong(use -> Math.max(0, use.cpuNanos()))
+                * used.byName().entrySet().stream()
+                        .filter(entry -> !entry.getKey().contains("Compiler"))
+                        .mapToLong(entry -> Math.max(0, entry.getValue().cpuNanos()))
                         .sum();
         String threads = used.byName().entrySet().stream()
                 .sorted(Comparator.comparingLong(entry -> -entry.getValue().cpuNanos()))
