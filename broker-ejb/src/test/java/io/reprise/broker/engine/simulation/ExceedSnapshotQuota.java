@@ -17,7 +17,7 @@ import java.util.List;
 record ExceedSnapshotQuota(int node) implements Step {
     private static final long QUOTA_BYTES = 1_000_000;
     private static final int MESSAGE_BYTES = 400_000;
-    private static final List<String> SUBJECTS = List.of("unrouted/0", "unrouted/1", "unrouted/2");
+    private static final List<String> SUBJECTS = List.of("unrouted-0", "unrouted-1", "unrouted-2");
 
     static ExceedSnapshotQuota draw(RandomChoices choices) {
         return new ExceedSnapshotQuota(choices.node());
@@ -35,7 +35,7 @@ record ExceedSnapshotQuota(int node) implements Step {
 
         SUBJECTS.forEach(subject -> client.live().publish(retained(subject, DeliveryMode.DIRECT)));
         flush(world);
-        CommitOutcome guaranteed = client.commit(WorkUnit.publishing(retained("unrouted/3", DeliveryMode.PERSISTENT)));
+        CommitOutcome guaranteed = client.commit(WorkUnit.publishing(retained("unrouted-3", DeliveryMode.PERSISTENT)));
 
         LiveStatistics after = live.statistics();
         long kept = SUBJECTS.stream()
