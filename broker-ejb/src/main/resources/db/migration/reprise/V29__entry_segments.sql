@@ -6,6 +6,3 @@ CREATE TABLE entry_segment (
   content         BLOB        NOT NULL,
   PRIMARY KEY (vpn, first_commit_no)
 ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARSET = utf8mb4 COLLATE = utf8mb4_nopad_bin;
-
--- Loading a backup of level 4 can leave this table behind, with summaries of other rows.
-DELETE FROM entry_segment;

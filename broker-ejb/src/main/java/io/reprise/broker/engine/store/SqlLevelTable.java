@@ -14,6 +14,9 @@ import org.hibernate.jdbc.ReturningWork;
 
 /** The table {@code format_level}, and the migrations that go with each level. Thread-safe. */
 final class SqlLevelTable implements LevelTable {
+    /** Loading a backup of level 4 leaves the summaries of other rows behind. Nothing else uses their table below level 5 [LOG.md L54]. */
+    private static final String DELETE_STALE_SEGMENTS =
+            "DELETE FROM entry_segment WHERE NOT EXISTS (SELECT 1 FROM format_level WHERE level >= 5)";
 
     private final DataSource dataSource;
     private final boolean galera;
@@ -128,8 +131,12 @@ final class SqlLevelTable implements LevelTable {
     private void raiseTo(FormatLevel target) {
         SchemaMigration.run(dataSource, galera, SchemaMigration.lastVersion(target));
         Conflicts.retry(() -> query(connection -> {
-            try (Statement insert = connection.createStatement()) {
-                return insert.executeUpdate("INSERT IGNORE INTO format_level (level) VALUES (" + target.number() + ")");
+            try (Statement statement = connection.createStatement()) {
+                if (target.allows(FormatLevel.FIVE)) {
+                    statement.executeUpdate(DELETE_STALE_SEGMENTS);
+                }
+                return statement.executeUpdate(
+                        "INSERT IGNORE INTO format_level (level) VALUES (" + target.number() + ")");
             }
         }));
         level.set(target);

@@ -16,6 +16,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
@@ -204,6 +205,20 @@ class L37FormatLevelTest {
 
         assertThatThrownBy(start::join).hasMessageContaining("node 'old' is using the database");
         assertThat(recordedVersion()).isEqualTo(24);
+    }
+
+    @Test
+    void onlyTheFirstFinalizingDeletesTheSummariesThatARestoreLeftBehind() throws SQLException {
+        createAt(FormatLevel.PREVIOUS);
+        DataSource source = dataSource(server.user(), server.password());
+        SchemaMigration.run(source, false, SchemaMigration.lastVersion(FormatLevel.FIVE));
+
+        for (long kept : List.of(0L, 1L)) {
+            server.execute("INSERT INTO " + schema + ".entry_segment VALUES ('default', 0, 512, '')");
+            new SqlLevelTable(source, false, DatabaseOptions.defaults()).raise();
+
+            assertThat(number("SELECT COUNT(*) FROM entry_segment")).isEqualTo(kept);
+        }
     }
 
     /** A statement that waits for a table's lock, or copies the table, holds up every commit behind it. */
