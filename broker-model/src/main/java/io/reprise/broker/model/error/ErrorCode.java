@@ -367,8 +367,7 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             500,
             Retry.NO,
-            "A checkpoint row is corrupt or does not belong to this log. The VPN stops until the database"
-                    + " is restored."),
+            "A checkpoint row is corrupt or does not belong to this log. Until the database is restored, the VPN stops, or cannot read or trim that part of its replay log."),
     CORRUPT_BODY(
             "corrupt-body",
             STORE,
