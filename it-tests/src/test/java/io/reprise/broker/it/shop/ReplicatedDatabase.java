@@ -44,6 +44,7 @@ final class ReplicatedDatabase implements AutoCloseable {
         EmbeddedMariaDb server = EmbeddedMariaDb.start(MariaDbSettings.kept(folder.resolve("db" + id))
                 .with("--server-id=" + id)
                 .with("--innodb-log-file-size=32M")
+                .with("--ssl")
                 .with("--log-bin=binlog")
                 .with("--binlog-format=ROW")
                 .with("--sync-binlog=1")
@@ -126,7 +127,7 @@ final class ReplicatedDatabase implements AutoCloseable {
                 replica,
                 PAGE.code("sql", "CHANGE MASTER")
                         .replace(PAGE_POSITION, position)
-                        .replace("'db2'", "'127.0.0.1', MASTER_SSL = 0, MASTER_PORT = " + primary.port()));
+                        .replace("'db2'", "'127.0.0.1', MASTER_PORT = " + primary.port()));
     }
 
     private String haproxyConfiguration() {
