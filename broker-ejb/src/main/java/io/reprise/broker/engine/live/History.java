@@ -7,7 +7,6 @@ import io.reprise.broker.engine.state.HistoryChanges;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.ObjLongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The recent guaranteed messages of all subjects (topics), kept by id for subscribers that ask for past messages or
@@ -21,8 +20,6 @@ final class History {
     /** A message's size omits headers and counts text in characters. Stored bytes beyond that size plus this allowance count too. */
     private static final int FREE_HEADER_BYTES = 256;
 
-    private static final int MIN_CAPACITY = 64;
-
     private final LiveCounters counters;
 
     /** Called when a subject's {@code evictedThroughMsgId} has risen. */
@@ -31,18 +28,16 @@ final class History {
     /** Called when a subject's last message is evicted. */
     private final Consumer<Subject> onEmptied;
 
-    /** A circular buffer of all messages in id order, including some that their subjects have evicted. */
-    private long[] ids = new long[MIN_CAPACITY];
+    private final IdIndex<Subject> byId = new IdIndex<>();
 
-    private @Nullable Subject[] subjects = new @Nullable Subject[MIN_CAPACITY];
-    private int first;
-    private int size;
     private int count;
     private long bytes;
     private HistoryChanges changes = new HistoryChanges();
 
-    /** No subject has more messages than this. */
+    /** No subject has more messages than this, once the messages after {@link #trimmedThroughMsgId} have been visited. */
     private int longest;
+
+    private long trimmedThroughMsgId = Long.MAX_VALUE;
 
     History(LiveCounters counters, Consumer<Subject> onEvicted, Consumer<Subject> onEmptied) {
         this.onEvicted = onEvicted;
@@ -83,13 +78,16 @@ final class History {
         if (slot.isErased()) {
             buffer.erase(slot.msgId());
         }
-        append(slot.msgId(), subject);
+        byId.put(slot.msgId(), subject);
         changes.add(slot.msgId());
         count++;
+        // A message only makes room for itself. After a limit was lowered, evictExpired removes the rest in batches.
+        long maxBytes = Math.max(bytes, limits.maxCacheBytes());
         bytes += sizeBytes + OVERHEAD_BYTES;
-        enforceLimits(subject, limits);
-        longest = Math.max(longest, subject.historySize());
-        enforceLimits(limits);
+        trim(subject, limits);
+        while (bytes > maxBytes) {
+            evict(requireNonNull(byId.first()));
+        }
     }
 
     /** Skips a subject's next message, and clears the subject's history because it would otherwise have a gap. */
@@ -100,77 +98,68 @@ final class History {
         onEvicted.accept(subject);
     }
 
-    /**
-     * Passes on up to {@code limit} ids of a range with their subjects, in order. Some may have been evicted. Returns whether more follow.
-     */
+    /** Passes on up to {@code limit} ids of a range with their subjects, in order. Returns whether more follow. */
     boolean forEachAfter(long afterMsgId, long throughMsgId, int limit, ObjLongConsumer<Subject> action) {
-        int from = indexAfter(afterMsgId);
-        int end = indexAfter(throughMsgId);
-        for (int i = from; i < Math.min(end, from + limit); i++) {
-            int position = (first + i) % ids.length;
-            action.accept(requireNonNull(subjects[position]), ids[position]);
+        IdIndex.Item<Subject> next = byId.after(afterMsgId);
+        for (int i = 0; i < limit && next != null && next.id() <= throughMsgId; i++) {
+            action.accept(next.value(), next.id());
+            next = byId.after(next.id());
         }
-        return from + limit < end;
+        return next != null && next.id() <= throughMsgId;
     }
 
-    private int indexAfter(long msgId) {
-        int low = 0;
-        int high = size;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (ids[(first + middle) % ids.length] <= msgId) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
-    }
-
-    /** Evicts a batch of the messages that are too old, and those that exceed lowered limits. Returns whether there may be more. */
+    /** Evicts a batch of the messages that are too old or exceed lowered limits. Returns whether there may be more. */
     boolean evictExpired(LiveLimits limits, long nowMillis) {
-        int evicted = 0;
-        Subject oldest = oldest();
-        while (oldest != null
-                && evicted < Subjects.EVICTION_BATCH
-                && (limits.isHistoryDisabled()
-                        || limits.isTooOldToKeep(bufferOf(oldest).receivedMillis(0), nowMillis))) {
+        return evictOld(limits, nowMillis) || trimSubjects(limits) || trimBytes(limits);
+    }
+
+    private boolean evictOld(LiveLimits limits, long nowMillis) {
+        for (int i = 0; i < Subjects.EVICTION_BATCH; i++) {
+            Subject oldest = byId.first();
+            if (oldest == null
+                    || !(limits.isHistoryDisabled()
+                            || limits.isTooOldToKeep(bufferOf(oldest).receivedMillis(0), nowMillis))) {
+                return false;
+            }
             removeFirst(oldest);
-            evicted++;
-            oldest = oldest();
         }
+        return true;
+    }
+
+    private boolean trimSubjects(LiveLimits limits) {
         if (longest > limits.maxPerSubject()) {
             longest = limits.maxPerSubject();
-            // Evicting changes the buffer.
-            for (Subject subject : subjects.clone()) {
-                if (subject != null) {
-                    enforceLimits(subject, limits);
-                }
-            }
+            trimmedThroughMsgId = 0;
         }
-        enforceLimits(limits);
-        return evicted == Subjects.EVICTION_BATCH;
+        boolean hasMore =
+                forEachAfter(trimmedThroughMsgId, Long.MAX_VALUE, Subjects.EVICTION_BATCH, (subject, msgId) -> {
+                    trimmedThroughMsgId = msgId;
+                    trim(subject, limits);
+                });
+        if (!hasMore) {
+            trimmedThroughMsgId = Long.MAX_VALUE;
+        }
+        return hasMore;
     }
 
-    /** Enforces the per-subject limit, which may have been lowered. */
-    private void enforceLimits(Subject subject, LiveLimits limits) {
-        while (subject.historySize() > limits.maxPerSubject()) {
-            removeFirst(subject);
-            counters.evicted.increment();
+    private boolean trimBytes(LiveLimits limits) {
+        for (int i = 0; i < Subjects.EVICTION_BATCH && bytes > limits.maxCacheBytes(); i++) {
+            evict(requireNonNull(byId.first()));
         }
-        compact();
+        return bytes > limits.maxCacheBytes();
     }
 
-    private void enforceLimits(LiveLimits limits) {
-        while (bytes > limits.maxCacheBytes()) {
-            Subject oldest = oldest();
-            if (oldest == null) {
-                break;
-            }
-            removeFirst(oldest);
-            counters.evicted.increment();
+    /** Evicts one message of a subject that has too many. */
+    private void trim(Subject subject, LiveLimits limits) {
+        if (subject.historySize() > limits.maxPerSubject()) {
+            evict(subject);
         }
-        compact();
+        longest = Math.max(longest, Math.min(subject.historySize(), limits.maxPerSubject()));
+    }
+
+    private void evict(Subject subject) {
+        removeFirst(subject);
+        counters.evicted.increment();
     }
 
     /** Clears a subject's history without calling {@link #onEmptied}; the caller removes an unused subject. */
@@ -178,18 +167,22 @@ final class History {
         while (subject.historySize() > 0) {
             dropFirst(subject);
         }
-        compact();
     }
 
-    /** Hides messages from subscribers, without making a gap. */
-    void erase(LongPredicate erased) {
-        for (int i = 0; i < size; i++) {
-            int position = (first + i) % ids.length;
-            Subject subject = subjects[position];
-            if (subject != null && subject.history != null && erased.test(ids[position])) {
-                subject.history.erase(ids[position]);
+    /** Hides erased messages in a page from subscribers, without making a gap. Returns the page's last id, or 0 after the last page. */
+    long erase(LongPredicate erased, long afterMsgId) {
+        long msgId = afterMsgId;
+        for (int i = 0; i < Subjects.EVICTION_BATCH; i++) {
+            IdIndex.Item<Subject> next = byId.after(msgId);
+            if (next == null) {
+                return 0;
+            }
+            msgId = next.id();
+            if (erased.test(msgId)) {
+                bufferOf(next.value()).erase(msgId);
             }
         }
+        return msgId;
     }
 
     private void removeFirst(Subject subject) {
@@ -205,6 +198,7 @@ final class History {
         bytes -= buffer.sizeBytes(0) + OVERHEAD_BYTES;
         subject.evictedThroughMsgId = buffer.msgId(0);
         changes.remove(buffer.msgId(0));
+        byId.remove(buffer.msgId(0));
         buffer.removeFirst();
         if (buffer.size() == 0) {
             changes.raiseFloor(subject.evictedThroughMsgId);
@@ -219,59 +213,5 @@ final class History {
             throw new IllegalStateException("no history for " + subject.topic);
         }
         return buffer;
-    }
-
-    private void compact() {
-        oldest();
-        if (size - count > count + MIN_CAPACITY) {
-            resize(Math.max(MIN_CAPACITY, count * 2));
-        }
-    }
-
-    /** Returns the subject that has the oldest message, or null if the history is empty. */
-    private @Nullable Subject oldest() {
-        while (size > 0) {
-            Subject subject = subjects[first];
-            if (subject != null && isKept(subject, ids[first])) {
-                return subject;
-            }
-            subjects[first] = null;
-            first = (first + 1) % ids.length;
-            size--;
-        }
-        return null;
-    }
-
-    private static boolean isKept(Subject subject, long msgId) {
-        return subject.history != null && subject.history.msgId(0) <= msgId;
-    }
-
-    private void append(long msgId, Subject subject) {
-        if (size == ids.length) {
-            resize(size * 2);
-        }
-        int position = (first + size) % ids.length;
-        ids[position] = msgId;
-        subjects[position] = subject;
-        size++;
-    }
-
-    /** Resizes the circular buffer, and drops the entries of evicted messages. */
-    private void resize(int capacity) {
-        long[] newIds = new long[capacity];
-        @Nullable Subject[] newSubjects = new @Nullable Subject[capacity];
-        int newSize = 0;
-        for (int i = 0; i < size; i++) {
-            int position = (first + i) % ids.length;
-            Subject subject = subjects[position];
-            if (subject != null && isKept(subject, ids[position])) {
-                newIds[newSize] = ids[position];
-                newSubjects[newSize++] = subject;
-            }
-        }
-        ids = newIds;
-        subjects = newSubjects;
-        first = 0;
-        size = newSize;
     }
 }

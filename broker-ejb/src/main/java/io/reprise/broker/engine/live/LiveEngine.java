@@ -50,6 +50,7 @@ public final class LiveEngine implements LiveFeed {
     static final int PAGE_SIZE = 256;
 
     private static final int EXPIRY_BATCH = 1_000;
+    private static final int FLUSH_PAGE_SIZE = 1_024;
 
     private final LiveContext context;
     private final LiveCounters counters = new LiveCounters();
@@ -62,9 +63,8 @@ public final class LiveEngine implements LiveFeed {
     private final StreamHost host;
     private volatile LiveGauges gauges = LiveGauges.EMPTY;
     private volatile @Nullable String endReason;
-    /** The outcome of the last batch of direct snapshots. */
-    private volatile CompletableFuture<CommitOutcome> lastFlush =
-            CompletableFuture.completedFuture(new CommitOutcome.Stored(0, 0));
+    /** Completes when the last batch of direct snapshots has an outcome. */
+    private volatile CompletableFuture<?> lastFlush = CompletableFuture.allOf();
 
     public LiveEngine(LiveContext context) {
         this(context, Inbox.Bounds.DEFAULT, PAGE_SIZE);
@@ -361,24 +361,40 @@ public final class LiveEngine implements LiveFeed {
      * on the database if large snapshots must first be stored in separate rows.
      */
     public synchronized void flush() {
-        List<DirectSnapshot> unwritten = loop.call(state::takeUnwritten);
-        if (unwritten.isEmpty()) {
-            return;
+        List<WriteBehind.Unwritten> batch = List.copyOf(loop.call(state::takeUnwritten));
+        RuntimeException failure = null;
+        for (int from = 0; from < batch.size(); from += FLUSH_PAGE_SIZE) {
+            List<WriteBehind.Unwritten> page = batch.subList(from, Math.min(batch.size(), from + FLUSH_PAGE_SIZE));
+            if (failure == null) {
+                try {
+                    lastFlush = CompletableFuture.allOf(lastFlush, write(page));
+                } catch (RuntimeException e) {
+                    failure = e;
+                }
+            }
+            if (failure != null) {
+                onFlushCompleted(page, false);
+            }
         }
-        try {
-            LiveStore.PreparedSnapshots prepared = context.store().prepare(unwritten);
-            CompletableFuture<CommitOutcome> flushed = new CompletableFuture<>();
-            // Submit from within the loop. A concurrent deletion then either comes first and excludes the snapshot, or
-            // follows it in the log.
-            loop.call(() -> prepared.store(state::isBeingWritten)).whenDecided(Runnable::run, outcome -> {
-                onFlushCompleted(!isNotStored(outcome));
-                flushed.complete(outcome);
-            });
-            lastFlush = flushed;
-        } catch (RuntimeException e) {
-            onFlushCompleted(false);
-            throw e;
+        if (failure != null) {
+            throw failure;
         }
+    }
+
+    private CompletableFuture<CommitOutcome> write(List<WriteBehind.Unwritten> page) {
+        List<DirectSnapshot> current = page.stream()
+                .filter(WriteBehind.Unwritten::isCurrent)
+                .map(WriteBehind.Unwritten::snapshot)
+                .toList();
+        LiveStore.PreparedSnapshots prepared = context.store().prepare(current);
+        CompletableFuture<CommitOutcome> flushed = new CompletableFuture<>();
+        // Submit from within the loop. A concurrent deletion then either comes first and excludes the snapshot, or
+        // follows it in the log.
+        loop.call(() -> prepared.store(state::isBeingWritten)).whenDecided(Runnable::run, outcome -> {
+            onFlushCompleted(page, !isNotStored(outcome));
+            flushed.complete(outcome);
+        });
+        return flushed;
     }
 
     /** Writes the retained direct messages received so far, and waits for that. It takes two batches if one is being written. */
@@ -393,8 +409,8 @@ public final class LiveEngine implements LiveFeed {
         return outcome instanceof CommitOutcome.Rejected || outcome instanceof CommitOutcome.Unknown;
     }
 
-    private void onFlushCompleted(boolean isWritten) {
-        loop.submit(() -> state.onFlushCompleted(isWritten));
+    private void onFlushCompleted(List<WriteBehind.Unwritten> page, boolean isWritten) {
+        loop.submit(() -> state.onFlushCompleted(page, isWritten));
     }
 
     /** Forgets the recent messages of all topics and those that wait for their delivery time, between two tests. */

@@ -32,8 +32,12 @@ public final class LiveEraser {
 
     /** Makes subscribers skip stored messages, as they skip expired ones. Snapshots are removed through the log instead. */
     public void eraseStored(LongPredicate erased) {
+        long msgId = 0;
+        do {
+            long afterMsgId = msgId;
+            msgId = loop.call(() -> state.subjects().history().erase(erased, afterMsgId));
+        } while (msgId != 0);
         loop.call(() -> {
-            state.subjects().history().erase(erased);
             state.eraseBuffered(content -> erased.test(content.msgId()));
             return true;
         });

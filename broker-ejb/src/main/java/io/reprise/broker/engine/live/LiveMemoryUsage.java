@@ -40,16 +40,21 @@ final class LiveMemoryUsage {
         if (snapshots == null) {
             snapshots = budget.open(MemoryUse.CACHE, reason -> shrinkSoon());
         }
-        snapshots.set(memory.chargedBytes() - unwrittenBytes);
+        snapshots.set(memory.cachedBytes());
     }
 
     /** Safe to call from any thread. */
     private void shrinkSoon() {
         if (shrinking.compareAndSet(false, true)) {
-            loop.submit(() -> {
-                shrinking.set(false);
-                state.subjects().snapshots().dropOlderHalf();
-            });
+            loop.submit(() -> shrinkTo(state.subjects().snapshots().cachedBytes() / 2));
+        }
+    }
+
+    private void shrinkTo(long targetBytes) {
+        if (state.subjects().snapshots().shrinkTo(targetBytes)) {
+            loop.submit(() -> shrinkTo(targetBytes));
+        } else {
+            shrinking.set(false);
         }
     }
 

@@ -14,6 +14,7 @@ import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -202,7 +203,7 @@ final class LiveState {
         });
     }
 
-    List<DirectSnapshot> takeUnwritten() {
+    Collection<WriteBehind.Unwritten> takeUnwritten() {
         return unwritten.take();
     }
 
@@ -213,14 +214,15 @@ final class LiveState {
         return subject != null && written != null && subject.content == written;
     }
 
-    void onFlushCompleted(boolean isWritten) {
-        if (isWritten) {
-            for (Subject refused : unwritten.refused()) {
-                subjects.removeSnapshot(refused);
+    void onFlushCompleted(List<WriteBehind.Unwritten> page, boolean isWritten) {
+        for (WriteBehind.Unwritten taken : page) {
+            unwritten.complete(taken, isWritten);
+            // It got no id, so the quota had no room for it.
+            if (isWritten && taken.isCurrent() && taken.subject().stored == null) {
+                subjects.removeSnapshot(taken.subject());
                 counters.notRetained.increment();
             }
         }
-        unwritten.completeBatch(isWritten);
     }
 
     // ---- subscribers ----

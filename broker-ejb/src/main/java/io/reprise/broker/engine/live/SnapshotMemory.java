@@ -1,15 +1,20 @@
 package io.reprise.broker.engine.live;
 
+import static java.util.Objects.requireNonNull;
+
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.live.Expiry;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  * recently updated snapshots is evicted from memory. Content that is not stored yet is never evicted. Used only by the {@link LiveLoop}.
  */
 final class SnapshotMemory {
-    private final SnapshotIds ids = new SnapshotIds();
+    private final IdIndex<Subject> ids = new IdIndex<>();
+
+    /** The stored snapshots whose content is in memory. */
+    private final IdIndex<Subject> cached = new IdIndex<>();
     /** Sorted by topic, for listing and wildcard searches. */
     private final NavigableMap<String, Subject> byTopic = new TreeMap<>();
 
@@ -29,9 +37,6 @@ final class SnapshotMemory {
 
     private @Nullable Subject oldest;
     private @Nullable Subject newest;
-
-    /** The oldest snapshot that eviction has not visited yet; null if there is none. */
-    private @Nullable Subject nextToEvict;
 
     private long count;
     private long inMemoryCount;
@@ -48,22 +53,23 @@ final class SnapshotMemory {
         return bytes;
     }
 
-    /** Returns the heap that the contents hold. */
-    long chargedBytes() {
-        return chargedBytes;
-    }
-
-    /** Returns the part of {@link #chargedBytes} that is not stored yet. */
+    /** Returns the heap of the contents that are not stored yet. */
     long unwrittenBytes() {
         return unwrittenBytes;
     }
 
     /** Returns up to {@code limit} subjects with a snapshot whose topics sort after {@code afterTopic}, in order. */
     List<Subject> pageAfter(String afterTopic, int limit) {
-        return byTopic.tailMap(afterTopic, false).values().stream()
-                .filter(Subject::hasVisibleSnapshot)
-                .limit(limit)
-                .toList();
+        // A stream would first count the whole tail.
+        Iterator<Subject> rest = byTopic.tailMap(afterTopic, false).values().iterator();
+        List<Subject> page = new ArrayList<>();
+        while (page.size() < limit && rest.hasNext()) {
+            Subject subject = rest.next();
+            if (subject.hasVisibleSnapshot()) {
+                page.add(subject);
+            }
+        }
+        return page;
     }
 
     /** Returns the subjects that have a snapshot. The caller must not change the map. */
@@ -95,6 +101,9 @@ final class SnapshotMemory {
             long expirationMillis,
             @Nullable Content content,
             LiveLimits limits) {
+        // A snapshot only makes room for itself. After a limit was lowered, enforceLimits evicts the rest in batches.
+        long maxCount = Math.max(inMemoryCount, limits.maxSnapshots());
+        long maxBytes = Math.max(bytes, limits.maxSnapshotBytes());
         if (!subject.hasSnapshot()) {
             byTopic.put(subject.topic, subject);
         }
@@ -113,17 +122,27 @@ final class SnapshotMemory {
             unwrittenBytes += stored == null ? content.charge().bytes() : 0;
         }
         if (stored != null) {
-            ids.put(stored.msgId(), subject);
+            index(subject);
         }
         link(subject);
-        enforceLimits(limits);
+        evictWhile(() -> inMemoryCount > maxCount || bytes > maxBytes, Integer.MAX_VALUE);
+    }
+
+    private void index(Subject subject) {
+        ids.put(subject.snapshotMsgId(), subject);
+        if (subject.content != null) {
+            cached.put(subject.snapshotMsgId(), subject);
+        }
     }
 
     void markStored(Subject subject, Content content, StoredSnapshot stored, LiveLimits limits) {
         unwrittenBytes -= subject.stored == null ? content.charge().bytes() : 0;
         content.markStored(stored.msgId());
+        // A write with an unknown outcome is repeated, so the snapshot may have an id already.
+        ids.remove(subject.snapshotMsgId());
+        cached.remove(subject.snapshotMsgId());
         subject.stored = stored;
-        ids.put(stored.msgId(), subject);
+        index(subject);
         if (exceedsLimits(limits)) {
             evictContent(subject, content);
         }
@@ -161,28 +180,30 @@ final class SnapshotMemory {
         return expired;
     }
 
-    void enforceLimits(LiveLimits limits) {
-        while (exceedsLimits(limits) && nextToEvict != null) {
-            Content content = nextToEvict.content;
-            if (content != null && nextToEvict.stored != null) {
-                evictContent(nextToEvict, content);
-            }
-            nextToEvict = nextToEvict.newerSnapshot;
-        }
+    /** Evicts a batch of the contents that exceed the limits. Returns whether there may be more. */
+    boolean enforceLimits(LiveLimits limits) {
+        return evictWhile(() -> exceedsLimits(limits), Subjects.EVICTION_BATCH);
     }
 
-    /**
-     * Evicts half of the contents that can be read back, including those that {@link #enforceLimits} skipped while they
-     * were unwritten.
-     */
-    void dropOlderHalf() {
-        long targetBytes = (chargedBytes + unwrittenBytes) / 2;
-        for (Subject next = oldest; next != null && chargedBytes > targetBytes; next = next.newerSnapshot) {
-            Content content = next.content;
-            if (content != null && next.stored != null) {
-                evictContent(next, content);
+    /** Returns the heap of the contents that can be evicted. */
+    long cachedBytes() {
+        return chargedBytes - unwrittenBytes;
+    }
+
+    /** Evicts a batch of contents, towards a value of {@link #cachedBytes}. Returns whether there may be more. */
+    boolean shrinkTo(long targetBytes) {
+        return evictWhile(() -> cachedBytes() > targetBytes, Subjects.EVICTION_BATCH);
+    }
+
+    private boolean evictWhile(BooleanSupplier isTooLarge, int limit) {
+        for (int i = 0; i < limit; i++) {
+            Subject next = isTooLarge.getAsBoolean() ? cached.first() : null;
+            if (next == null) {
+                return false;
             }
+            evictContent(next, requireNonNull(next.content));
         }
+        return true;
     }
 
     private boolean exceedsLimits(LiveLimits limits) {
@@ -190,6 +211,7 @@ final class SnapshotMemory {
     }
 
     private void evictContent(Subject subject, Content content) {
+        cached.remove(subject.snapshotMsgId());
         subject.content = null;
         inMemoryCount--;
         bytes -= content.sizeBytes();
@@ -207,9 +229,6 @@ final class SnapshotMemory {
             newest.newerSnapshot = subject;
         }
         newest = subject;
-        if (nextToEvict == null) {
-            nextToEvict = subject;
-        }
     }
 
     private void unlink(Subject subject) {
@@ -219,9 +238,6 @@ final class SnapshotMemory {
         count--;
         if (subject.snapshotExpirationMillis != 0) {
             byExpiration.remove(subject);
-        }
-        if (nextToEvict == subject) {
-            nextToEvict = subject.newerSnapshot;
         }
         Subject older = subject.olderSnapshot;
         Subject newer = subject.newerSnapshot;

@@ -3,10 +3,7 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.HistoryChanges;
 import io.reprise.broker.model.live.SubjectPosition;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +16,7 @@ final class Subjects {
     /** The number of old messages, and of old snapshots, that one step of the loop evicts. */
     static final int EVICTION_BATCH = 512;
 
-    private final Map<String, Subject> byTopic = new HashMap<>();
+    private final SubjectTable byTopic = new SubjectTable();
 
     /** The subjects in use that have no snapshot, sorted for wildcard searches. {@link #snapshots} sorts the others. */
     private final NavigableMap<String, Subject> withoutSnapshot = new TreeMap<>();
@@ -58,7 +55,7 @@ final class Subjects {
     }
 
     Subject getOrCreate(String topic) {
-        return byTopic.computeIfAbsent(topic, Subject::new);
+        return byTopic.getOrCreate(topic);
     }
 
     int count() {
@@ -221,7 +218,7 @@ final class Subjects {
         boolean hasMore = history.evictExpired(limits, nowMillis);
         unread.evictExpired(nowMillis);
         hasMore |= snapshots.expire(limits, nowMillis, this::removeIfUnused);
-        snapshots.enforceLimits(limits);
+        hasMore |= snapshots.enforceLimits(limits);
         return hasMore;
     }
 
@@ -252,7 +249,7 @@ final class Subjects {
     void removeIfUnused(Subject subject) {
         updateIndex(subject);
         if (subject.isUnused()) {
-            byTopic.remove(subject.topic, subject);
+            byTopic.remove(subject);
             forget(subject.evictedThroughMsgId);
         }
     }
@@ -271,7 +268,7 @@ final class Subjects {
     /** Clears all history and marks all positions unknown, after a failure that may have skipped messages. */
     void invalidate(long throughMsgId) {
         forgetAll(throughMsgId);
-        for (Subject subject : new ArrayList<>(byTopic.values())) {
+        for (Subject subject : byTopic.copy()) {
             subject.isHeadKnown = false;
             history.clear(subject);
             subject.evictedThroughMsgId = Math.max(subject.evictedThroughMsgId, throughMsgId);

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.live.LiveStore.DirectSnapshot;
 import io.reprise.broker.model.message.Message;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,12 @@ final class WriteBehind {
     private Map<Subject, Unwritten> waiting = new LinkedHashMap<>();
     private Map<Subject, Unwritten> beingWritten = Map.of();
 
-    private record Unwritten(Content content, DirectSnapshot snapshot) {}
+    record Unwritten(Subject subject, Content content, DirectSnapshot snapshot) {
+        /** Safe to call from any thread. */
+        boolean isCurrent() {
+            return subject.content == content;
+        }
+    }
 
     /** Queues a subject's new snapshot, replacing any that is already queued. */
     void add(Subject subject, Content content, Message message, long afterMsgId) {
@@ -23,6 +29,7 @@ final class WriteBehind {
         waiting.put(
                 subject,
                 new Unwritten(
+                        subject,
                         content,
                         new DirectSnapshot(
                                 message,
@@ -38,19 +45,16 @@ final class WriteBehind {
     }
 
     /**
-     * Returns the next batch to write, without snapshots that are no longer current. Returns an empty list while a
-     * batch is being written.
+     * Returns the next batch to write, or nothing while a batch is being written. The caller may read it outside the loop, until it
+     * completes the first snapshot.
      */
-    List<DirectSnapshot> take() {
+    Collection<Unwritten> take() {
         if (!beingWritten.isEmpty()) {
             return List.of();
         }
         beingWritten = waiting;
-        beingWritten
-                .entrySet()
-                .removeIf(entry -> entry.getKey().content != entry.getValue().content());
         waiting = new LinkedHashMap<>();
-        return beingWritten.values().stream().map(Unwritten::snapshot).toList();
+        return beingWritten.values();
     }
 
     /** Returns the subject's content in the batch that is being written, or null. */
@@ -60,22 +64,11 @@ final class WriteBehind {
         return written == null ? null : written.content();
     }
 
-    /** Returns the subjects whose current snapshot was in the written batch, but got no id. The quota had no room for those. */
-    List<Subject> refused() {
-        return beingWritten.keySet().stream()
-                .filter(subject -> subject.stored == null && subject.content == contentInBatch(subject))
-                .toList();
-    }
-
-    /** Completes the batch. If the write failed, the snapshots that are still current are queued again. */
-    void completeBatch(boolean isWritten) {
-        if (!isWritten) {
-            beingWritten.forEach((subject, unwritten) -> {
-                if (subject.content == unwritten.content()) {
-                    waiting.putIfAbsent(subject, unwritten);
-                }
-            });
+    /** Completes a snapshot of the batch. If the write failed and it is still current, it is queued again. */
+    void complete(Unwritten taken, boolean isWritten) {
+        beingWritten.remove(taken.subject());
+        if (!isWritten && taken.isCurrent()) {
+            waiting.putIfAbsent(taken.subject(), taken);
         }
-        beingWritten = Map.of();
     }
 }

@@ -256,7 +256,7 @@ public final class LiveBenchmark {
             VpnAdministration administration = broker.administration(Broker.DEFAULT_VPN);
             administration.changeVpn(
                     administration.vpn().settings().with(Map.of("maxCacheBytes", WildcardBenchmark.HISTORY_BYTES)), -1);
-            fill(broker.vpn(Broker.DEFAULT_VPN), count);
+            new WildcardBenchmark(broker.vpn(Broker.DEFAULT_VPN), count, this::databaseBytesSent).fill();
         } finally {
             broker.close(Duration.ofSeconds(30));
         }
@@ -285,7 +285,7 @@ public final class LiveBenchmark {
         return TopicName.of("/Stocks/" + number % 100 + "/" + number);
     }
 
-    private static void fill(MessageVpn vpn, int count) {
+    static void fill(MessageVpn vpn, int count) {
         for (int from = 0; from < count; from += 100) {
             WorkUnit unit = new WorkUnit();
             for (int number = from; number < Math.min(count, from + 100); number++) {

@@ -18,12 +18,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
  * Row {@code live-wildcard}: subscribers of all subjects of a price list, after a restart. Beside each case, another subscriber gets a
- * direct message every 2 ms, and its latency is measured. A missing message or a wrong status fails the run.
+ * direct message every 2 ms, and its latency is measured. The sleeps in between are the control: a held loop does not lengthen them, but a
+ * busy processor or a pause of the JVM does. A missing message or a wrong status fails the run.
  */
 final class WildcardBenchmark {
     static final String ROW = "live-wildcard";
@@ -49,6 +49,14 @@ final class WildcardBenchmark {
         this.vpn = vpn;
         this.subjects = subjects;
         this.databaseBytes = databaseBytes;
+    }
+
+    /** Publishes the price list, before the restart. */
+    void fill() throws Exception {
+        measure("new subjects", () -> {
+            LiveBenchmark.fill(vpn, subjects);
+            return "published";
+        });
     }
 
     void run() throws Exception {
@@ -137,32 +145,32 @@ final class WildcardBenchmark {
     private void measure(String name, Callable<String> work) throws Exception {
         long startNanos = System.nanoTime();
         FutureTask<String> task = new FutureTask<>(work);
-        LongStream.Builder latencies = LongStream.builder();
+        Waits latencies = new Waits();
+        Waits sleeps = new Waits();
         try (Subscriber other = new Subscriber("other", new LiveStart.Nothing())) {
             other.awaitStatus();
             new Thread(task, ROW).start();
             do {
-                LockSupport.parkNanos(2_000_000);
-                long sentNanos = System.nanoTime();
-                vpn.live()
-                        .publish(Message.to(TopicName.of("other"))
-                                .deliveryMode(DeliveryMode.DIRECT)
-                                .build());
-                other.next();
-                latencies.add(System.nanoTime() - sentNanos);
+                sleeps.time(() -> LockSupport.parkNanos(2_000_000));
+                latencies.time(() -> {
+                    vpn.live()
+                            .publish(Message.to(TopicName.of("other"))
+                                    .deliveryMode(DeliveryMode.DIRECT)
+                                    .build());
+                    other.next();
+                });
             } while (!task.isDone());
         }
-        long[] nanos = latencies.build().sorted().toArray();
         System.out.printf(
                 Locale.ROOT,
-                "%s  %d subjects, %s: %s, in %.2f s; another subscriber: p99 %.1f ms, most %.1f ms%n",
+                "%s  %d subjects, %s: %s, in %.2f s; another subscriber: %s; a sleep of 2 ms: %s%n",
                 ROW,
                 subjects,
                 name,
                 task.get(),
                 (System.nanoTime() - startNanos) / 1e9,
-                nanos[nanos.length * 99 / 100] / 1e6,
-                nanos[nanos.length - 1] / 1e6);
+                latencies.summary(),
+                sleeps.summary());
     }
 
     private static void require(boolean condition, String actual) {
