@@ -11,7 +11,9 @@ import java.util.stream.Stream;
  * @param name needs no quoting in XPath or in WildFly's CLI
  */
 record ConfiguredDatasource(ServerState state, String name) {
-    private static final String ANY = "(//datasource | //xa-datasource)";
+    /** Without parentheses, which Java 25 refuses after the bar of a union. */
+    private static final String ANY = "//*[self::datasource or self::xa-datasource]";
+
     private static final String XA_URL = "xa-datasource-property[translate(@name, 'URL', 'url')='url']";
 
     boolean exists() {
