@@ -23,6 +23,7 @@ final class ExportHeadStart {
     private final MessageLineWriter out;
     private final List<Line> held = new ArrayList<>();
     private long heldBytes;
+    private int passedMessages;
     private boolean released;
 
     private record Line(LoggedMessage logged, Message message) {}
@@ -35,9 +36,20 @@ final class ExportHeadStart {
         held.add(new Line(logged, message));
         heldBytes += logged.sizeBytes();
 
-        if (released || held.size() == MAX_MESSAGES || heldBytes >= MAX_BYTES) {
+        if (released || heldBytes >= MAX_BYTES) {
             release();
         }
+    }
+
+    /** Counts a message of the log, also one that a filter leaves out: it is the lead over trimming that matters. */
+    void pass() throws IOException {
+        if (!held.isEmpty() && ++passedMessages == MAX_MESSAGES) {
+            release();
+        }
+    }
+
+    boolean hasStarted() {
+        return released || !held.isEmpty();
     }
 
     /** Drops the messages before one that was trimmed, or throws if some have been written. */
@@ -48,6 +60,7 @@ final class ExportHeadStart {
         }
         held.clear();
         heldBytes = 0;
+        passedMessages = 0;
     }
 
     void release() throws IOException {

@@ -85,12 +85,12 @@ record LogExport(ReplayLog log, long afterMsgId, long throughMsgId, List<TopicFi
         List<LoggedMessage> page = log.after(afterMsgId, PAGE_SIZE);
         for (int index = 0; index < page.size() && page.get(index).msgId() <= throughMsgId; index++) {
             LoggedMessage logged = page.get(index);
+            lines.pass();
             if (index == PAGE_SIZE - 1) {
                 // The pages overlap by one message, which proves that none was trimmed between them.
                 page = log.after(logged.msgId() - 1, PAGE_SIZE);
                 if (page.isEmpty() || page.get(0).msgId() != logged.msgId()) {
-                    requireTrimmed(logged);
-                    lines.restart(logged);
+                    startAfter(logged, lines);
                 }
                 index = -1;
             } else if (matches(TopicName.of(logged.topic()))) {
@@ -104,21 +104,21 @@ record LogExport(ReplayLog log, long afterMsgId, long throughMsgId, List<TopicFi
                 if (message.isPresent()) {
                     lines.add(logged, message.get());
                 } else {
-                    requireTrimmed(logged);
-                    lines.restart(logged);
+                    startAfter(logged, lines);
                 }
             }
         }
         lines.release();
     }
 
-    /** The start must not move past older messages that are still in the log. */
-    private void requireTrimmed(LoggedMessage missing) {
-        if (!log.before(missing.msgId(), 1).isEmpty()) {
+    /** The start must not move past exported messages that are still in the log. */
+    private void startAfter(LoggedMessage missing, ExportHeadStart lines) {
+        if (lines.hasStarted() && !log.before(missing.msgId(), 1).isEmpty()) {
             throw new BrokerException(
                     ErrorCode.NOT_FOUND,
                     "message " + missing.msgId() + " was erased or lost before it could be exported");
         }
+        lines.restart(missing);
     }
 
     private boolean matches(TopicName topic) {

@@ -3,17 +3,23 @@ package io.reprise.broker.web.management.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.model.erasure.ErasureCriteria;
+import io.reprise.broker.model.erasure.ErasureState;
+import io.reprise.broker.model.erasure.Erasures;
 import io.reprise.broker.model.json.StrictJson;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.ReplayLogSpi;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.HttpServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -113,6 +119,34 @@ class LogExportTest {
         assertThatThrownBy(() -> bodies("")).hasStackTraceContaining("IOException");
     }
 
+    @Test
+    void filteredExportBreaksRatherThanDropAMatchFarBehindIt() {
+        server.engine()
+                .publish(
+                        IntStream.range(0, 1_100).mapToObj(n -> message("" + n)).toArray(Message[]::new));
+        beforeMessage(
+                2, () -> server.vpn().replayLog().trimBefore(server.engine().id(1_100)));
+
+        assertThatThrownBy(() -> bodies("topic=t/a&topic=t/1050")).hasStackTraceContaining("IOException");
+    }
+
+    @Test
+    void erasingTheFirstMatchOnlyMovesTheStart() {
+        beforeMessage(1, () -> erase("b"));
+
+        assertThat(bodies("topic=!t/a")).containsExactly("c");
+    }
+
+    private void erase(String name) {
+        Erasures erasures = server.engine().broker().replay().erasures(Caller.management(Broker.DEFAULT_VPN));
+        String id = erasures.start(ErasureCriteria.ofSelector("name = '" + name + "'"), false, "ann")
+                .id();
+        Awaitility.await().until(() -> {
+            server.engine().advance(Duration.ofSeconds(1));
+            return erasures.find(id).orElseThrow().state() == ErasureState.COMPLETE;
+        });
+    }
+
     private void beforeMessage(int number, Runnable action) {
         server.engine()
                 .beforeNext(
@@ -138,7 +172,10 @@ class LogExportTest {
     }
 
     private static Message message(String name) {
-        return Message.to(TopicName.of("t/" + name)).text(name).build();
+        return Message.to(TopicName.of("t/" + name))
+                .property("name", name)
+                .text(name)
+                .build();
     }
 
     private static Message reminder(String text, String key) {
