@@ -13,6 +13,7 @@ import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.RepeatedFailures;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
@@ -60,6 +61,7 @@ final class Committer implements Runnable {
     private final CommitListener listener;
     private final List<CommitterTask> tasks = new ArrayList<>();
     private final SubjectHeads heads;
+    private final RepeatedFailures trimFailures = new RepeatedFailures();
     private final AtomicLong steps = new AtomicLong();
     private Draft currentDraft;
     private volatile VpnSummary summary;
@@ -332,6 +334,11 @@ final class Committer implements Runnable {
             logQuota.trimFor(draft);
             return false;
         } catch (BrokerException e) {
+            LOG.log(
+                    trimFailures.levelFor(System.Logger.Level.WARNING, e),
+                    "cannot trim the replay log of VPN '" + store.vpn()
+                            + "', and sends will be refused once it is full",
+                    e);
             if (logQuota.fitsUntrimmed(draft)) {
                 return false;
             }
