@@ -48,6 +48,8 @@
     <version.jakarta.jms>3.1.0</version.jakarta.jms>
     <version.jakarta.resource>2.1.0</version.jakarta.resource>
     <version.hibernate>6.6.31.Final</version.hibernate>
+    <!-- That of WildFly 41. The full stage runs the store's tests on it too -->
+    <version.hibernate.newest>7.4.5.Final</version.hibernate.newest>
     <!-- What the EAR carries -->
     <version.mariadb.driver>3.5.11</version.mariadb.driver>
     <version.flyway>13.12.1</version.flyway>

@@ -167,6 +167,52 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- The store's tests once more. As on a newer server, only the libraries change, and nothing is compiled against them -->
+      <id>full</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>newest-hibernate</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>io/reprise/broker/engine/store/*Test.java</include>
+                  </includes>
+                  <reportNameSuffix>newest-hibernate</reportNameSuffix>
+                  <classpathDependencyExcludes>
+                    <exclude>org.hibernate.orm:hibernate-core</exclude>
+                    <exclude>org.hibernate.common:hibernate-commons-annotations</exclude>
+                    <exclude>org.antlr:antlr4-runtime</exclude>
+                    <exclude>net.bytebuddy:byte-buddy</exclude>
+                    <!-- These three contain Jakarta Persistence 3.1 -->
+                    <exclude>jakarta.persistence:jakarta.persistence-api</exclude>
+                    <exclude>jakarta.platform:jakarta.jakartaee-api</exclude>
+                    <exclude>jakarta.platform:jakarta.jakartaee-web-api</exclude>
+                  </classpathDependencyExcludes>
+                  <additionalClasspathDependencies>
+                    <dependency>
+                      <groupId>org.hibernate.orm</groupId>
+                      <artifactId>hibernate-core</artifactId>
+                      <version>${version.hibernate.newest}</version>
+                    </dependency>
+                  </additionalClasspathDependencies>
+                  <systemPropertyVariables>
+                    <test.hibernate>${version.hibernate.newest}</test.hibernate>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 
   <build>
@@ -184,6 +230,7 @@
             <campaign.replay.kills>${campaign.replay.kills}</campaign.replay.kills>
             <campaign.snapshot.kills>${campaign.snapshot.kills}</campaign.snapshot.kills>
             <fold.runs>${fold.runs}</fold.runs>
+            <test.hibernate>${version.hibernate}</test.hibernate>
             <java.util.logging.config.file>${project.basedir}/src/test/resources/logging.properties</java.util.logging.config.file>
           </systemPropertyVariables>
         </configuration>
