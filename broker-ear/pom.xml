@@ -138,7 +138,9 @@
                 <offline script="reprise-cluster.cli"/>
                 <offline script="reprise-cluster-undo.cli"/>
                 <copy file="${io.reprise.broker:reprise-cli:jar}" tofile="${project.build.directory}/server/reprise-cli.jar"/>
-                <copy file="cli/src/main/bin/reprise" todir="${project.build.directory}/server"/>
+                <copy todir="${project.build.directory}/server">
+                  <fileset dir="cli/src/main/bin"/>
+                </copy>
                 <chmod file="${project.build.directory}/server/reprise" perm="755"/>
                 <zip destfile="${project.build.directory}/reprise-server.zip" modificationtime="${entry.time}">
                   <fileset dir="${project.build.directory}/server" excludes="reprise"/>

@@ -46,7 +46,9 @@
                     <filter token="version.mariadb.driver" value="${version.mariadb.driver}"/>
                   </filterset>
                 </copy>
-                <copy file="../cli/src/main/bin/reprise" todir="${layout}/packages/reprise/content/bin"/>
+                <copy todir="${layout}/packages/reprise/content/bin">
+                  <fileset dir="../cli/src/main/bin"/>
+                </copy>
                 <copy todir="${layout}/packages/reprise/content/docs/licenses/reprise">
                   <file file="../../LICENSE"/>
                   <fileset dir="../src/main/licenses"/>

@@ -122,7 +122,7 @@ final class DemonstrationStack {
 
     void printPathHint() {
         Path folder = BrokerEar.file().toAbsolutePath().normalize().resolveSibling("server");
-        out.println("To put the reprise command on your PATH: export PATH=\"$PATH:" + folder + "\"");
+        out.println(PathHint.of(System.getProperty("os.name"), folder.toString()));
     }
 
     /** Stops the server and then the database. A second call waits for the first and does nothing. */
