@@ -35,6 +35,7 @@ import java.util.Objects;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -64,6 +65,11 @@ class BackupTest {
         otherServer = EmbeddedMariaDb.startTemporary();
     }
 
+    @BeforeEach
+    void emptyTheSchema() throws SQLException {
+        execute("CREATE OR REPLACE DATABASE " + EmbeddedMariaDb.DATABASE);
+    }
+
     @AfterAll
     static void stopDatabases() {
         server.close();
@@ -80,14 +86,14 @@ class BackupTest {
             try (BackupLoad load = new BackupLoad(original, ledger)) {
                 awaitMore(ledger, 200);
                 before = ledger.snapshot();
-                run(server, EmbeddedMariaDb.DATABASE, PAGE.commands("=reprise.sql reprise"));
+                run(server, PAGE.commands("=reprise.sql reprise"));
                 after = ledger.snapshot();
                 awaitMore(ledger, 50);
             }
         }
 
         start(otherServer, EmbeddedMariaDb.DATABASE).close(); // leaves tables that the restore must replace
-        run(otherServer, EmbeddedMariaDb.DATABASE, PAGE.commands("reprise < reprise.sql"));
+        run(otherServer, PAGE.commands("reprise < reprise.sql"));
 
         try (EmbeddedBroker restored = start(otherServer, EmbeddedMariaDb.DATABASE)) {
             BackupContent.assertConsistentSnapshot(restored, before, after);
@@ -138,15 +144,15 @@ class BackupTest {
      */
     @Test
     void clearingOriginMarkAssignsNewOrigin() throws Exception {
-        execute("CREATE DATABASE copied");
+
         long origin;
-        try (EmbeddedBroker original = start(server, "copied")) {
+        try (EmbeddedBroker original = start(server, EmbeddedMariaDb.DATABASE)) {
             origin = original.administration().vpn().origin();
         }
 
-        run(server, "copied", REPORT_RESTORE);
+        run(server, REPORT_RESTORE);
 
-        try (EmbeddedBroker restarted = start(server, "copied")) {
+        try (EmbeddedBroker restarted = start(server, EmbeddedMariaDb.DATABASE)) {
             assertThat(restarted.administration().vpn().origin()).isNotEqualTo(origin);
         }
     }
@@ -154,19 +160,19 @@ class BackupTest {
     /** This is how to move a database by a dump: the broker is stopped, and the old database is not used again. */
     @Test
     void updatingOriginMarkKeepsOriginOfMovedDatabase() throws Exception {
-        execute("CREATE DATABASE moved_from");
+
         long origin;
-        try (EmbeddedBroker original = start(server, "moved_from")) {
+        try (EmbeddedBroker original = start(server, EmbeddedMariaDb.DATABASE)) {
             configure(original);
             publish(original, "waiting");
             origin = original.administration().vpn().origin();
         }
-        run(server, "moved_from", PAGE.commands("=reprise.sql reprise"));
-        run(server, "moved_to", PAGE.commands("reprise < reprise.sql"));
+        run(server, PAGE.commands("=reprise.sql reprise"));
+        run(otherServer, PAGE.commands("reprise < reprise.sql"));
 
-        run(server, "moved_to", PAGE.commands("database_mark"));
+        run(otherServer, PAGE.commands("database_mark"));
 
-        try (EmbeddedBroker moved = start(server, "moved_to");
+        try (EmbeddedBroker moved = start(otherServer, EmbeddedMariaDb.DATABASE);
                 JMSContext context = moved.connectionFactory().createContext()) {
             assertThat(context.createConsumer(context.createQueue(BackupLoad.WORK))
                             .receiveBody(String.class, 20_000))
@@ -210,9 +216,8 @@ class BackupTest {
         return EmbeddedBroker.start(server.jdbcUrl(database), server.user(), server.password());
     }
 
-    /** Runs commands of the page on a schema of any name. */
-    private void run(EmbeddedMariaDb target, String schema, String commands) throws Exception {
-        new PageShell(folder).withDatabase(target).run(commands.replaceAll(" reprise(?=\\s)", " " + schema));
+    private void run(EmbeddedMariaDb target, String commands) throws Exception {
+        new PageShell(folder).withDatabase(target).run(commands);
     }
 
     private static void execute(String sql) throws SQLException {

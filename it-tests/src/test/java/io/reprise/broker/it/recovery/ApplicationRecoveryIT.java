@@ -86,9 +86,7 @@ class ApplicationRecoveryIT {
 
         for (String block : blocks) {
             bookings.send(15);
-            String bean = block.contains("tuesday") ? SharedBooking.NAME : XA;
-            shell.run(block.replaceAll("\\b(shop|orders)\\b", bean)
-                    .replace("--broker-schema reprise", "--broker-schema " + bookings.brokerSchema()));
+            shell.run(block.replace("--broker-schema reprise", "--broker-schema " + bookings.brokerSchema()));
             bookings.assertTablesEqual();
         }
     }
@@ -96,15 +94,17 @@ class ApplicationRecoveryIT {
     @Test
     void theManualsBackupCommandKeepsTheEarlierFileIfTheDumpFails(@TempDir Path backups) throws Exception {
         Path earlier = Files.writeString(backups.resolve("monday.sql.gz"), "the earlier backup");
-        String failing = ManualPage.named("recovery.md")
-                .commands("restore-point create")
-                .replace("--application shop.war", "--replace --queue " + XA)
-                .replace("shop", "misspelled");
+        Path dump =
+                Files.writeString(backups.resolve("mariadb-dump"), "#!/bin/sh\necho 'Lost connection' >&2; exit 2\n");
+        assertThat(dump.toFile().setExecutable(true)).isTrue();
+        String backup = ManualPage.named("recovery.md").commands("restore-point create");
 
-        try (PageShell.Running shell =
-                new PageShell(backups).with(bookings.environment).start(failing)) {
+        try (PageShell.Running shell = new PageShell(backups)
+                .with(bookings.environment)
+                .withPrograms(backups)
+                .start(backup)) {
             assertThat(shell.process().waitFor()).isOne();
-            assertThat(shell.output()).contains("Unknown database 'misspelled'");
+            assertThat(shell.output()).contains("Lost connection");
         }
 
         assertThat(earlier).hasContent("the earlier backup");

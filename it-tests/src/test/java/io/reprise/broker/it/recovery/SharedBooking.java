@@ -17,7 +17,8 @@ import javax.sql.DataSource;
         })
 public class SharedBooking implements MessageListener {
 
-    static final String NAME = "recovery_shared";
+    /** The name of the application and the schema in docs/recovery.md. */
+    static final String NAME = "shop";
 
     @Resource(lookup = "java:jboss/datasources/Audit")
     private DataSource database;

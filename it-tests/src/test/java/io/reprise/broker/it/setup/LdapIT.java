@@ -67,15 +67,15 @@ class LdapIT {
                     "\n" + user.rolesLine() + "\n",
                     StandardOpenOption.APPEND);
         }
-        String realm = commandsOfTheManual()
-                .replaceFirst("(?s)/subsystem=elytron/security-domain.*", "")
-                .replaceFirst(".*reprise-username.*\n", "")
-                .replace("timeout=5000", "timeout=600000")
-                .replace("to=Roles", "to=groups")
-                .replace(
-                        "rdn-identifier=uid,",
-                        "rdn-identifier=uid, filter-name=\"(|(uid={0})(mail={0})(mail={0}@shop.example))\",")
-                .replace("reprise-ldap", "company");
+        // A company's existing realm, which lacks the manual's attribute for the user's one name
+        String realm = """
+                /subsystem=elytron/dir-context=company:add(url="%s", principal="cn=reprise,dc=example,dc=com", \
+                credential-reference={clear-text=change-me}, connection-timeout=600000, read-timeout=600000)
+                /subsystem=elytron/ldap-realm=company:add(dir-context=company, direct-verification=true, identity-mapping={ \
+                rdn-identifier=uid, filter-name="(|(uid={0})(mail={0})(mail={0}@shop.example))", \
+                search-base-dn="ou=people,dc=example,dc=com", attribute-mapping=[ \
+                {filter="(member={1})", filter-base-dn="ou=groups,dc=example,dc=com", from=cn, to=groups}]})
+                """.formatted(directory.url());
         broker.start(realm + """
                 /subsystem=elytron/distributed-realm=all:add(realms=[ApplicationRealm, company])
                 /subsystem=elytron/security-domain=ApplicationDomain:list-add(name=realms, value={realm=all, role-decoder=groups-to-roles})
@@ -286,12 +286,9 @@ class LdapIT {
     @Order(Integer.MAX_VALUE - 1)
     void withTheManualsSetUpEverySpellingAndAliasIsTheSameUser() throws Exception {
         broker.configure(
-                commandsOfTheManual()
-                        + ManualPage.named("security.md")
-                                .code("text", "trustedProxies")
-                                .replace("reload", "")
-                        + "/subsystem=elytron/security-domain=ApplicationDomain:write-attribute(name=default-realm, value=ApplicationRealm)");
-        broker.reload("dora");
+                "/subsystem=elytron/security-domain=ApplicationDomain:write-attribute(name=default-realm, value=ApplicationRealm)\n"
+                        + commandsOfTheManual());
+        broker.awaitReady("dora");
 
         for (String name : List.of("Till", "checkout", DN)) {
             noSpellingEscapesTheRules(name);
@@ -307,6 +304,8 @@ class LdapIT {
     @Test
     @Order(Integer.MAX_VALUE)
     void addressRuleAndAuditLogSeeTheClientBehindTheManualsProxy(@TempDir Path folder) throws Exception {
+        broker.configure(ManualPage.named("security.md").code("text", "trustedProxies"));
+        broker.awaitReady("dora");
         assertThat(as("dora", Installation.PASSWORD)
                         .json(
                                 "POST",

@@ -70,13 +70,12 @@ final class LoginServer implements AutoCloseable {
         awaitReady(Installation.USER);
     }
 
-    /** Returns the commands of the block of docs/logins.md that contains the text, without the reload. */
+    /** Returns the commands of the block of docs/logins.md that contains the text. */
     static String manual(String text) {
         return ManualPage.named("logins.md").code("text").stream()
                 .filter(code -> code.contains(text))
                 .findFirst()
-                .orElseThrow()
-                .replace("reload\n", "");
+                .orElseThrow();
     }
 
     void configure(String commands) throws IOException {
@@ -91,7 +90,7 @@ final class LoginServer implements AutoCloseable {
         awaitReady(administrator);
     }
 
-    private void awaitReady(String administrator) {
+    void awaitReady(String administrator) {
         RepriseClient broker = new RepriseClient(ShippedServer.HTTP_URI, administrator, Installation.PASSWORD);
         broker.awaitReady(Duration.ofMinutes(1));
         LISTENERS.forEach(name -> ports.put(

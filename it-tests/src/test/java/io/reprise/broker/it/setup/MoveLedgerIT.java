@@ -97,9 +97,12 @@ class MoveLedgerIT {
 
     /** Artemis pages most of the orders, and dead-letters the messages of two queues at their first rollback. */
     private static void declareDestinations() throws IOException {
-        String queues = Stream.of("orders", "invoices", "fleeting", "later", "poison", "bridged", "returned")
+        String queues = Stream.of("orders", "invoices", "fleeting", "later", "poison", "returned")
                 .map(name -> "<jms-queue name='%s' entries='java:/jms/%1$s'/>".formatted(name))
                 .collect(Collectors.joining());
+        // It has the JNDI name of the page's bridge, because the shop's bean would consume the messages of its own
+        // queue.
+        queues += "<jms-queue name='bridged' entries='java:/jms/bridged java:/jms/queue/orders'/>";
         ShippedServer.editConfiguration(
                 "<jms-queue name=\"DLQ\"",
                 queues + "<jms-topic name='news' entries='java:/jms/news'/><jms-queue name=\"DLQ\"");
@@ -282,7 +285,7 @@ class MoveLedgerIT {
         onArtemis.send("bridged", 6);
         broker.changeQueue("bridged", Map.of("maxMsgSpoolBytes", 1));
 
-        shell.run(onThisServer("reprise-bridge.cli").replace("queue/orders", "bridged"));
+        shell.run(onThisServer("reprise-bridge.cli"));
         await().atMost(TIMEOUT)
                 .until(() -> broker.statistic("bridged", "maxMsgSpoolUsageExceededDiscardedMsgCount") > 1
                         || ShippedServer.artemisCounter("DLQ", "message-count") > 0);

@@ -74,7 +74,7 @@ class OpenIdIT {
         broker.installation.online("reprise-bearer-undo.cli").assertSuccess();
         broker.configure(manual("login.issuer").replace("https://login.example.com/realms/shop", provider.issuer())
                 + manual("clientId"));
-        broker.reload(Installation.USER);
+        broker.awaitReady(Installation.USER);
         String till = provider.token("shop", "till");
         String olga = provider.token("shop", "olga");
 

@@ -85,6 +85,7 @@ class ShopSwitchoverIT {
                 /system-property=reprise.outageExceptions:add(value=java.net.SocketException)
                 /system-property=reprise.failurePauseInterval:add(value=PT1S)
                 """;
+        // The page itself tells its reader to write data-source for a non-XA one.
         return List.of(transactions == Transactions.XA ? commands : commands.replace("xa-data-source", "data-source"));
     }
 
