@@ -27,6 +27,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
@@ -68,12 +69,12 @@ final class BenchServer implements AutoCloseable {
     }
 
     /** Starts the database and the server on new data, and deploys the broker and the applications. */
-    static BenchServer start(Path folder, BenchOptions options) throws IOException, SQLException {
+    static BenchServer start(Path folder, BenchOptions options) throws IOException, SQLException, InterruptedException {
         return start(folder, options, options.environment(), Map.of());
     }
 
     static BenchServer start(Path folder, BenchOptions options, Environment environment, Map<String, String> properties)
-            throws IOException, SQLException {
+            throws IOException, SQLException, InterruptedException {
         Delays.setAdded(false);
         EmbeddedMariaDb database =
                 EmbeddedMariaDb.start(environment.database(Files.createTempDirectory("reprise-bench")));
@@ -88,6 +89,7 @@ final class BenchServer implements AutoCloseable {
                 // The default delays each two-phase commit by milliseconds.
                 .withProperty("HornetqJournalEnvironmentBean.bufferFlushesPerSecond", "4000")
                 .withProperties(BenchOptions.engineProperties())
+                .withProperties(FullLog.systemProperties())
                 .withProperties(properties)
                 .withProperties(Listeners.onFreePort("amqp"))
                 .withProperties(Listeners.onFreePort("mqtt"))
@@ -116,7 +118,7 @@ final class BenchServer implements AutoCloseable {
         return new ApplicationDatasource(name, kind, jdbcUrl(database), database.user(), database.password());
     }
 
-    private void deploy(BenchOptions options) throws IOException, SQLException {
+    private void deploy(BenchOptions options) throws IOException, SQLException, InterruptedException {
         try (Connection connection = database.connect();
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE DATABASE orders");
@@ -134,6 +136,9 @@ final class BenchServer implements AutoCloseable {
         server.start();
         server.management().deploy(BrokerEar.file());
         client().awaitReady(READY_TIMEOUT);
+        if (FullLog.isSelected()) {
+            new FullLog(this).configure();
+        }
         BenchRow.queues().forEach(queue -> client().createQueue(queue, Map.of()));
         for (String queue : BenchRow.FAN_OUT_QUEUES) {
             client().createQueue(queue, Map.of());
@@ -142,6 +147,9 @@ final class BenchServer implements AutoCloseable {
         options.peers().forEach(peer -> server.management().deploy(BenchArchive.of(peer, BenchBean.values())));
         server.management().deploy(IdleServletArchive.create());
         server.management().deploy(BenchArchive.journalTimeout());
+        if (FullLog.isSelected()) {
+            new FullLog(this).fill();
+        }
     }
 
     /** These settings apply to both brokers. */
@@ -175,6 +183,9 @@ final class BenchServer implements AutoCloseable {
     }
 
     <T> T withReplayLog(int sizeMb, Callable<T> measurement) throws Exception {
+        if (FullLog.isSelected()) {
+            throw new IllegalArgumentException("This row creates its own replay log. Run it without bench.fullLog");
+        }
         client().createReplayLog(REPLAY_LOG, Map.of("maxSpoolUsage", sizeMb));
         try {
             return measurement.call();
@@ -351,15 +362,22 @@ final class BenchServer implements AutoCloseable {
 
     /** Reprise reclaims space in the background, which must not slow down the next measurement. */
     void awaitReclaimed() throws SQLException {
+        AtomicLong entries = new AtomicLong(Long.MAX_VALUE);
         try {
             Awaitility.await("the log to be reclaimed")
                     .atMost(RECLAIM_TIMEOUT)
                     .pollDelay(Duration.ZERO)
                     .pollInterval(POLL_INTERVAL)
-                    .until(() -> logEntries() < MAX_RESIDUAL_ENTRIES && undoHistory() < MAX_RESIDUAL_UNDO_LOGS);
+                    .until(() -> isReclaimed(entries) && undoHistory() < MAX_RESIDUAL_UNDO_LOGS);
         } catch (ConditionTimeoutException timeout) {
             System.out.printf("Not reclaimed yet: %d log entries, %d undo logs%n", logEntries(), undoHistory());
         }
+    }
+
+    /** A full replay log keeps its rows, so their number only stops falling. */
+    private boolean isReclaimed(AtomicLong earlierEntries) throws SQLException {
+        long entries = logEntries();
+        return FullLog.isSelected() ? entries >= earlierEntries.getAndSet(entries) : entries < MAX_RESIDUAL_ENTRIES;
     }
 
     private long undoHistory() throws SQLException {

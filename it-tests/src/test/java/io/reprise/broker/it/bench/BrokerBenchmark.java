@@ -83,6 +83,7 @@ public final class BrokerBenchmark {
             }
         }
         if (!BenchRow.selected(options).isEmpty()
+                || replaysFullLog(options)
                 || MqttBenchmark.isSelected(options)
                 || options.selects(IdleConnections.ROW)
                 || options.selects(IdleCpu.ROW)) {
@@ -106,6 +107,10 @@ public final class BrokerBenchmark {
                         .measure(report);
             }
         }
+        if (replaysFullLog(options)) {
+            List<BenchRow> replay = List.of(new FullLog(server).replayRow());
+            new Rounds(server, options).run(round -> comparison.runRound(replay, round));
+        }
         List<BenchRow> rows = BenchRow.selected(options);
         if (!rows.isEmpty()) {
             new Rounds(server, options).run(round -> comparison.runRound(rows, round));
@@ -126,6 +131,10 @@ public final class BrokerBenchmark {
         if (!comparison.failedRows().isEmpty()) {
             throw new IllegalStateException("These rows failed: " + comparison.failedRows());
         }
+    }
+
+    private static boolean replaysFullLog(BenchOptions options) {
+        return FullLog.isSelected() && options.selects(FullLog.REPLAY_ROW);
     }
 
     private List<BenchRow> named(List<String> names) {

@@ -16,8 +16,8 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * {@code POST /replay?topic=…&count=n} publishes n messages to a topic and resets the beans' counter. {@code GET
- * /replay?count=n} waits until the beans have received n messages, and returns the rate from the first to the last.
+ * {@code POST /replay?topic=…&count=n} publishes n messages to a topic, with {@code &singly} in a commit each. {@code DELETE /replay}
+ * resets the beans' counter. {@code GET /replay?count=n} waits until they have received n messages, and returns the rate from the first to the last.
  */
 @WebServlet("/replay")
 public class ReplayServlet extends HttpServlet {
@@ -31,10 +31,17 @@ public class ReplayServlet extends HttpServlet {
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response) throws ServletException {
         try {
-            publish(request.getParameter("topic"), count(request));
+            publish(
+                    request.getParameter("topic"),
+                    count(request),
+                    request.getParameter("singly") == null ? PER_TRANSACTION : 1);
         } catch (JMSException failure) {
             throw new ServletException(failure);
         }
+    }
+
+    @Override
+    protected void doDelete(HttpServletRequest request, HttpServletResponse response) {
         ReceiveCounter.INSTANCE.begin(Window.after(Duration.ZERO, Duration.ZERO), Integer.MAX_VALUE);
     }
 
@@ -48,7 +55,7 @@ public class ReplayServlet extends HttpServlet {
         response.getWriter().write(new LoadResult(count / seconds, 0, 0).line());
     }
 
-    private void publish(String topic, int count) throws JMSException {
+    private void publish(String topic, int count, int perTransaction) throws JMSException {
         try (Connection connection = factory.createConnection();
                 Session session = connection.createSession(true, Session.SESSION_TRANSACTED)) {
             MessageProducer producer = session.createProducer(session.createTopic(topic));
@@ -57,7 +64,7 @@ public class ReplayServlet extends HttpServlet {
                 BytesMessage message = session.createBytesMessage();
                 message.writeBytes(body);
                 producer.send(message);
-                if (number % PER_TRANSACTION == 0 || number == count) {
+                if (number % perTransaction == 0 || number == count) {
                     session.commit();
                 }
             }

@@ -10,7 +10,7 @@ import org.awaitility.Awaitility;
 
 /** The workloads that can be run against one broker. Not thread-safe. */
 final class Workloads {
-    private static final String LOGGED_TOPIC = "bench/logged";
+    static final String LOGGED_TOPIC = "bench/logged";
     private static final int UNTRIMMED_LOG_MB = 20_000;
 
     private static final int MESSAGE_HISTORY_MB = 10;
@@ -45,6 +45,9 @@ final class Workloads {
 
     /** Measures a row and removes the messages that it leaves. */
     Sample measure(BenchRow row) throws Exception {
+        if (peer == Peer.REPRISE && FullLog.isSelected()) {
+            new FullLog(server).renewRestorePoint();
+        }
         try {
             return row.measurement().run(this);
         } finally {
@@ -169,16 +172,22 @@ final class Workloads {
         String path = "replay?topic=" + LOGGED_TOPIC + "&count=" + options.replayed();
         return withReplayLog(on -> {
             server.call(peer, "POST", path);
-            server.client().subscribe(bean.queue(), LOGGED_TOPIC);
-            server.client().startReplay(bean.queue(), Map.of());
-            CpuTime before = CpuTime.now();
-            Sample sample = new Sample(
-                    LoadResult.parse(server.call(peer, "GET", path)),
-                    CpuTime.now().since(before));
-            server.client().unsubscribe(bean.queue(), LOGGED_TOPIC);
-            server.client().awaitDrained(bean.queue(), Duration.ofMinutes(1));
-            return sample;
+            return replayLogged(bean, options.replayed());
         });
+    }
+
+    /** Replays a log that holds this many messages of {@link #LOGGED_TOPIC}. */
+    Sample replayLogged(BenchBean bean, long count) throws Exception {
+        server.call(peer, "DELETE", "replay");
+        server.client().subscribe(bean.queue(), LOGGED_TOPIC);
+        server.client().startReplay(bean.queue(), Map.of());
+        CpuTime before = CpuTime.now();
+        Sample sample = new Sample(
+                LoadResult.parse(server.call(peer, "GET", "replay?count=" + count)),
+                CpuTime.now().since(before));
+        server.client().unsubscribe(bean.queue(), LOGGED_TOPIC);
+        server.client().awaitDrained(bean.queue(), Duration.ofMinutes(1));
+        return sample;
     }
 
     Sample brokerless(BenchBean bean) throws Exception {

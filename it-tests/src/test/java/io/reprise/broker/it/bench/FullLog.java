@@ -1,0 +1,77 @@
+package io.reprise.broker.it.bench;
+
+import io.reprise.broker.it.cli.Cli;
+import io.reprise.broker.model.spi.management.ProductionVpn;
+import java.io.IOException;
+import java.util.Map;
+
+/**
+ * The steady state of {@code bench.fullLog}: production settings, and a full replay log that every further send trims. The log is filled one
+ * message a commit, and each measurement follows a restore point. Not thread-safe.
+ */
+final class FullLog {
+    /** The log's quota, or 0 for a new broker with default settings. */
+    static final int MEGABYTES = Integer.getInteger("bench.fullLog", 0);
+
+    static final String REPLAY_ROW = "replay-full-log";
+
+    /** What {@code reprise server install --production} sets. */
+    private static final Map<String, String> PROPERTIES = Map.of(
+            "RecoveryEnvironmentBean.periodicRecoveryPeriod", "10",
+            "reprise.maxSequentialDeliveryFailures", "5",
+            "reprise.failurePauseInterval", "PT1S",
+            "reprise.outageExceptions",
+                    "java.net.SocketException,java.net.SocketTimeoutException,java.net.http.HttpTimeoutException",
+            "reprise.sharedDataSourceRequired", "true");
+
+    private final BenchServer server;
+
+    FullLog(BenchServer server) {
+        this.server = server;
+    }
+
+    static boolean isSelected() {
+        return MEGABYTES > 0;
+    }
+
+    static Map<String, String> systemProperties() {
+        return isSelected() ? PROPERTIES : Map.of();
+    }
+
+    /** Must precede the queues, which take their retry defaults from the VPN. */
+    void configure() {
+        server.client().changeVpn(ProductionVpn.vpnAttributes());
+        server.client().changeVpn(Map.of("maxSnapshotUsage", ProductionVpn.SNAPSHOT_QUOTA_MEGABYTES));
+        server.client().createReplayLog(ProductionVpn.REPLAY_LOG_NAME, Map.of("maxSpoolUsage", MEGABYTES));
+    }
+
+    void fill() throws IOException, InterruptedException {
+        long count = MEGABYTES * 1_000_000L / Sender.BODY_BYTES;
+        server.call(Peer.REPRISE, "POST", "replay?singly&topic=" + Workloads.LOGGED_TOPIC + "&count=" + count);
+        if (statistic("trimmedMsgs") == 0) {
+            throw new IllegalStateException("The replay log is not full");
+        }
+    }
+
+    /** A small log soon loses an older point, and with it the work of keeping one covered. */
+    void renewRestorePoint() {
+        cli().run("restore-point create nightly --replace").ok();
+    }
+
+    /** Returns the row that replays what {@link #fill} has logged. It must run before any other. */
+    BenchRow replayRow() {
+        return new BenchRow(
+                REPLAY_ROW,
+                "Replay of single commits to a transacted bean",
+                BenchRow.Kind.UNPAIRED,
+                workloads -> workloads.replayLogged(BenchBean.STANDARD, statistic("spooledMsgCount")));
+    }
+
+    private long statistic(String name) {
+        return cli().object("log show").getJsonNumber(name).longValue();
+    }
+
+    private Cli cli() {
+        return Cli.at(server.httpUri(), BenchServer.USER.name(), BenchServer.USER.password());
+    }
+}
