@@ -641,6 +641,64 @@
       </build>
     </profile>
     <profile>
+      <!-- Says which tests of this build were skipped, in all modules; see NeedsOwnDatabase and NeedsPosix -->
+      <id>existing-database</id>
+      <activation>
+        <property>
+          <name>reprise.db.url</name>
+        </property>
+      </activation>
+      <properties>
+        <build.start>${maven.build.timestamp}</build.start>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>skipped-tests</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <skip>${skipTests}</skip>
+                  <target>
+                    <macrodef name="count">
+                      <attribute name="property"/>
+                      <attribute name="reason"/>
+                      <sequential>
+                        <resourcecount property="@{property}">
+                          <tokens>
+                            <concat>
+                              <fileset dir=".." includes="*/target/*-reports/TEST-*.xml */*/target/*-reports/TEST-*.xml">
+                                <date when="after" datetime="${build.start}" pattern="yyyy-MM-dd'T'HH:mm:ssX"/>
+                              </fileset>
+                              <filterchain>
+                                <linecontains>
+                                  <contains value="&lt;skipped"/>
+                                  <contains value="@{reason}"/>
+                                </linecontains>
+                              </filterchain>
+                            </concat>
+                          </tokens>
+                        </resourcecount>
+                      </sequential>
+                    </macrodef>
+                    <count property="skipped.database" reason="needs its own database server"/>
+                    <count property="skipped.posix" reason="needs POSIX"/>
+                    <echo message="With -Dreprise.db.url, the build skipped ${skipped.database} tests that start, kill or administer a database server, and ${skipped.posix} that need a POSIX shell or file permissions."/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>coverage</id>
       <dependencies>
         <!-- The report covers this module's direct dependencies -->

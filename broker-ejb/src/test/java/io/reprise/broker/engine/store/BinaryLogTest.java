@@ -3,6 +3,7 @@ package io.reprise.broker.engine.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what the store writes to MariaDB's binary log. */
 @Timeout(60)
+@NeedsOwnDatabase
 class BinaryLogTest {
     private static final int BODY_BYTES = 500_000;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -49,6 +50,7 @@ class InterruptedMigrationTest {
     }
 
     @Test
+    @NeedsOwnDatabase
     void resumesWhenAMissingPrivilegeIsGranted() throws SQLException {
         server.execute("GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, INDEX ON " + schema
                 + ".* TO limited@'%' IDENTIFIED BY 'limited'");

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests that a log entry (one commit's row) is written by one prepared statement, outside any transaction [LOG.md L1]. */
 @Timeout(60)
+@NeedsOwnDatabase
 class L1OneStatementTest {
     private static final long ENTRIES = 50;
 

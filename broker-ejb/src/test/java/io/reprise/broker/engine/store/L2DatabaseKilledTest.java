@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.store.AppendResult.Kind;
 import io.reprise.broker.model.store.LogEntry;
+import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Kills and restarts the database while log entries (one row per commit) are being written [LOG.md L1, L2]. */
 @Timeout(120)
+@NeedsOwnDatabase
 class L2DatabaseKilledTest {
     private static final int ROUNDS = 4;
     private static final int ENTRIES_PER_ROUND = 30;

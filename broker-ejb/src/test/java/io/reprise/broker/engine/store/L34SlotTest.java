@@ -16,6 +16,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.VpnName;
@@ -82,6 +83,7 @@ class L34SlotTest {
     }
 
     @Test
+    @NeedsOwnDatabase
     void theDocumentedGrantWritesASlotThatIsNewerThanTheSnapshot() throws SQLException {
         try (TestBroker broker = TestBroker.onNewDatabase();
                 Connection application = connectApplication(broker)) {
@@ -101,6 +103,7 @@ class L34SlotTest {
     }
 
     @Test
+    @NeedsOwnDatabase
     void theDocumentedGrantNeitherReadsNorChangesNorLocksAnotherSlot() throws SQLException {
         try (TestBroker broker = TestBroker.onNewDatabase();
                 Connection application = connectApplication(broker);
@@ -154,6 +157,7 @@ class L34SlotTest {
     }
 
     @Test
+    @NeedsOwnDatabase
     void aTestRepairsTheProcedureAndKeepsItsGrants() throws SQLException {
         try (TestBroker broker = TestBroker.onNewDatabase();
                 Connection administrator = server.connect(schema(broker))) {
@@ -201,6 +205,7 @@ class L34SlotTest {
     }
 
     @Test
+    @NeedsOwnDatabase
     void aBrokerThatCannotCreateRoutinesServesAndRefusesOnlyLeases() throws SQLException {
         String schema = server.newDatabase();
         server.execute("GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, INDEX, ALTER, DROP ON " + schema
@@ -222,6 +227,7 @@ class L34SlotTest {
     }
 
     @Test
+    @NeedsOwnDatabase
     void aDumpOfBothSchemasRestoresTheRowsAndMessagesOfCommittedSlots(@TempDir Path folder) throws SQLException {
         Path dump = folder.resolve("dump.sql");
         try (EmbeddedMariaDb own = EmbeddedMariaDb.startTemporary();

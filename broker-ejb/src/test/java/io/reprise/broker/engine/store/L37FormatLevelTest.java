@@ -12,6 +12,7 @@ import io.reprise.broker.engine.vpn.EngineThreads;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.spi.ThreadPools;
 import io.reprise.broker.model.spi.UpgradeSpi;
+import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -66,6 +67,7 @@ class L37FormatLevelTest {
     }
 
     @Test
+    @NeedsOwnDatabase
     void aMissingPrivilegeLeavesTheWayBackOpen() throws SQLException {
         createAt(FormatLevel.PREVIOUS);
         server.execute("GRANT SELECT, INSERT, UPDATE, DELETE ON " + schema + ".* TO no_ddl@'%' IDENTIFIED BY 'no_ddl'");
@@ -104,6 +106,7 @@ class L37FormatLevelTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @NeedsOwnDatabase
     void aStartResumesOnTheSamePoolOnceThePrivilegesAreGranted(boolean globally) throws SQLException {
         createAt(FormatLevel.TWO);
         server.execute(

@@ -8,6 +8,7 @@ import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.it.process.FaultyProxy;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.store.LogEntry;
+import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import io.reprise.broker.model.vpn.VpnName;
 import java.io.IOException;
 import java.sql.Connection;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Reads of the log cost one round trip, and still return nothing from a read-only server [LOG.md L9]. */
+@NeedsOwnDatabase
 class L9LogReadTest {
     private static final MariaDbServer SERVER = MariaDbServer.startDedicated("--debug-no-sync");
     private static final String SCHEMA = BrokerNode.newSchema(SERVER);

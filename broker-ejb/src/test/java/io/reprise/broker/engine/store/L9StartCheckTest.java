@@ -8,6 +8,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.store.ServerCheck;
+import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -35,6 +36,7 @@ import org.mariadb.jdbc.MariaDbDataSource;
  * L9].
  */
 @Timeout(60)
+@NeedsOwnDatabase
 class L9StartCheckTest {
     private static MariaDbServer server;
     private static String schema;

@@ -22,6 +22,7 @@ import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.search.MessageSearch;
+import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * some also or only a message that is not logged, and one a large body.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@NeedsOwnDatabase
 class LogReadCostTest {
     private static final int ORDERS = 6_000;
     private static final int ORDERS_PER_RARE_ONE = 1_000;

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.it.database.DatabaseDump;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.database.ExistingMariaDb;
 import io.reprise.broker.it.database.MariaDbSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,12 +16,15 @@ import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An {@link EmbeddedMariaDb} configured for engine tests. {@link #shared()} returns the server of this JVM, and {@link
  * #startDedicated} starts one that a test may kill. Every server ends with the JVM.
+ *
+ * <p>If the user names an {@link ExistingMariaDb}, that is the shared server, and tests may only use their own schemas on it.
  */
 public final class MariaDbServer implements AutoCloseable {
     /** Undoes the launcher's tuning, because the store must work on a server with stock settings. */
@@ -34,7 +38,20 @@ public final class MariaDbServer implements AutoCloseable {
     private static final AtomicInteger DATABASES = new AtomicInteger();
     private static @Nullable MariaDbServer shared;
 
-    private final EmbeddedMariaDb server;
+    private final @Nullable EmbeddedMariaDb server;
+    private final int port;
+    private final String user;
+    private final String password;
+    private final Supplier<String> newDatabase;
+
+    private MariaDbServer(ExistingMariaDb existing) {
+        server = null;
+        port = existing.localPort();
+        user = existing.user();
+        password = existing.password();
+        newDatabase = existing::newSchema;
+        Runtime.getRuntime().addShutdownHook(new Thread(existing::dropCreated));
+    }
 
     private MariaDbServer(List<String> options) {
         List<String> all =
@@ -45,6 +62,10 @@ public final class MariaDbServer implements AutoCloseable {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+        port = server.port();
+        user = server.user();
+        password = server.password();
+        newDatabase = this::newNumberedDatabase;
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
     }
 
@@ -52,7 +73,9 @@ public final class MariaDbServer implements AutoCloseable {
     public static synchronized MariaDbServer shared() {
         if (shared == null) {
             // This server is never restarted, so it need not wait for the disk.
-            shared = startDedicated("--debug-no-sync");
+            shared = ExistingMariaDb.of(System.getProperties())
+                    .map(MariaDbServer::new)
+                    .orElseGet(() -> startDedicated("--debug-no-sync"));
         }
         return shared;
     }
@@ -63,19 +86,23 @@ public final class MariaDbServer implements AutoCloseable {
     }
 
     public int port() {
-        return server.port();
+        return port;
     }
 
     public String user() {
-        return server.user();
+        return user;
     }
 
     public String password() {
-        return server.password();
+        return password;
     }
 
     /** Creates an empty schema and returns its name. */
     public String newDatabase() {
+        return newDatabase.get();
+    }
+
+    private String newNumberedDatabase() {
         String name = "reprise" + DATABASES.incrementAndGet();
         execute("CREATE DATABASE " + name);
         return name;
@@ -83,7 +110,7 @@ public final class MariaDbServer implements AutoCloseable {
 
     /** Returns the URL of a schema, without options. */
     public String url(String database) {
-        return server.jdbcUrl(database);
+        return url(database, port);
     }
 
     /** Returns the URL that reaches a schema through a proxy on the given port. */
@@ -96,6 +123,9 @@ public final class MariaDbServer implements AutoCloseable {
     }
 
     public void execute(String sql) {
+        if (sql.startsWith("GRANT") || sql.startsWith("SET GLOBAL")) {
+            own();
+        }
         try (Connection connection = connect("");
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
@@ -106,9 +136,9 @@ public final class MariaDbServer implements AutoCloseable {
 
     /** Creates the schema on another server, from a dump. */
     void copyTo(MariaDbServer other, String schema) {
-        Path dump = server.log().resolveSibling(schema + ".sql");
-        DatabaseDump.writeTogether(server, List.of(schema), dump);
-        DatabaseDump.load(other.server, EmbeddedMariaDb.DATABASE, dump);
+        Path dump = own().log().resolveSibling(schema + ".sql");
+        DatabaseDump.writeTogether(own(), List.of(schema), dump);
+        DatabaseDump.load(other.own(), EmbeddedMariaDb.DATABASE, dump);
     }
 
     /** Returns the first column of the first row. */
@@ -125,34 +155,42 @@ public final class MariaDbServer implements AutoCloseable {
 
     /** Kills the server with SIGKILL. */
     public void kill() {
-        server.kill();
+        own().kill();
     }
 
     /** Restarts the server with the same data and port after {@link #kill()}. */
     public void start() {
-        server.start();
+        own().start();
     }
 
     /** Suspends the server with SIGSTOP. */
     public void pause() {
-        server.pause();
+        own().pause();
     }
 
     /** Resumes the server with SIGCONT. */
     public void resume() {
-        server.resume();
+        own().resume();
     }
 
     /** Returns the data directory. It may be copied while the server is paused, and replaced while it is down. */
     public Path data() {
-        return server.log().resolveSibling("data");
+        return own().log().resolveSibling("data");
+    }
+
+    private EmbeddedMariaDb own() {
+        if (server == null) {
+            throw new IllegalStateException("This test would change the server of -D" + ExistingMariaDb.URL_PROPERTY
+                    + ". Mark it with @NeedsOwnDatabase");
+        }
+        return server;
     }
 
     @Override
     public void close() {
-        if (server.isRunning()) {
-            server.kill();
+        if (own().isRunning()) {
+            own().kill();
         }
-        server.close();
+        own().close();
     }
 }

@@ -9,6 +9,7 @@ import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.store.PoolSize;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import io.reprise.broker.model.vpn.VpnName;
 import java.time.InstantSource;
 import org.jspecify.annotations.NullMarked;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Each VPN keeps two database connections, so the pool size limits the number of VPNs. */
 @NullMarked
+@NeedsOwnDatabase
 class VpnCapacityTest {
     private final String url = MariaDbServer.shared().url(BrokerNode.newSchema(MariaDbServer.shared()));
 

@@ -10,6 +10,7 @@ import io.reprise.broker.it.suite.SharedBroker;
 import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.it.wire.Listeners;
 import io.reprise.broker.model.build.BuildInfo;
+import io.reprise.broker.model.testing.NeedsPosix;
 import jakarta.jms.JMSContext;
 import jakarta.json.JsonObject;
 import java.io.ByteArrayOutputStream;
@@ -90,6 +91,7 @@ class CliIT {
     void onCallUserUnblocksAQueueInThreeCommands() throws IOException {
         Cli onCall = new Cli("support");
         eventually(() -> assertThat(onCall.run("queue show invoices").ok()).contains("active-consumer"));
+        long startNanos = System.nanoTime();
         cli.pipe("poison\n" + "good\n".repeat(137), "publish -q invoices").ok();
         eventually(() -> assertThat(onCall.run("status").ok())
                 .containsPattern("(?s)redelivery-unbounded.*critical.*/queues/invoices"));
@@ -98,7 +100,12 @@ class CliIT {
         assertThat(Files.readAllLines(SharedBroker.log()))
                 .filteredOn(line ->
                         line.contains("WFLYEJB0034") && line.contains("InvoiceBean") && line.contains("Could not book"))
-                .hasSize(1);
+                .as("a stack trace a minute")
+                .hasSizeBetween(
+                        1,
+                        1
+                                + (int) Duration.ofNanos(System.nanoTime() - startNanos)
+                                        .toMinutes());
         onCall.run("bean running --stacks").ok();
         assertThat(onCall.run("message get invoices " + id).ok())
                 .contains(
@@ -167,6 +174,7 @@ class CliIT {
     }
 
     @Test
+    @NeedsPosix
     void replayOfOneCustomerKeepsTheBacklogAndAsksOnATerminal() throws IOException {
         useNewVpn("cli-selector");
         cli.run("queue create q").ok();
@@ -514,6 +522,7 @@ class CliIT {
     }
 
     @Test
+    @NeedsPosix
     void shippedLauncherWorksThroughALinkAndClosesItsConsumerWhenTerminated(@TempDir Path directory) throws Exception {
         Path installed = Files.createDirectory(directory.resolve("with space"));
         try (var zip =

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.testing.NeedsPosix;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs {@code reprise configure} against a stand-in for WildFly's CLI that keeps the properties it is given. */
+@NeedsPosix
 class ConfigureCommandIT {
     private static final String PLAIN =
             "reprise.db.url=jdbc:mariadb://db/r?a=b\nreprise.db.user=jörg\nreprise.db.password=p#w \u00e4=1\nreprise.db.driver=/d.jar\n";

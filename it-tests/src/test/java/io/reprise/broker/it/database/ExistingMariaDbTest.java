@@ -9,11 +9,13 @@ import io.reprise.broker.it.process.JavaProcess;
 import io.reprise.broker.it.suite.BrokerDatabase;
 import io.reprise.broker.it.suite.SharedDatabase;
 import io.reprise.broker.it.suite.TestSchema;
+import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -52,6 +54,7 @@ class ExistingMariaDbTest {
     }
 
     @Test
+    @NeedsOwnDatabase
     void kitUsesItsOwnDatabaseAndDropsItAtTheEnd() throws Exception {
         theirs.execute("CREATE TABLE invoice (id INT)");
 
@@ -84,6 +87,20 @@ class ExistingMariaDbTest {
         assertThat(existing(theirs.jdbcUrl()).claimForDemonstration("unused")).isEqualTo(name);
     }
 
+    @ParameterizedTest
+    @CsvSource({"jdbc:mariadb://localhost/, 3306", "mariadb://LOCALHOST:3307/x, 3307", "mysql://127.0.0.1:1, 1"})
+    void findsThePortOfALocalServer(String url, int port) {
+        assertThat(existing(url).localPort()).isEqualTo(port);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"mariadb://db.invalid/", "mariadb://localhost,db.invalid/", "mariadb://localhost/?sslMode=trust"
+            })
+    void refusesToTreatAnotherServerAsLocal(String url) {
+        assertThatThrownBy(existing(url)::localPort).hasMessageContaining("on this machine");
+    }
+
     @Test
     void optionsOfTheUrlReplaceTheDefaults() {
         assertThat(existing("mysql://db.invalid:1?b=3&c=4").jdbcUrl("x", "a=1&b=2"))
@@ -101,6 +118,7 @@ class ExistingMariaDbTest {
     private ExistingMariaDb existing(String url) {
         Properties properties = new Properties();
         properties.setProperty("reprise.db.url", url);
+        properties.setProperty("reprise.db.user", theirs.user());
         properties.setProperty("reprise.db.password", theirs.password());
         return ExistingMariaDb.of(properties).orElseThrow();
     }

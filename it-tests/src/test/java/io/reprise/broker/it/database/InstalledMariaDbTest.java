@@ -3,6 +3,7 @@ package io.reprise.broker.it.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ class InstalledMariaDbTest {
     }
 
     @Test
+    @NeedsOwnDatabase
     void aLinkOnThePathLeadsToItsInstallation(@TempDir Path folder) throws IOException {
         MariaDbBinaries real = MariaDbBinaries.locate();
         Files.createSymbolicLink(folder.resolve("mariadbd"), real.server());
@@ -41,6 +43,7 @@ class InstalledMariaDbTest {
     }
 
     @Test
+    @NeedsOwnDatabase
     void theFoldersOfTheProgramsAndTheDataMayHaveSpaces(@TempDir Path folder) throws IOException, SQLException {
         Path programs = Files.createSymbolicLink(
                 folder.resolve("my programs"), MariaDbBinaries.locate().folder());

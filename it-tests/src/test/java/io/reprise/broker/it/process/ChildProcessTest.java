@@ -3,6 +3,7 @@ package io.reprise.broker.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.process.ChildProcess.Readiness;
+import io.reprise.broker.model.testing.NeedsPosix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
+@NeedsPosix
 class ChildProcessTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

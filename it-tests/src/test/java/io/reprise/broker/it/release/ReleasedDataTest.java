@@ -25,6 +25,7 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The current broker opens a database that an earlier release wrote with {@link SampleData}, and continues its work. */
 @ParameterizedClass
 @ValueSource(strings = {Broker.DEFAULT_VPN, SampleData.SECOND_VPN})
+@NeedsOwnDatabase
 abstract class ReleasedDataTest {
     private static @Nullable SampleBroker broker;
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.model.documentation.MarkdownPage;
+import io.reprise.broker.model.testing.NeedsPosix;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contents of the distribution archive. {@link DistributionIT} installs from it. */
+@NeedsPosix
 class ArchiveIT {
     private static final List<Library> LIBRARIES = new ArrayList<>();
     private static final Set<LocalDateTime> ENTRY_TIMES = new HashSet<>();
@@ -51,6 +53,15 @@ class ArchiveIT {
                         "licenses/uplot/LICENSE",
                         "licenses/slf4j-api/LICENSE.txt"))
                 .allSatisfy(file -> assertThat(root.resolve(file)).isNotEmptyFile());
+    }
+
+    @Test
+    void eachLauncherHasTheLineEndingsOfItsSystem() {
+        assertThat(root.resolve("reprise")).content().startsWith("#!/bin/sh\n").doesNotContain("\r");
+        assertThat(root.resolve("reprise.cmd"))
+                .content()
+                .startsWith("@echo off\r\n")
+                .doesNotContainPattern("[^\r]\n");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.it.cli.Cli;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.suite.TestSchema;
+import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code reprise server datasource} plans and refuses. This WildFly's CLI cannot run, so any attempt at a change fails the test. */
+@NeedsOwnDatabase
 class DatasourcePlanIT {
     private static final TestSchema SCHEMA = TestSchema.create();
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.setup.ShippedServer.ProgramResult;
+import io.reprise.broker.model.testing.NeedsPosix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The environment variables of a provisioned server, and {@code reprise-prepare.sh}, which checks them. */
+@NeedsPosix
 class ProvisionedEnvironmentTest {
     private static final String SETTINGS = "feature_groups/reprise-provisioned.xml";
     private static final String CLUSTER = "layers/standalone/reprise-cluster/layer-spec.xml";

@@ -1,5 +1,6 @@
 package io.reprise.broker.it.suite;
 
+import io.reprise.broker.it.database.ExistingMariaDb;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -8,13 +9,17 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A schema on this JVM's shared MariaDB server. It is deleted with the server when the JVM exits. */
+/** A schema on this JVM's shared MariaDB server. It is deleted when the JVM exits. */
 public record TestSchema(String jdbcUrl, String user, String password) {
 
     /** Creates an empty schema. */
     public static TestSchema create() {
-        var server = SharedDatabase.server();
-        return new TestSchema(server.jdbcUrl(SharedDatabase.newSchema()), server.user(), server.password());
+        int port = SharedDatabase.existing()
+                .map(ExistingMariaDb::localPort)
+                .orElseGet(() -> SharedDatabase.server().port());
+        String name = SharedDatabase.newSchema();
+        BrokerDatabase login = BrokerDatabase.embedded(name);
+        return new TestSchema("jdbc:mariadb://127.0.0.1:" + port + "/" + name, login.user(), login.password());
     }
 
     public Connection connect() throws SQLException {

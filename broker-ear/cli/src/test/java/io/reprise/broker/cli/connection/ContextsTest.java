@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.cli.MockBroker;
+import io.reprise.broker.model.testing.NeedsPosix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +65,7 @@ class ContextsTest {
     }
 
     @Test
+    @NeedsPosix
     void savedContextIsUsedByNameOrAsTheDefault() throws IOException {
         saveProduction();
         run(0, "context save test --with-secret", "URL", url + "/test", "TOKEN", "s3cret-token");

@@ -2,6 +2,7 @@ package io.reprise.broker.cli.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.testing.NeedsPosix;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ class ShellTest {
     false; date +%F | cat            # 0
     true | cat; exit 4               # 4
     """)
+    @NeedsPosix
     void aFailureAnywhereInAPipeFailsTheCommandUnlessTheLineHandlesIt(String line, int exitCode) throws Exception {
         Process process = new ProcessBuilder(new ShellCommand(line).shell().command(line)).start();
 
@@ -29,6 +31,7 @@ class ShellTest {
     }
 
     @Test
+    @NeedsPosix
     void aLineWithoutAPipeRunsInTheSystemsShell() {
         assertThat(new ShellCommand("dump || report").shell()).isEqualTo(Shell.SH);
     }

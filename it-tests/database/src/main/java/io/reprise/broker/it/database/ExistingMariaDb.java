@@ -30,6 +30,9 @@ public final class ExistingMariaDb {
 
     private static final Pattern URL = Pattern.compile(
             "(?:jdbc:)?(?:mariadb|mysql)://([^/?@\\s]+)(?:/([\\w$-]{0,64}))?(?:\\?(\\S*))?", Pattern.CASE_INSENSITIVE);
+    private static final Pattern LOCAL_SERVER =
+            Pattern.compile("(?i)jdbc:mariadb://(?:localhost|127\\.0\\.0\\.1)(?::(\\d{1,5}))?/");
+    private static final int DEFAULT_PORT = 3306;
     private static final String TEST_PREFIX = "reprise_test_";
     private static final String DEMONSTRATION_MARK = "Reprise demonstration";
 
@@ -87,6 +90,20 @@ public final class ExistingMariaDb {
         }
         return server + name + "?"
                 + all.values().stream().filter(option -> !option.isEmpty()).collect(Collectors.joining("&"));
+    }
+
+    /**
+     * Returns the server's port on the loopback address, for tests that connect through proxies and with options of their own.
+     *
+     * @throws DatabaseFailure if the URL has another host, or options
+     */
+    public int localPort() {
+        Matcher local = LOCAL_SERVER.matcher(server);
+        if (!local.matches() || !options.isEmpty()) {
+            throw new DatabaseFailure("These tests need a MariaDB on this machine, and choose their own options. Set -D"
+                    + URL_PROPERTY + " to a URL like jdbc:mariadb://localhost:3306/");
+        }
+        return Optional.ofNullable(local.group(1)).map(Integer::valueOf).orElse(DEFAULT_PORT);
     }
 
     /** Creates a database with a random name, and returns the name. The database in the URL is not used. */

@@ -1,5 +1,6 @@
 package com.example.released;
 
+import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.EmbeddedBroker;
@@ -18,6 +19,7 @@ class ReleasedKitTest {
     }
 
     @Test
+    @NeedsOwnDatabase
     void includesTheEmbeddedBrokerAndADatabase() {
         try (EmbeddedMariaDb database = EmbeddedMariaDb.startTemporary();
                 EmbeddedBroker broker = EmbeddedBroker.start(database.jdbcUrl(), database.user(), database.password());
