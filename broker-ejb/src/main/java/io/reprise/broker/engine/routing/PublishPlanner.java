@@ -107,7 +107,7 @@ final class PublishPlanner {
             return List.of(repeated);
         }
         SnapshotQuota snapshots = countSnapshots(planned, draft);
-        if (snapshots.isExceeded()) {
+        if (snapshots != null && snapshots.isExceeded()) {
             return List.of(new RoutingDecision.Refused(snapshots.refusal()));
         }
         Verdict room = log.check(totals.loggedBytes, draft);
@@ -118,11 +118,13 @@ final class PublishPlanner {
         return planned;
     }
 
-    private SnapshotQuota countSnapshots(List<RoutingDecision> planned, Draft draft) {
-        SnapshotQuota snapshots = new SnapshotQuota(draft, directory.vpn().settings());
+    /** Returns null if the unit stores no snapshot. */
+private @Nullable SnapshotQuota countSnapshots(List<RoutingDecision> planned, Draft draft) {
+        SnapshotQuota snapshots = null;
         for (RoutingDecision next : planned) {
             if (next instanceof RoutingDecision.Accepted accepted && DraftSubjects.storesSnapshot(accepted)) {
-                snapshots.add(accepted.message());
+                if (snapshots == null) { snapshots = new SnapshotQuota(draft, directory.vpn().settings()); }
+snapshots.add(accepted.message());
             }
         }
         return snapshots;
