@@ -6,6 +6,7 @@ import io.reprise.broker.it.campaign.Campaign;
 import io.reprise.broker.it.continuity.SubscriberConnection.SubscriberEvent;
 import io.reprise.broker.it.suite.SharedBroker;
 import io.reprise.broker.it.suite.SuiteUsers;
+import io.reprise.broker.model.management.VpnSettings;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -144,7 +145,9 @@ class LiveSubscribersUnderLoadIT {
     private StreamCheck subscribe(int number, Random random) throws Exception {
         boolean bySocket = number < SOCKETS;
         String filter = random.nextInt(10) == 0 ? "/seam/*" : SUBJECTS.get(random.nextInt(SUBJECTS.size()));
-        StreamCheck check = new StreamCheck((bySocket ? "WebSocket " : "stream ") + number + " on " + filter);
+        StreamCheck check = new StreamCheck(
+                (bySocket ? "WebSocket " : "stream ") + number + " on " + filter,
+                Campaign.subjectMessages() >= VpnSettings.DEFAULTS.maxCachedMessagesPerSubject());
         String position = "";
         boolean finalConnection = false;
         while (!finalConnection) {

@@ -1,18 +1,26 @@
 package io.reprise.broker.it.continuity;
 
 import jakarta.json.JsonObject;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
  * Checks the events of a subscriber without an endpoint (see docs/snapshots.md). For each subject (topic), it must receive the snapshot
  * (last retained message) or the messages that it missed, then every later guaranteed message once and in order. It must never receive an
- * older message, and losses of direct messages must be reported. Not thread-safe.
+ * older message, and losses of direct messages must be reported. Only {@code DATA_RESYNC} excuses a gap. Not thread-safe.
  */
 final class StreamCheck {
     private final String subscriberName;
     private final Map<String, State> subjects = new HashMap<>();
 
+    private final boolean mayFallBehindHistory;
+
+    /** The snapshots in mid-stream. They count when their {@code DATA_RESYNC} arrives, because only that moves the position. */
+    private final List<JsonObject> resyncSnapshots = new ArrayList<>();
+
+    private boolean isLive;
     private boolean recovering;
     private int snapshots;
     private int recovered;
@@ -33,15 +41,22 @@ final class StreamCheck {
          * Whether the subscriber has been receiving updates since the last message, so that any gap must be reported.
          */
         private boolean isContinuous;
+
+        /** Whether a resynchronisation brought no snapshot of it, so that its next guaranteed message may follow a gap. */
+        private boolean maySkip;
     }
 
-    StreamCheck(String subscriberName) {
+    /** @param mayFallBehindHistory whether the history can lose messages, without which no resynchronisation may come in mid-stream */
+    StreamCheck(String subscriberName, boolean mayFallBehindHistory) {
+        this.mayFallBehindHistory = mayFallBehindHistory;
         this.subscriberName = subscriberName;
     }
 
     /** Records a new connection, which either recovers from the last position or starts afresh. */
     void onConnect(boolean recover) {
         recovering = recover;
+        isLive = false;
+        resyncSnapshots.clear();
         discards = 0;
         if (recover) {
             subjects.values().forEach(state -> state.isContinuous = false);
@@ -51,13 +66,38 @@ final class StreamCheck {
     }
 
     void onStatus(String status) {
-        if (status.equals("DATA_SYNC") || status.equals("DATA_RESYNC")) {
+        if (isLive && mayFallBehindHistory && status.equals("DATA_RESYNC")) {
+            resync();
+        } else if (status.equals("DATA_SYNC") || status.equals("DATA_RESYNC")) {
             require(recovering, "unasked " + status);
             recovering = false;
+            isLive = true;
+        } else {
+            require(resyncSnapshots.isEmpty(), "snapshots without DATA_RESYNC before " + status);
+            isLive |= status.equals("LIVE");
         }
     }
 
+    private void resync() {
+        for (State state : subjects.values()) {
+            state.isContinuous = false;
+            state.maySkip = true;
+        }
+        resyncSnapshots.forEach(this::apply);
+        resyncSnapshots.clear();
+    }
+
     void onMessage(JsonObject message) {
+        if (isLive && message.getString("message_type").equals("SNAPSHOT")) {
+            require(mayFallBehindHistory, "a snapshot in mid-stream " + message);
+            resyncSnapshots.add(message);
+        } else {
+            require(resyncSnapshots.isEmpty(), "snapshots without DATA_RESYNC before " + message);
+            apply(message);
+        }
+    }
+
+    private void apply(JsonObject message) {
         String subject = message.getString("subject");
         String type = message.getString("message_type");
         long epoch = message.getJsonNumber("epoch").longValue();
@@ -75,12 +115,13 @@ final class StreamCheck {
                 long headSeq = message.containsKey("head_seq")
                         ? message.getJsonNumber("head_seq").longValue()
                         : seq;
-                require(previous == null || recovering, "a second snapshot " + message);
+                require(previous == null || recovering || isLive && state.maySkip, "a second snapshot " + message);
                 require(
                         previous == null || headEpoch > state.epoch || headEpoch == state.epoch && headSeq >= state.seq,
                         "back behind " + state.seq + ": " + message);
                 state.epoch = headEpoch;
                 state.seq = headSeq;
+                state.maySkip = false;
                 state.isContinuous = false;
             }
             case "RECOVERED" -> {
@@ -108,10 +149,13 @@ final class StreamCheck {
 
     private void requireNextSeq(State previous, State state, long epoch, long seq, JsonObject message) {
         require(
-                previous == null || state.seq == 0 || epoch == state.epoch && seq == state.seq + 1,
+                previous == null
+                        || state.seq == 0
+                        || epoch == state.epoch && (state.maySkip ? seq > state.seq : seq == state.seq + 1),
                 "not after " + state.epoch + "/" + state.seq + ": " + message);
         state.epoch = epoch;
         state.seq = seq;
+        state.maySkip = false;
     }
 
     /** Returns the {@code seq} of the subject's last known guaranteed message, or 0 if there is none. */
