@@ -3,7 +3,6 @@ package io.reprise.broker.ra.mqtt;
 import io.netty.handler.codec.mqtt.MqttConnAckMessage;
 import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageType;
-import io.netty.handler.codec.mqtt.MqttPublishMessage;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
@@ -184,7 +183,7 @@ final class ClientSocket {
     private void write(List<MqttMessage> packets) {
         for (MqttMessage packet : packets) {
             accepted |= packet instanceof MqttConnAckMessage;
-            if (packet instanceof MqttPublishMessage) {
+            if (packet instanceof OutgoingPublish.Packet) {
                 wire.messageSent();
             }
             wire.channel().write(packet, wire.channel().voidPromise());

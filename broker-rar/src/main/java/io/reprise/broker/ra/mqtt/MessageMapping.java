@@ -9,11 +9,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.mqtt.MqttProperties;
-import io.netty.handler.codec.mqtt.MqttProperties.BinaryProperty;
-import io.netty.handler.codec.mqtt.MqttProperties.IntegerProperty;
 import io.netty.handler.codec.mqtt.MqttProperties.StringPair;
-import io.netty.handler.codec.mqtt.MqttProperties.StringProperty;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Envelope;
@@ -82,48 +78,52 @@ final class MessageMapping {
         return ByteBufUtil.isText(Unpooled.wrappedBuffer(bytes), UTF_8);
     }
 
-    /** Returns the properties of an outgoing PUBLISH, without the values that MQTT cannot carry. */
-    static MqttProperties toProperties(Message message, long waitedMillis) {
-        MqttProperties out = new MqttProperties();
-        if (message.bodyKind() == BodyKind.TEXT && isUtf8(message.body())) {
-            out.add(new IntegerProperty(PAYLOAD_FORMAT_INDICATOR, 1));
-        }
+    static void addExpiry(Message message, long waitedMillis, PropertyWriter out) {
         if (message.ttlMillis() > 0) {
             long seconds = Math.max(0, message.ttlMillis() / 1000 - waitedMillis / 1000);
-            out.add(new IntegerProperty(PUBLICATION_EXPIRY_INTERVAL, (int) Math.min(MAX_EXPIRY_SECONDS, seconds)));
+            out.number(PUBLICATION_EXPIRY_INTERVAL, (int) Math.min(MAX_EXPIRY_SECONDS, seconds), 4);
+        }
+    }
+
+    /** Returns the properties that every subscriber gets, without the values that MQTT cannot carry. */
+    static byte[] toProperties(Message message) {
+        PropertyWriter out = new PropertyWriter();
+        boolean isText = message.bodyKind() == BodyKind.TEXT && isUtf8(message.body());
+        if (isText) {
+            out.number(PAYLOAD_FORMAT_INDICATOR, 1, 1);
         }
         if (message.contentType() != null && fits(message.contentType())) {
-            out.add(new StringProperty(CONTENT_TYPE, message.contentType()));
+            out.text(CONTENT_TYPE, message.contentType());
         }
         if (message.replyTo() != null) {
-            out.add(new StringProperty(RESPONSE_TOPIC, ResponseTopics.encode(message.replyTo())));
+            out.text(RESPONSE_TOPIC, ResponseTopics.encode(message.replyTo()));
         }
         byte[] correlation = CorrelationId.toBytes(message.correlationId());
         if (correlation != null && correlation.length <= MAX_FIELD_BYTES) {
-            out.add(new BinaryProperty(CORRELATION_DATA, correlation));
+            out.bytes(CORRELATION_DATA, correlation);
         }
-        if (!addEnvelope(message.envelope(), out)) {
+        if (!addEnvelope(message.envelope(), isText, out)) {
             message.properties().forEach((name, value) -> {
                 if (fits(name) && fits(value.toString())) {
-                    out.add(new MqttProperties.UserProperty(name, value.toString()));
+                    out.userProperty(name, value.toString());
                 }
             });
         }
-        return out;
+        return out.toByteArray();
     }
 
     /** Returns whether the envelope held the user properties. */
-    private static boolean addEnvelope(@Nullable Envelope envelope, MqttProperties out) {
+    private static boolean addEnvelope(@Nullable Envelope envelope, boolean isText, PropertyWriter out) {
         if (envelope == null || envelope.protocol() != Envelope.Protocol.MQTT) {
             return false;
         }
         WireReader in = new WireReader(envelope.bytes());
-        if (in.readByte() == 1) {
-            out.add(new IntegerProperty(PAYLOAD_FORMAT_INDICATOR, 0));
+        if (in.readByte() == 1 && !isText) {
+            out.number(PAYLOAD_FORMAT_INDICATOR, 0, 1);
         }
         boolean hasPairs = in.hasMore();
         while (in.hasMore()) {
-            out.add(new MqttProperties.UserProperty(in.readString(), in.readString()));
+            out.userProperty(in.readString(), in.readString());
         }
         return hasPairs;
     }

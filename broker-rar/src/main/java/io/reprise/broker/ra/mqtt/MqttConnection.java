@@ -45,7 +45,7 @@ final class MqttConnection extends SimpleChannelInboundHandler<MqttMessage> impl
 
     void install() {
         MqttDecoder decoder = new MqttDecoder(wire.context().settings().maxMessageBytes(), Integer.MAX_VALUE, true);
-        wire.channel().pipeline().addLast(MqttEncoder.INSTANCE, framer, decoder, this);
+        wire.channel().pipeline().addLast(MqttEncoder.INSTANCE, PublishEncoder.INSTANCE, framer, decoder, this);
     }
 
     @Override

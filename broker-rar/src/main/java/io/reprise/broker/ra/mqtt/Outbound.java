@@ -152,7 +152,7 @@ final class Outbound {
                         matching,
                         replayed ? context.nowMillis() : delivery.spooledTimeMillis());
         if (replayed && publish != null) {
-            publish = publish.markedAsReplayed(delivery, context.client().packets());
+            publish.markAsReplayed(delivery, context.client().packets());
         }
         transmitter.send(publish, ref, pending);
         return true;

@@ -6,12 +6,13 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.testing.MqttPeer;
 import io.reprise.broker.model.topic.TopicName;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The user properties that the broker acts on. */
+/** The properties that the broker acts on, and those that it forwards. */
 class MqttPropertiesTest extends MqttFixture {
     private static String property(String name, Object value) {
         return "26" + MqttPeer.text(name) + MqttPeer.text(value.toString());
@@ -80,5 +81,28 @@ class MqttPropertiesTest extends MqttFixture {
         assertThat(stored.properties()).containsEntry("JMSXGroupSeq", 3);
         assertThat(stored.closure()).isEqualTo("c");
         assertThat(stored.dmqEligible()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 127, 20_000})
+    void subscribersShareAMessageAndKeepTheirOwnOptions(int length) throws IOException {
+        MqttPeer version3 = connect(4, "old", MqttPeer.CLEAN, "");
+        MqttPeer plain = clean("plain");
+        MqttPeer aliased = connect(5, "aliased", MqttPeer.CLEAN, "22 0001");
+        version3.subscribe("tée", 0);
+        plain.subscribe("tée", 0);
+        aliased.subscribe("tée", 0x08, "0b 8101");
+        String text = "é" + "x".repeat(length);
+        String shared = "010103" + MqttPeer.text("text/plain") + property("k", text) + property("k", "");
+
+        for (String aliasedTopic : List.of("tée", "")) {
+            plain.publish("tée", 1, MqttPeer.RETAIN, shared, text);
+
+            assertThat(version3.read()).hasToString("tée q0 " + text);
+            assertThat(plain.read()).hasToString("tée q0 " + text).returns(shared, MqttPeer.Packet::properties);
+            assertThat(aliased.read())
+                    .hasToString((aliasedTopic + " q0 retain " + text).strip())
+                    .returns(shared + "0b8101230001", MqttPeer.Packet::properties);
+        }
     }
 }

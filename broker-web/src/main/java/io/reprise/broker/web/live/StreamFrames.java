@@ -3,13 +3,19 @@ package io.reprise.broker.web.live;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.spi.memory.RecentResults;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a subscription's events to frames. A status frame follows the initial messages and each resynchronisation. Not thread-safe. */
 final class StreamFrames {
-    private static final SharedFrames SHARED = new SharedFrames();
+    /** The subscribers of a message on one node get the same {@code Message} object. */
+    private static final RecentResults<Source, StreamFrame> SHARED = new RecentResults<>(
+            source -> System.identityHashCode(source.event().message().message()),
+            source -> message(source.event(), source.origin()));
+
+    private record Source(LiveEvent.Received event, long origin) {}
 
     private final long origin;
     private StartStatus status;
@@ -27,7 +33,7 @@ final class StreamFrames {
         for (LiveEvent event = subscription.poll(); event != null; event = subscription.poll()) {
             if (event instanceof LiveEvent.Received received) {
                 positionMsgId = received.covers().orElse(positionMsgId);
-                return SHARED.get(received, origin, () -> message(received));
+                return SHARED.get(new Source(received, origin));
             }
             if (event instanceof LiveEvent.Begun begun) {
                 return statusAt(status.name(), begun.covers());
@@ -40,24 +46,25 @@ final class StreamFrames {
         return idle > positionMsgId ? statusAt(StreamFrame.ALIVE, idle) : null;
     }
 
-    private StreamFrame message(LiveEvent.Received received) {
+    private static StreamFrame message(LiveEvent.Received received, long origin) {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("subject", received.message().message().topic().text());
         data.putAll(MessageFrame.of(received.type(), received.message()));
         if (received.discardedBefore() > 0) {
             data.put("discarded_before", received.discardedBefore());
         }
-        String position =
-                received.covers().isPresent() ? position(received.covers().getAsLong()) : null;
+        String position = received.covers().isPresent()
+                ? position(origin, received.covers().getAsLong())
+                : null;
         return new StreamFrame(received.type().name(), position, data);
     }
 
     private StreamFrame statusAt(String name, long msgId) {
         positionMsgId = msgId;
-        return new StreamFrame(name, position(msgId), Map.of());
+        return new StreamFrame(name, position(origin, msgId), Map.of());
     }
 
-    private String position(long msgId) {
+    private static String position(long origin, long msgId) {
         return new ReplicationGroupMsgId(origin, msgId).format();
     }
 }

@@ -20,8 +20,10 @@ import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeValues;
+import io.reprise.broker.model.spi.memory.RecentResults;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.lang.reflect.Type;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -34,6 +36,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +44,13 @@ import org.jspecify.annotations.Nullable;
 final class BasicCodecs {
     private static final ValueCodec<String> TEXT = new ValueCodec<>(BasicCodecs::writeUtf16, BasicCodecs::readUtf16);
     private static final ValueCodec<Long> LONG = new ValueCodec<>(WireWriter::writeSigned, WireReader::readSigned);
+    private static final RecentResults<MessageBytes, Message> LIVE_MESSAGES =
+            new RecentResults<>(MessageBytes::checksum, MessageBytes::decode);
+
+    /** Has the format of any message, but decodes equal bytes to one object. A node's live subscribers can then share its encodings. */
+    static final ValueCodec<Object> LIVE_MESSAGE = new ValueCodec<>(
+            (out, message) -> writeMessage(out, (Message) message), in -> LIVE_MESSAGES.get(MessageBytes.read(in)));
+
     private static final Map<String, AttributeList> ATTRIBUTES = Stream.of(
                     Stream.of(VpnAttributes.ALL, ReplayLogAttributes.ALL),
                     Arrays.stream(EndpointKind.values())
@@ -161,9 +171,24 @@ final class BasicCodecs {
     }
 
     private static Message readMessage(WireReader in) {
-        Message message = MessageCodec.decode(in.readBytes());
-        String username = TEXT.readNullable(in);
-        return username == null ? message : message.of(username);
+        return MessageBytes.read(in).decode();
+    }
+
+    private record MessageBytes(ByteBuffer bytes, @Nullable String username) {
+        static MessageBytes read(WireReader in) {
+            return new MessageBytes(ByteBuffer.wrap(in.readBytes()), TEXT.readNullable(in));
+        }
+
+        int checksum() {
+            CRC32C crc = new CRC32C();
+            crc.update(bytes.array());
+            return (int) crc.getValue();
+        }
+
+        Message decode() {
+            Message message = MessageCodec.decode(bytes.array());
+            return username == null ? message : message.of(username);
+        }
     }
 
     /** Omits defaults, so that a node of an older version accepts settings that leave newer attributes unchanged. */

@@ -4,7 +4,9 @@ import io.reprise.broker.model.error.ErrorText;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.format.RecordMember;
 import io.reprise.broker.model.forwarding.SinceLevel;
+import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.message.MalformedWireException;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import java.lang.reflect.Constructor;
@@ -211,7 +213,9 @@ final class DerivedCodecs {
     private record Member(RecordMember declared, ValueCodec<Object> codec) {
 
         static Member of(RecordMember declared) {
-            return new Member(declared, DerivedCodecs.of(declared.accessor().getGenericReturnType()));
+            Type type = declared.accessor().getGenericReturnType();
+            boolean isLive = type.equals(Message.class) && declared.accessor().getDeclaringClass() == LiveMessage.class;
+            return new Member(declared, isLive ? BasicCodecs.LIVE_MESSAGE : DerivedCodecs.of(type));
         }
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
@@ -23,17 +24,25 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.MessageVpn;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests live subscribers (topic subscribers without a queue) on a node that does not own the VPN. */
 class LinkedLiveTest {
@@ -71,6 +80,35 @@ class LinkedLiveTest {
                 live.subscribe(LiveRequest.of(ALL, new LiveStart.AfterMessage(covers), "c"), ready::release);
         assertThat(topic(next(second::poll))).isEqualTo("missed");
         assertThat(next(second::poll)).isEqualTo(new LiveEvent.Recovered(true));
+    }
+
+    /** The protocols share a frame among the subscribers that get the same object. A garbage collection may discard it. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void subscribersOnOneNodeGetTheSameMessageObject(boolean finalized) throws InterruptedException {
+        try (InMemoryCluster nodes =
+                InMemoryCluster.startAt(finalized ? FormatLevel.LATEST : FormatLevel.PREVIOUS, 2)) {
+            LiveSubjects linked = nodes.node(1).vpn().live();
+            List<LiveTap> taps = Stream.generate(() -> linked.openTap("c", ready::release))
+                    .limit(50)
+                    .toList();
+            taps.forEach(tap -> tap.change(ALL, List.of(), List.of()));
+            linked.publish(direct("t"));
+            long collectionsBefore = collections();
+
+            Set<Message> copies = Collections.newSetFromMap(new IdentityHashMap<>());
+            for (LiveTap tap : taps) {
+                copies.add(((LiveEvent.Received) next(tap::poll)).message().message());
+            }
+
+            assertThat((long) copies.size()).isLessThanOrEqualTo(1 + collections() - collectionsBefore);
+        }
+    }
+
+    private static long collections() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionCount)
+                .sum();
     }
 
     @Test
