@@ -7,6 +7,7 @@ import io.reprise.broker.engine.state.HistoryChanges;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The recent guaranteed messages of all subjects (topics), kept by id for subscribers that ask for past messages or
@@ -96,6 +97,10 @@ final class History {
         subject.evictedThroughMsgId = slot.msgId();
         changes.raiseFloor(slot.msgId());
         onEvicted.accept(subject);
+    }
+
+    IdIndex.@Nullable Item<Subject> after(long msgId) {
+        return byId.after(msgId);
     }
 
     /** Passes on up to {@code limit} ids of a range with their subjects, in order. Returns whether more follow. */

@@ -99,9 +99,16 @@ final class LiveLoop {
 
     /** Runs a short action under the loop's lock, on the calling thread. Unlike {@link #call}, it does no work for others. */
     void runBetweenEvents(Runnable action) {
+        callBetweenEvents(() -> {
+            action.run();
+            return true;
+        });
+    }
+
+    <T> T callBetweenEvents(Supplier<T> action) {
         lock.lock();
         try {
-            action.run();
+            return action.get();
         } finally {
             lock.unlock();
         }

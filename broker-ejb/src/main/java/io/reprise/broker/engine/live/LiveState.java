@@ -66,6 +66,10 @@ final class LiveState {
         return lastMsgId;
     }
 
+    PublishPoint now() {
+        return new PublishPoint(lastMsgId, lastOrder);
+    }
+
     int subscribers() {
         return subscriptions.count();
     }
@@ -180,12 +184,14 @@ final class LiveState {
                 existingSubject != null && existingSubject.isHeadKnown ? existingSubject.head : SubjectPosition.NONE;
         Content content = Content.direct(message, head, receivedMillis, Expiry.of(arrivalMillis, message.ttlMillis()));
         EndpointIds receivers = receivers(topic, existingSubject);
+        long order = ++lastOrder;
         if (message.becomesSnapshot()) {
             Subject subject = subjects.putDirectSnapshot(topic, content, currentLimits.get(), receivedMillis);
+            subjects.snapshots().markDirect(subject, order, lastMsgId);
             unwritten.add(subject, content, message, lastMsgId);
         }
         if (!receivers.isEmpty()) {
-            Update update = new Update(++lastOrder, topic, content, head, lastMsgId);
+            Update update = new Update(order, topic, content, head, lastMsgId);
             subscriptions.forEach(receivers, stream -> offer(stream, update));
         }
     }
@@ -253,6 +259,10 @@ final class LiveState {
 
     void selectPage(Scan scan) {
         subjects.scans().selectPage(scan, currentLimits.get(), clock.millis());
+    }
+
+    void selectPage(TapGap gap, TapFilters filters, PublishPoint limit) {
+        gap.selectPage(subjects, filters, limit, clock.millis());
     }
 
     void changeFilters(Tap tap, Runnable setFilters) {

@@ -25,9 +25,6 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
 
     private static final System.Logger LOG = SafeLogger.of(LiveStream.class);
 
-    /** The pages that one poll may search without finding a message, before it yields its thread. */
-    private static final int MAX_PAGES_PER_POLL = 64;
-
     private enum State {
         /** New messages can arrive. */
         ALIVE,

@@ -1,7 +1,10 @@
 package io.reprise.broker.engine.live;
 
+import io.reprise.broker.engine.deliver.read.ScatteredReader;
 import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.SubjectPosition;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A reference to a snapshot or a message of the history. The {@link LiveLoop} selects it, and the subscriber's thread reads it. */
@@ -52,4 +55,12 @@ sealed interface Selected {
     }
 
     record HistoryMessage(LiveMessageType type, long msgId, SubjectPosition head) implements Selected {}
+
+    /** Returns the snapshots among as many messages as one statement reads. */
+    static List<Snapshot> firstSnapshots(Stream<? extends Selected> messages) {
+        return messages.limit(ScatteredReader.MAX_MESSAGES)
+                .filter(Snapshot.class::isInstance)
+                .map(Snapshot.class::cast)
+                .toList();
+    }
 }

@@ -27,6 +27,9 @@ final class SnapshotMemory {
 
     /** The stored snapshots whose content is in memory. */
     private final IdIndex<Subject> cached = new IdIndex<>();
+    /** The direct snapshots by {@link Subject#directOrder}. Their ids tell only when they were written. */
+    private final IdIndex<Direct> direct = new IdIndex<>();
+
     /** Sorted by topic, for listing and wildcard searches. */
     private final NavigableMap<String, Subject> byTopic = new TreeMap<>();
 
@@ -43,6 +46,9 @@ final class SnapshotMemory {
     private long bytes;
     private long chargedBytes;
     private long unwrittenBytes;
+
+    /** @param afterMsgId the newest stored message when it was published */
+    record Direct(Subject subject, long afterMsgId) {}
 
     long count() {
         return count;
@@ -91,6 +97,20 @@ final class SnapshotMemory {
     @Nullable
     Subject subjectOf(long msgId) {
         return ids.get(msgId);
+    }
+
+    IdIndex.@Nullable Item<Subject> storedAfter(long msgId) {
+        return ids.after(msgId);
+    }
+
+    IdIndex.@Nullable Item<Direct> directAfter(long order) {
+        return direct.after(order);
+    }
+
+    /** Records where a subject's new direct snapshot stands among the published messages. */
+    void markDirect(Subject subject, long order, long afterMsgId) {
+        subject.directOrder = order;
+        direct.put(order, new Direct(subject, afterMsgId));
     }
 
     /** Sets a subject's snapshot. It may be stored, in memory, or both. */
@@ -236,6 +256,8 @@ final class SnapshotMemory {
             return;
         }
         count--;
+        direct.remove(subject.directOrder);
+        subject.directOrder = 0;
         if (subject.snapshotExpirationMillis != 0) {
             byExpiration.remove(subject);
         }

@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.live;
 
-import io.reprise.broker.engine.deliver.read.ScatteredReader;
 import io.reprise.broker.model.live.LiveEvent;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -91,11 +90,7 @@ final class StreamQueue {
     }
 
     List<Selected.Snapshot> upcomingSnapshots() {
-        return selected.stream()
-                .limit(ScatteredReader.MAX_MESSAGES)
-                .filter(Selected.Snapshot.class::isInstance)
-                .map(Selected.Snapshot.class::cast)
-                .toList();
+        return Selected.firstSnapshots(selected.stream());
     }
 
     /** Returns whether anything can be delivered without the cursor. */

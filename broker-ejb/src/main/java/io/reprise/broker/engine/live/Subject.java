@@ -37,6 +37,9 @@ final class Subject {
     /** Null if no snapshot is stored. */
     volatile @Nullable StoredSnapshot stored;
 
+    /** The {@link Update#order} of a direct snapshot that was published since the VPN opened; otherwise 0. */
+    long directOrder;
+
     long snapshotMillis;
 
     /** When the snapshot's time to live ends; 0 if never. */

@@ -8,6 +8,9 @@ import java.util.function.Predicate;
 abstract class Subscriber {
     static final int NO_ID = -1;
 
+    /** The pages that one poll may search without finding a message, before it yields its thread. */
+    static final int MAX_PAGES_PER_POLL = 64;
+
     /** Used only by the loop. */
     private int id = NO_ID;
 

@@ -2,22 +2,23 @@ package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.access.Revocable;
 import io.reprise.broker.engine.client.ClientCounters;
-import io.reprise.broker.engine.deliver.read.ScatteredReader;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessage;
+import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.LiveTap;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.memory.MemoryHolder;
 import io.reprise.broker.model.spi.memory.MemoryUse;
-import io.reprise.broker.model.topic.FilterSet;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -26,30 +27,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A best-effort topic subscriber without a queue, whose filters can change. The {@link LiveLoop} fills its buffer, and
- * its consumer empties it. Its monitor guards the buffer, and is never held during reads or callbacks.
+ * its consumer empties it. After an overflow it catches up through a {@link TapGap}. Its monitor guards the buffer, is taken after the
+ * loop's lock, and is never held during reads or callbacks.
  */
 public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryHolder {
-    private static final int MAX_MESSAGES = 20_000;
-    private static final long MAX_BYTES = 16_000_000;
-
     private final StreamHost host;
     private final Runnable onReady;
     private final ClientCounters client;
     private final Consumer<TopicFilter> check;
     private final BufferMemoryUsage charge;
-    private Deque<Update> buffer = new ArrayDeque<>(2);
+    private final TapBuffer buffer;
 
     /** The changes whose retained messages the consumer has not finished reading, oldest first. */
     private final Deque<Cursor> unread = new ArrayDeque<>(1);
 
     private volatile List<TopicFilter> filters = List.of();
 
-    /** The filters that select guaranteed messages; null if all filters do. */
-    private @Nullable FilterSet guaranteed;
-
-    private long bytes;
-    private long lastOrder;
-    private boolean hasDropped;
+    private TapFilters periods = new TapFilters();
+    private boolean hasDirectOnly;
     private @Nullable BrokerException endCause;
     private boolean closed;
 
@@ -60,6 +55,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
         this.client = client;
         this.check = check;
         this.charge = new BufferMemoryUsage(memory.open(MemoryUse.LIVE, this));
+        this.buffer = new TapBuffer(charge, this::countLost);
         client.subscribed();
     }
 
@@ -75,10 +71,10 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
                 Stream.concat(all.stream(), directOnly.stream()).distinct().toList();
         combinedFilters.forEach(check);
         snapshots.forEach(check);
-        FilterSet selection = directOnly.isEmpty() ? null : new FilterSet(all);
+        Set<TopicFilter> guaranteed = Set.copyOf(all);
         // One step, so that no message falls between the retained messages and the new filters.
         return host.loop().call(() -> {
-            host.state().changeFilters(this, () -> setFilters(combinedFilters, selection));
+            host.state().changeFilters(this, () -> setFilters(combinedFilters, guaranteed));
             return startCursor(snapshots);
         });
     }
@@ -97,9 +93,10 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
         unread.forEach(Cursor::stopScan);
     }
 
-    private synchronized void setFilters(List<TopicFilter> combinedFilters, @Nullable FilterSet selection) {
+    private synchronized void setFilters(List<TopicFilter> combinedFilters, Set<TopicFilter> guaranteed) {
         filters = combinedFilters;
-        guaranteed = selection;
+        periods = periods.change(combinedFilters, guaranteed, host.state().now());
+        hasDirectOnly = guaranteed.size() < combinedFilters.size();
     }
 
     @Override
@@ -114,53 +111,19 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
 
     @Override
     synchronized OfferResult offer(Update update) {
-        if (hasEnded() || (update.isGuaranteed() && !wantsGuaranteed(update.topic()))) {
-            return OfferResult.QUIETLY;
-        }
-        boolean wasEmpty = buffer.isEmpty();
-        while (!buffer.isEmpty() && (buffer.size() >= MAX_MESSAGES || bytes + update.sizeBytes() > MAX_BYTES)) {
-            removeOldest(false);
-            countDropped();
-        }
-        buffer.add(update);
-        charge.add(update);
-        bytes += update.sizeBytes();
-        lastOrder = update.order();
-        return wasEmpty ? OfferResult.SIGNAL : OfferResult.QUIETLY;
-    }
-
-    private boolean wantsGuaranteed(String topic) {
-        return guaranteed == null || guaranteed.matches(TopicName.of(topic));
+        boolean isWanted = !hasDirectOnly
+                || !update.isGuaranteed()
+                || periods.wantsGuaranteed(update.topic(), update.throughMsgId());
+        return isWanted && !hasEnded() && buffer.add(update) ? OfferResult.SIGNAL : OfferResult.QUIETLY;
     }
 
     @Override
     synchronized void erase(Predicate<Update> erased) {
-        buffer.stream().filter(erased).forEach(update -> {
-            bytes -= update.sizeBytes();
-            charge.remove(update, false);
-        });
-        buffer.removeIf(erased);
-    }
-
-    private Update removeOldest(boolean taken) {
-        Update oldest = buffer.remove();
-        hasDropped |= !taken;
-        bytes -= oldest.sizeBytes();
-        charge.remove(oldest, taken);
-        return oldest;
-    }
-
-    private int clearBuffer() {
-        int cleared = buffer.size();
-        while (!buffer.isEmpty()) {
-            removeOldest(false);
-        }
-        buffer = new ArrayDeque<>(2);
-        return cleared;
+        buffer.erase(erased);
     }
 
     private void releaseMemory() {
-        clearBuffer();
+        buffer.close();
         unread.forEach(Cursor::clear);
         charge.close();
     }
@@ -168,10 +131,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     /** Drops guaranteed messages too, because a tap delivers at most once. */
     @Override
     public synchronized int dropDirect() {
-        int dropped = clearBuffer();
-        host.counters().directDiscards.add(dropped);
-        client.directDiscarded(dropped);
-        return dropped;
+        return buffer.dropAll();
     }
 
     @Override
@@ -186,36 +146,92 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
         }
     }
 
-    private void countDropped() {
-        host.counters().directDiscards.add(1);
-        client.directDiscarded(1);
+    private void countLost(long messages) {
+        host.counters().directDiscards.add(messages);
+        client.directDiscarded(messages);
     }
 
     @Override
     public LiveEvent.@Nullable Received poll() {
-        for (Update next = take(); next != null; next = take()) {
-            if (host.reader().isExpired(next)) {
-                continue;
-            }
-            try {
-                LiveEvent.Received received = host.reader().read(next, 0);
-                client.deliveredLive(next.isGuaranteed());
-                return received;
-            } catch (BrokenStreamException unreadable) {
-                countDropped();
+        int pages = 0;
+        Object item = take();
+        while (item != null) {
+            if (!(item instanceof TapGap)) {
+                LiveEvent.Received received = read(item);
+                if (received != null) {
+                    client.deliveredLive(received.message().guaranteed());
+                    return received;
+                }
+                item = take();
+            } else if (pages++ >= MAX_PAGES_PER_POLL && mayYield()) {
+                signal();
+                return null;
+            } else {
+                item = host.loop().callBetweenEvents(this::selectAndTake).orElse(null);
             }
         }
         return null;
     }
 
-    private synchronized @Nullable Update take() {
+    /** After an empty poll, the consumer sends its retained messages, which must not overtake earlier ones. */
+    private synchronized boolean mayYield() {
+        return unread.isEmpty();
+    }
+
+    /** Selects a page of both gaps if need be, and takes in the same step. A busy loop would otherwise open a new gap each time. */
+    private synchronized Optional<Object> selectAndTake() {
+        Object item = take();
+        for (int i = 0; i < 2 && item instanceof TapGap gap; i++) {
+            host.state().selectPage(gap, periods, limit());
+            item = take();
+        }
+        return Optional.ofNullable(item);
+    }
+
+    /** See {@link TapBuffer#take}. */
+    private synchronized @Nullable Object take() {
         requireAlive();
         unread.removeIf(Cursor::isFinished);
-        Update next = buffer.peek();
-        if (next == null || (!unread.isEmpty() && next.order() > unread.element().order)) {
+        return buffer.take(limit());
+    }
+
+    private PublishPoint limit() {
+        return unread.isEmpty() ? PublishPoint.END : unread.element().point;
+    }
+
+    private LiveEvent.@Nullable Received read(Object item) {
+        try {
+            if (item instanceof Update update) {
+                return host.reader().isExpired(update) ? null : host.reader().read(update, 0);
+            }
+            return readFound((TapGap.Found) item);
+        } catch (BrokenStreamException unreadable) {
+            countLost(1);
+            if (item instanceof TapGap.Found && !unreadable.isDeleted()) {
+                skipGap();
+            }
             return null;
         }
-        return removeOldest(true);
+    }
+
+    private LiveEvent.@Nullable Received readFound(TapGap.Found found) {
+        if (found.message() instanceof Selected.HistoryMessage recent) {
+            return host.reader().read(recent, () -> 0);
+        }
+        LiveEvent.Received snapshot = host.reader().read((Selected.Snapshot) found.message(), this::upcomingSnapshots);
+        return snapshot == null
+                ? null
+                : new LiveEvent.Received(
+                        LiveMessageType.UPDATE, snapshot.message(), 0, OptionalLong.of(found.throughMsgId()));
+    }
+
+    private synchronized List<Selected.Snapshot> upcomingSnapshots() {
+        return buffer.upcomingSnapshots();
+    }
+
+    /** Direct messages must keep flowing while the database is unavailable. */
+    private synchronized void skipGap() {
+        buffer.skipGap();
     }
 
     private synchronized void requireAlive() {
@@ -271,8 +287,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     /** Holds a page of snapshots, and those of later subjects that have changed. Guarded by the tap's monitor. */
     private final class Cursor implements Snapshots {
         private final NavigableMap<String, Selected.Snapshot> selected = new TreeMap<>();
-        private final long order = lastOrder;
-        private final long throughMsgId = host.state().lastMsgId();
+        private final PublishPoint point = host.state().now();
         private final SubjectScan scan;
         private boolean isDiscarded;
 
@@ -312,7 +327,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
 
         @Override
         public long throughMsgId() {
-            return throughMsgId;
+            return point.msgId();
         }
 
         @Override
@@ -354,9 +369,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
 
         private List<Selected.Snapshot> upcoming() {
             synchronized (Tap.this) {
-                return selected.values().stream()
-                        .limit(ScatteredReader.MAX_MESSAGES)
-                        .toList();
+                return Selected.firstSnapshots(selected.values().stream());
             }
         }
 
@@ -367,23 +380,8 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
                 if (!e.isDeleted()) {
                     throw new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, String.valueOf(e.getMessage()), e);
                 }
-                host.loop().runBetweenEvents(() -> selectReplacement(snapshot));
+                // The newer snapshot follows as an update.
                 return null;
-            }
-        }
-
-        /** The newer snapshot follows as an update. A tap that drops updates gets it now instead, or it might never see the subject. */
-        private void selectReplacement(Selected.Snapshot deleted) {
-            String topic = deleted.subject().topic;
-            Selected.Snapshot current = host.state().snapshot(topic);
-            synchronized (Tap.this) {
-                if (hasDropped
-                        && current != null
-                        && current.msgId() != deleted.msgId()
-                        && (current.subject().hasDirectSnapshot() || wantsGuaranteed(topic))) {
-                    erase(update -> update.topic().equals(topic));
-                    add(current);
-                }
             }
         }
 

@@ -349,6 +349,10 @@ final class LiveEngineFixture implements LiveStore {
         return engine.statistics();
     }
 
+    boolean isInHistory(long msgId) {
+        return msgId >= oldestInHistory() && history.contains(msgId);
+    }
+
     long oldestInHistory() {
         engine.takeHistoryChanges().forEach(history::add, history::remove);
         return history.isEmpty() ? Long.MAX_VALUE : history.first();

@@ -121,6 +121,10 @@ class SlowSubscriberTest {
         for (LiveMessage next = snapshots.next(); next != null; next = snapshots.next()) {
             shown.put(next.message().topic().text(), valueOf(next));
         }
+        for (LiveEvent.Received next = tap.poll(); next != null; next = tap.poll()) {
+            assertThat(shown.put(next.message().message().topic().text(), valueOf(next.message())))
+                    .isNotEqualTo(Integer.valueOf(valueOf(next.message())));
+        }
 
         assertThat(shown).isEqualTo(published);
     }

@@ -1,15 +1,20 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.live.Tap;
+import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Steps that live subscribers perform. */
@@ -143,6 +148,49 @@ final class LiveSteps {
                     "live progress",
                     "%s has not reached the newest message",
                     subscriber);
+        }
+    }
+
+    /** A best-effort subscriber loses its buffer after a burst. It must still get the last retained messages, and none twice or out of order. */
+    record Overflow(int node, List<Send> sends) implements Step {
+        static Overflow draw(RandomChoices choices) {
+            Outrun burst = Outrun.draw(choices);
+            return new Overflow(
+                    burst.node(),
+                    burst.sends().stream()
+                            .map(send -> send.toSubject(send.topic(), choices.percent(50)))
+                            .toList());
+        }
+
+        @Override
+        public void apply(World world) {
+            List<Integer> received = new ArrayList<>();
+            try (Tap tap = (Tap)
+                    world.deployment.owner().vpn(Broker.DEFAULT_VPN).live().openTap("tap", () -> {})) {
+                tap.change(TestVpn.filters("d/>"), List.of(), List.of());
+                new Burst(node, sends).apply(world);
+                world.awaitEngine();
+                tap.dropDirect();
+                for (LiveEvent.Received next = tap.poll(); next != null; next = tap.poll()) {
+                    received.add(Send.numberOf(next.message().message()));
+                }
+            }
+            sends.stream()
+                    .collect(Collectors.groupingBy(Send::topic))
+                    .values()
+                    .forEach(ofSubject -> check(ofSubject, received));
+        }
+
+        private static void check(List<Send> ofSubject, List<Integer> received) {
+            List<Integer> sent = ofSubject.stream().map(Send::number).toList();
+            List<Integer> got = received.stream().filter(sent::contains).toList();
+            Violation.check(
+                    got.equals(sent.stream().filter(got::contains).toList()), "tap order", "got %s of %s", got, sent);
+            ofSubject.stream()
+                    .filter(Send::retained)
+                    .reduce((older, newer) -> newer)
+                    .ifPresent(last ->
+                            Violation.check(got.contains(last.number()), "tap progress", "%s is missing", last));
         }
     }
 

@@ -65,6 +65,7 @@ final class StepCatalog {
             new Kind("live", 1, LiveSteps.Recover::draw),
             new Kind("direct", 5, LiveSteps.Burst::draw),
             new Kind("direct", 1, LiveSteps.Outrun::draw),
+            new Kind("direct", 1, LiveSteps.Overflow::draw),
             new Kind("direct", 1, LiveSteps.Subscribe::draw),
             new Kind("direct snapshots", 1, LiveSteps::drawSnapshotBeforeFault),
             new Kind("promotion", 2, Promote::draw),

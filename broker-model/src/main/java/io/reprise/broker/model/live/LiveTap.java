@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An at-most-once topic subscription without a queue, whose filters can change without a gap. When its buffer is full, it drops its oldest
- * messages, also guaranteed ones. One thread at a time uses it, and reads may block for the database.
+ * messages. It still delivers those that are in the history or are snapshots when their turn comes, in order and as updates.
+ * One thread at a time uses it, and reads may block for the database.
  */
 public interface LiveTap extends AutoCloseable {
     /**

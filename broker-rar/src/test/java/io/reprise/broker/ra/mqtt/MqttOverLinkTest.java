@@ -13,4 +13,7 @@ class MqttOverLinkTest {
 
     @Nested
     class StockClientSuite extends StockClientTest {}
+
+    @Nested
+    class MqttSlowSubscriberSuite extends MqttSlowSubscriberTest {}
 }
