@@ -8,8 +8,11 @@ import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
+import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
+import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class LiveOutageTest {
@@ -35,6 +38,30 @@ class LiveOutageTest {
             }
 
             log.assertNoFlood(ATTEMPTS);
+        }
+    }
+
+    @Test
+    void aTapSkipsWhatItCannotReadAndDeliversDirectMessages() {
+        try (TestVpn broker = TestVpn.start();
+                Tap tap = (Tap) broker.vpn.live().openTap("test", () -> {})) {
+            tap.change(TestVpn.filters("t"), List.of(), List.of());
+            for (int i = 0; i < ATTEMPTS; i++) {
+                broker.publish(Message.to(TopicName.of("t"))
+                                .bytes(new byte[400_000])
+                                .build())
+                        .orThrow();
+            }
+            InMemoryCluster.soon().until(() -> broker.vpn.live().statistics().cachedMsgs() == ATTEMPTS);
+            tap.dropDirect();
+            broker.rows().failReads(true);
+
+            broker.vpn.live().publish(LiveEngineFixture.message("t", "direct", false, DeliveryMode.DIRECT));
+
+            assertThat(InMemoryCluster.soon().until(tap::poll, Objects::nonNull))
+                    .extracting(LiveEngineFixture::text)
+                    .isEqualTo("direct");
+            assertThat(broker.vpn.live().statistics().directDiscards()).isEqualTo(ATTEMPTS);
         }
     }
 }
