@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * Row {@code live-wildcard}: subscribers of all subjects of a price list, after a restart. Beside each case, another subscriber gets a
- * direct message every 2 ms, and its latency is measured. The sleeps in between are the control: a held loop does not lengthen them, but a
+ * direct message every 2 ms, and its latency is measured. A further thread's sleeps are the control: a held loop does not lengthen them, but a
  * busy processor or a pause of the JVM does. A missing message or a wrong status fails the run.
  */
 final class WildcardBenchmark {
@@ -146,12 +146,13 @@ final class WildcardBenchmark {
         long startNanos = System.nanoTime();
         FutureTask<String> task = new FutureTask<>(work);
         Waits latencies = new Waits();
-        Waits sleeps = new Waits();
+        FutureTask<Waits> sleeps = new FutureTask<>(() -> sleepDuring(task));
         try (Subscriber other = new Subscriber("other", new LiveStart.Nothing())) {
             other.awaitStatus();
+            new Thread(sleeps, "control").start();
             new Thread(task, ROW).start();
             do {
-                sleeps.time(() -> LockSupport.parkNanos(2_000_000));
+                LockSupport.parkNanos(2_000_000);
                 latencies.time(() -> {
                     vpn.live()
                             .publish(Message.to(TopicName.of("other"))
@@ -170,7 +171,16 @@ final class WildcardBenchmark {
                 task.get(),
                 (System.nanoTime() - startNanos) / 1e9,
                 latencies.summary(),
-                sleeps.summary());
+                sleeps.get().summary());
+    }
+
+    /** Sees every pause of the JVM, also those that the collectors do not report, such as G1's remark. */
+    private static Waits sleepDuring(FutureTask<?> task) throws InterruptedException {
+        Waits sleeps = new Waits();
+        do {
+            sleeps.time(() -> LockSupport.parkNanos(2_000_000));
+        } while (!task.isDone());
+        return sleeps;
     }
 
     private static void require(boolean condition, String actual) {
