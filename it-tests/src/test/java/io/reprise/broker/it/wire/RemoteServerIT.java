@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Beans on a second WildFly consume and send through an ordinary pooled-connection-factory, while each server is killed between a prepare
- * and its commit. Both servers have WildFly's default node identifier.
+ * and its commit, the broker is redeployed, and their queue is replayed. Both servers have WildFly's default node identifier.
  */
 class RemoteServerIT {
     private static final Duration WAIT = Duration.ofMinutes(2);
@@ -90,14 +90,33 @@ class RemoteServerIT {
                 awaitRelayed(client);
             }
 
+            send(client, messagesPerStep);
+            broker.management().deploy(BrokerEar.file());
+            client.awaitReady(WAIT);
+            send(client, messagesPerStep);
+            awaitRelayed(client);
+
+            replay(client, messagesPerStep);
+
             assertThat(browseOut(broker)).containsExactlyInAnyOrderElementsOf(sent);
-            assertThatARecoveryNamesTheSendsThatItCannotDrop(broker, client);
+            assertThatARecoveryNamesWhatItCannotControl(broker, client);
         }
     }
 
-    private void assertThatARecoveryNamesTheSendsThatItCannotDrop(WildFlyServer broker, RepriseClient client) {
+    private void replay(RepriseClient client, int count) {
+        client.createReplayLog("log", Map.of("maxSpoolUsage", 10));
+        send(client, count);
+        awaitRelayed(client);
+
+        client.startReplay("in", Map.of());
+        sent.addAll(List.copyOf(sent.subList(sent.size() - count, sent.size())));
+
+        client.awaitReplayed("in", WAIT);
+        awaitRelayed(client);
+    }
+
+    private void assertThatARecoveryNamesWhatItCannotControl(WildFlyServer broker, RepriseClient client) {
         Cli cli = Cli.at(broker.httpUri(), ADMIN.name(), ADMIN.password());
-        cli.run("log create --quota 10").ok();
         assertThat(cli.run("restore-point create remote --application shop.war").failed(5))
                 .contains("does not run on any");
         cli.run("restore-point create remote --queue in --exec true").ok();
@@ -109,6 +128,10 @@ class RemoteServerIT {
         assertThat(output.lines())
                 .as(output)
                 .filteredOn(line -> line.matches("At risk: .*'in'.*") && line.contains("send"))
+                .hasSize(2);
+        assertThat(output.lines())
+                .as(output)
+                .filteredOn(line -> line.matches("At risk: .*cannot restart.*'in'.*"))
                 .hasSize(2);
     }
 

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Names the consumers whose order or sends a recovery cannot control [LOG.md L50]. It judges by how their work since the point was
+ * Names the consumers whose restart, order or sends a recovery cannot control [LOG.md L50]. It judges by how their work since the point was
  * committed, so they need not be running. The broker cannot see what a consumer does outside its transaction, so each risk is stated with
  * its condition. Blocks on the database.
  */
@@ -35,6 +35,7 @@ final class ConsumerRisks {
         long unknown;
         long uncoordinated;
         boolean concurrent;
+        boolean remote;
 
         /** Whether a consumer's sends need not join its transaction. Only the broker's own adapter makes one XA branch of both. */
         boolean maySendApart;
@@ -53,6 +54,7 @@ final class ConsumerRisks {
                 unknown++;
                 return;
             }
+            remote |= commit.remote();
             if (!commit.coordinated()) {
                 uncoordinated++;
                 concurrent |= commit.concurrent();
@@ -91,6 +93,16 @@ final class ConsumerRisks {
     private List<RecoveryRisk> risks(Work work) {
         List<RecoveryRisk> risks = new ArrayList<>();
         String name = work.endpoint.name();
+        if (work.remote) {
+            // With the subject that ApplicationRisks uses, the endpoint is named once.
+            String label = work.endpoint.label();
+            risks.add(
+                    new RecoveryRisk(
+                            Kind.NOT_RESTARTED,
+                            label,
+                            "The broker cannot restart a remote consumer of " + label
+                                    + ". If it caches rows or generated ids, it must stop before the restore and start after it."));
+        }
         if (!options.parallel() && work.uncoordinated > 0 && (work.concurrent || byEndpointId.size() > 1)) {
             risks.add(
                     new RecoveryRisk(

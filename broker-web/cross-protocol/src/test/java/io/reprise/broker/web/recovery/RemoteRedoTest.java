@@ -15,6 +15,7 @@ import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.Recoveries;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.spi.access.Credentials;
@@ -151,6 +152,25 @@ class RemoteRedoTest {
         awaitReason(parallel, queue, "has not acknowledged", "smaller batches");
         consumer.acknowledge();
         await(parallel, RecoveryState.COMPLETE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"AMQP_TRANSACTED", "CORE_TRANSACTED", "MQTT"})
+    void thePlanAndTheResultSayThatARemoteConsumerIsNotRestarted(Kind kind) throws Exception {
+        Consumer consumer = backUpAndProcess(kind, 1);
+        List<RecoveryRisk> planned = recoveries
+                .preview(new RecoveryRequest("p", EndpointNames.ofQueues(queue), RecoveryOptions.DEFAULT))
+                .risks();
+
+        long id = recover(RecoveryOptions.DEFAULT);
+        process(consumer, TEXTS, 1);
+        await(id, RecoveryState.COMPLETE);
+
+        assertThat(List.of(planned, recoveries.get(id).risks()))
+                .allSatisfy(risks -> assertThat(risks)
+                        .filteredOn(risk -> risk.kind() == RecoveryRisk.Kind.NOT_RESTARTED)
+                        .extracting(RecoveryRisk::subject)
+                        .containsExactly("queue '" + queue + "'"));
     }
 
     @Test
