@@ -25,6 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows docs/installation.md and docs/migrating.md on a stock WildFly. */
 @Tag("system")
@@ -96,6 +98,18 @@ class SetupScriptIT {
         manage(management -> management.undeploy("annotations.war"));
         manage(management -> management.undeploy(NamedAdapters.NAME));
         assertThat(server.configuration()).containsExactlyInAnyOrderElementsOf(original);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"reprise-setup.cli", "reprise-cluster.cli"})
+    void aManagedDomainIsRefused(String script, @TempDir Path folder) throws IOException {
+        String commands = Files.readString(Path.of("../broker-ear/src/main/server", script));
+        Files.writeString(folder.resolve(script), "embed-host-controller\n" + commands);
+
+        ProgramResult result = server.run(folder, "jboss-cli.sh", "--file=" + script);
+
+        assertThat(result.status()).isOne();
+        assertThat(result.output()).containsOnlyOnce("Refused:").contains("managed domain");
     }
 
     /** The server is not started, because the HA profile uses multicast. */
