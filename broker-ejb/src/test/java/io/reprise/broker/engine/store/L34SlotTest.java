@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Slots on MariaDB: the application's rights, the procedure's repair, snapshot isolation and backups. */
+@NeedsOwnDatabase
 class L34SlotTest {
     private final MariaDbServer server = MariaDbServer.shared();
 
@@ -83,7 +84,6 @@ class L34SlotTest {
     }
 
     @Test
-    @NeedsOwnDatabase
     void theDocumentedGrantWritesASlotThatIsNewerThanTheSnapshot() throws SQLException {
         try (TestBroker broker = TestBroker.onNewDatabase();
                 Connection application = connectApplication(broker)) {
@@ -103,7 +103,6 @@ class L34SlotTest {
     }
 
     @Test
-    @NeedsOwnDatabase
     void theDocumentedGrantNeitherReadsNorChangesNorLocksAnotherSlot() throws SQLException {
         try (TestBroker broker = TestBroker.onNewDatabase();
                 Connection application = connectApplication(broker);
@@ -157,7 +156,6 @@ class L34SlotTest {
     }
 
     @Test
-    @NeedsOwnDatabase
     void aTestRepairsTheProcedureAndKeepsItsGrants() throws SQLException {
         try (TestBroker broker = TestBroker.onNewDatabase();
                 Connection administrator = server.connect(schema(broker))) {
@@ -205,7 +203,6 @@ class L34SlotTest {
     }
 
     @Test
-    @NeedsOwnDatabase
     void aBrokerThatCannotCreateRoutinesServesAndRefusesOnlyLeases() throws SQLException {
         String schema = server.newDatabase();
         server.execute("GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, INDEX, ALTER, DROP ON " + schema
@@ -227,7 +224,6 @@ class L34SlotTest {
     }
 
     @Test
-    @NeedsOwnDatabase
     void aDumpOfBothSchemasRestoresTheRowsAndMessagesOfCommittedSlots(@TempDir Path folder) throws SQLException {
         Path dump = folder.resolve("dump.sql");
         try (EmbeddedMariaDb own = EmbeddedMariaDb.startTemporary();
