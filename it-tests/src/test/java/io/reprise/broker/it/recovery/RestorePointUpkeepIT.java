@@ -1,5 +1,6 @@
 package io.reprise.broker.it.recovery;
 
+import io.reprise.broker.model.testing.NeedsPosix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.cli.Cli;
@@ -48,6 +49,7 @@ class RestorePointUpkeepIT {
     }
 
     @Test
+    @NeedsPosix
     void theLimitIsAnnouncedAndCheckedBeforeTheBackupAndKeepMakesRoom(@TempDir Path folder) {
         createNights(1, 198);
         assertThat(cli.run("restore-point create night199 --queue orders").err())
@@ -71,6 +73,7 @@ class RestorePointUpkeepIT {
     }
 
     @Test
+    @NeedsPosix
     void hiddenFailuresInARowKeepTheLastGoodPoint() {
         createNights(1, 30);
 
@@ -87,6 +90,7 @@ class RestorePointUpkeepIT {
     }
 
     @Test
+    @NeedsPosix
     void hiddenFailuresKeepABoundedNumberOfReplacedPoints() {
         createNights(1, 2);
 
