@@ -1,11 +1,11 @@
 package io.reprise.broker.it.recovery;
 
-import io.reprise.broker.model.testing.NeedsPosix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.cli.Cli;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.suite.SharedBroker;
+import io.reprise.broker.model.testing.NeedsPosix;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -3,7 +3,8 @@ package io.reprise.broker.it.release;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.reprise.broker.it.EmbeddedBroker;
-import io.reprise.broker.it.suite.TestSchema;
+import io.reprise.broker.it.suite.BrokerDatabase;
+import io.reprise.broker.it.suite.SharedDatabase;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.Message;
@@ -46,8 +47,8 @@ final class BrokerNames {
 
     /** Some series exist only with a queue, with a replay log, or after a rejected message. */
     private static String scrape() throws IOException {
-        TestSchema schema = TestSchema.create();
-        try (EmbeddedBroker broker = EmbeddedBroker.start(schema.jdbcUrl(), schema.user(), schema.password())) {
+        BrokerDatabase database = BrokerDatabase.embedded(SharedDatabase.newSchema());
+        try (EmbeddedBroker broker = EmbeddedBroker.start(database.url(), database.user(), database.password())) {
             broker.createQueue("orders");
             broker.administration().createReplayLog("log", ReplayLogSettings.DEFAULTS);
             Message rejected = Message.to(TopicName.queueTopic("missing")).build();

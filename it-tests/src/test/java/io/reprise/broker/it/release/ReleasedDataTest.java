@@ -6,9 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.store.UpgradePolicy;
-import io.reprise.broker.it.database.DatabaseDump;
-import io.reprise.broker.it.database.EmbeddedMariaDb;
-import io.reprise.broker.it.suite.SharedDatabase;
+import io.reprise.broker.it.suite.BrokerDatabase;
+import io.reprise.broker.it.suite.TestSchema;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -25,7 +24,6 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
 import io.reprise.broker.model.spi.BrokerSpi;
-import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
@@ -33,8 +31,9 @@ import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.vpn.Replay;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -48,7 +47,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The current broker opens a database that an earlier release wrote with {@link SampleData}, and continues its work. */
 @ParameterizedClass
 @ValueSource(strings = {Broker.DEFAULT_VPN, SampleData.SECOND_VPN})
-@NeedsOwnDatabase
 abstract class ReleasedDataTest {
     private static @Nullable SampleBroker broker;
 
@@ -63,16 +61,30 @@ abstract class ReleasedDataTest {
         administration = opened.administration(vpnName);
     }
 
-    static void open(String release, Path folder) throws IOException {
-        open(Baseline.DATABASE.lines(release), folder, UpgradePolicy.AUTOMATIC, FormatLevel.LATEST);
+    static void open(String release) throws IOException {
+        open(Baseline.DATABASE.lines(release), UpgradePolicy.AUTOMATIC, FormatLevel.LATEST);
     }
 
-    static void open(List<String> dump, Path folder, UpgradePolicy policy, FormatLevel expected) throws IOException {
-        EmbeddedMariaDb server = SharedDatabase.server();
-        String schema = SharedDatabase.newSchema();
-        DatabaseDump.load(server, schema, Files.write(folder.resolve("dump.sql"), dump));
-        broker = new SampleBroker(server, schema, policy);
+    static void open(List<String> dump, UpgradePolicy policy, FormatLevel expected) {
+        broker = new SampleBroker(load(dump), policy);
         assertThat(broker.level()).isEqualTo(expected);
+    }
+
+    /** A dump escapes the line breaks in its values, so only a statement ends a line with a semicolon. */
+    private static BrokerDatabase load(List<String> dump) {
+        TestSchema schema = TestSchema.create();
+        try (Connection connection = schema.connect();
+                Statement statement = connection.createStatement()) {
+            statement.setEscapeProcessing(false);
+            for (String sql : String.join("\n", dump).split(";\n", -1)) {
+                if (!sql.isBlank()) {
+                    statement.execute(sql);
+                }
+            }
+        } catch (SQLException failure) {
+            throw new IllegalStateException("The dump cannot be loaded", failure);
+        }
+        return new BrokerDatabase(schema.jdbcUrl(), schema.user(), schema.password());
     }
 
     static BrokerSpi spi() {

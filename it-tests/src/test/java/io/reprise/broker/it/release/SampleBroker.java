@@ -6,7 +6,7 @@ import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.UpgradePolicy;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineThreads;
-import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.suite.BrokerDatabase;
 import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.spi.ThreadPools;
@@ -19,10 +19,10 @@ final class SampleBroker implements AutoCloseable {
     private final ThreadPools pools = new ThreadPools(Thread::new);
     private final EngineBroker engine;
 
-    SampleBroker(EmbeddedMariaDb server, String schema, UpgradePolicy policy) {
+    SampleBroker(BrokerDatabase database, UpgradePolicy policy) {
         DatabaseOptions options = DatabaseOptions.defaults().withUpgrade(policy);
         engine = EngineBroker.open(
-                () -> Database.connect(server.jdbcUrl(schema), server.user(), server.password(), options),
+                () -> Database.connect(database.url(), database.user(), database.password(), options),
                 EngineThreads.start(pools),
                 EngineSettings.defaults("sample"),
                 InstantSource.system());

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.store.UpgradePolicy;
 import io.reprise.broker.it.database.DatabaseDump;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.database.MariaDbSettings;
+import io.reprise.broker.it.suite.BrokerDatabase;
 import io.reprise.broker.model.consumer.DeliveryHandler;
 import io.reprise.broker.model.consumer.RemoteConnection;
 import io.reprise.broker.model.delivery.BindRequest;
@@ -100,7 +101,8 @@ final class SampleData {
                 Connection connection = server.connect();
                 Statement sql = connection.createStatement()) {
             List<SlotLease> leases;
-            try (SampleBroker broker = new SampleBroker(server, EmbeddedMariaDb.DATABASE, policy)) {
+            try (SampleBroker broker =
+                    new SampleBroker(new BrokerDatabase(server.jdbcUrl(), server.user(), server.password()), policy)) {
                 SampleData first = new SampleData(broker, Broker.DEFAULT_VPN);
                 first.write();
                 first.awaitCheckpoint();

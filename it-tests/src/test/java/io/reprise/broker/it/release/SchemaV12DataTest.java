@@ -7,11 +7,9 @@ import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.TransactionState;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class SchemaV12DataTest extends ReleasedDataTest {
     SchemaV12DataTest(String vpnName) {
@@ -19,8 +17,8 @@ class SchemaV12DataTest extends ReleasedDataTest {
     }
 
     @BeforeAll
-    static void openTheDump(@TempDir Path folder) throws IOException {
-        open(Baseline.V12, folder);
+    static void openTheDump() throws IOException {
+        open(Baseline.V12);
     }
 
     @Test

@@ -15,13 +15,11 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class SchemaV18DataTest extends SchemaV12DataTest {
     SchemaV18DataTest(String vpnName) {
@@ -30,8 +28,8 @@ class SchemaV18DataTest extends SchemaV12DataTest {
 
     /** Hides the superclass's method, so JUnit opens only this dump. */
     @BeforeAll
-    static void openTheDump(@TempDir Path folder) throws IOException {
-        open(Baseline.V18, folder);
+    static void openTheDump() throws IOException {
+        open(Baseline.V18);
     }
 
     @Test

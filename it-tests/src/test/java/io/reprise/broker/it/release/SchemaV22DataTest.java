@@ -14,11 +14,9 @@ import io.reprise.broker.model.replay.ReplayStatus;
 import io.reprise.broker.model.replay.RestorePoint;
 import io.reprise.broker.model.vpn.Caller;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -28,8 +26,8 @@ class SchemaV22DataTest extends SchemaV18DataTest {
     }
 
     @BeforeAll
-    static void openTheDump(@TempDir Path folder) throws IOException {
-        open(Baseline.V22, folder);
+    static void openTheDump() throws IOException {
+        open(Baseline.V22);
     }
 
     @ParameterizedTest

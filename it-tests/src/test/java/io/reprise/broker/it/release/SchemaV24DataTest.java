@@ -11,10 +11,8 @@ import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.transfer.EndpointBacklog;
 import java.io.IOException;
-import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class SchemaV24DataTest extends SchemaV22DataTest {
     SchemaV24DataTest(String vpnName) {
@@ -22,8 +20,8 @@ class SchemaV24DataTest extends SchemaV22DataTest {
     }
 
     @BeforeAll
-    static void openTheDump(@TempDir Path folder) throws IOException {
-        open(Baseline.V24, folder);
+    static void openTheDump() throws IOException {
+        open(Baseline.V24);
     }
 
     @Test

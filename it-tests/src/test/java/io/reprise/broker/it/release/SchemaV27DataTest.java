@@ -13,10 +13,8 @@ import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
 import java.io.IOException;
-import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class SchemaV27DataTest extends SchemaV24DataTest {
     SchemaV27DataTest(String vpnName) {
@@ -24,8 +22,8 @@ class SchemaV27DataTest extends SchemaV24DataTest {
     }
 
     @BeforeAll
-    static void openTheDump(@TempDir Path folder) throws IOException {
-        open(Baseline.V27, folder);
+    static void openTheDump() throws IOException {
+        open(Baseline.V27);
     }
 
     @Test

@@ -3,10 +3,8 @@ package io.reprise.broker.it.release;
 import io.reprise.broker.engine.store.UpgradePolicy;
 import io.reprise.broker.model.format.FormatLevel;
 import java.io.IOException;
-import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Release 1.0.0 still held this database at level 1, and the current broker raises it straight to the latest. */
 @Tag("slow")
@@ -16,7 +14,7 @@ class SkippedLevelDataTest extends SchemaV18DataTest {
     }
 
     @BeforeAll
-    static void openTheDump(@TempDir Path folder) throws IOException {
-        open(Baseline.HELD_DATABASE.lines(Baseline.V22), folder, UpgradePolicy.AUTOMATIC, FormatLevel.LATEST);
+    static void openTheDump() throws IOException {
+        open(Baseline.HELD_DATABASE.lines(Baseline.V22), UpgradePolicy.AUTOMATIC, FormatLevel.LATEST);
     }
 }
