@@ -189,9 +189,11 @@ class LargeLogScalingTest {
         return sentBytes() - sentBefore;
     }
 
-    /** Sends one message after another during the work. A refused send fails the test. */
+    /** Sends one message after another during the work, beside plain inserts as a control. A refused send fails the test. */
     private double slowestSendMillis(Runnable work) {
         CompletableFuture<Void> running = CompletableFuture.runAsync(work);
+        CompletableFuture<Double> control = CompletableFuture.supplyAsync(
+                () -> broker.slowestInsertSeconds(running::isDone), task -> new Thread(task).start());
         double slowest = 0;
         while (!running.isDone()) {
             slowest = Math.max(
@@ -202,6 +204,7 @@ class LargeLogScalingTest {
                             .orThrow()));
         }
         running.join();
+        report("slowest insert without the broker, ms", 1e3 * control.join());
         return 1e3 * slowest;
     }
 
