@@ -72,6 +72,7 @@ class ProductionInstallIT {
         publishAs("dave").ok();
 
         assertDryRunChangesNothing();
+        cli.run("upgrade finalize --yes").ok();
         cli.run("defaults set --max-deliveries 7 --vpn hr").ok();
         assertNamesTheClientsAndLeavesTheVpnOpen();
 
@@ -116,7 +117,10 @@ class ProductionInstallIT {
         String definitions = cli.run("definitions export").ok();
 
         assertThat(install("--dry-run"))
-                .contains("would set reprise.outageExceptions", "would give 'default' a replay log");
+                .contains(
+                        "would set reprise.outageExceptions",
+                        "would give 'default' a replay log",
+                        "need 'reprise upgrade finalize'");
 
         assertThat(server.configuration()).isEqualTo(configuration);
         assertThat(cli.run("definitions export").ok()).isEqualTo(definitions);
