@@ -119,12 +119,14 @@ final class PublishPlanner {
     }
 
     /** Returns null if the unit stores no snapshot. */
-private @Nullable SnapshotQuota countSnapshots(List<RoutingDecision> planned, Draft draft) {
+    private @Nullable SnapshotQuota countSnapshots(List<RoutingDecision> planned, Draft draft) {
         SnapshotQuota snapshots = null;
         for (RoutingDecision next : planned) {
             if (next instanceof RoutingDecision.Accepted accepted && DraftSubjects.storesSnapshot(accepted)) {
-                if (snapshots == null) { snapshots = new SnapshotQuota(draft, directory.vpn().settings()); }
-snapshots.add(accepted.message());
+                if (snapshots == null) {
+                    snapshots = new SnapshotQuota(draft, directory.vpn().settings());
+                }
+                snapshots.add(accepted.message());
             }
         }
         return snapshots;

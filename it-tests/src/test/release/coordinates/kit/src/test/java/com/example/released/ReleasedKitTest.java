@@ -1,12 +1,12 @@
 package com.example.released;
 
-import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.EmbeddedBroker;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.BrokerEar;
+import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Queue;
 import org.junit.jupiter.api.Test;
