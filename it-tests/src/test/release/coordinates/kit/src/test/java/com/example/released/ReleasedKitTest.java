@@ -6,7 +6,6 @@ import io.reprise.broker.it.EmbeddedBroker;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.BrokerEar;
-import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Queue;
 import org.junit.jupiter.api.Test;
@@ -19,7 +18,6 @@ class ReleasedKitTest {
     }
 
     @Test
-    @NeedsOwnDatabase
     void includesTheEmbeddedBrokerAndADatabase() {
         try (EmbeddedMariaDb database = EmbeddedMariaDb.startTemporary();
                 EmbeddedBroker broker = EmbeddedBroker.start(database.jdbcUrl(), database.user(), database.password());
