@@ -200,6 +200,7 @@
             <configuration>
               <includes>
                 <include>io/reprise/broker/web/*.class</include>
+                <include>io/reprise/broker/web/live/SocketClient*.class</include>
               </includes>
             </configuration>
           </execution>
