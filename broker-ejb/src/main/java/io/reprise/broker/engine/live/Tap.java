@@ -154,7 +154,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     @Override
     public LiveEvent.@Nullable Received poll() {
         int pages = 0;
-        Object item = take();
+        TapBuffer.Item item = take();
         while (item != null) {
             if (!(item instanceof TapGap)) {
                 LiveEvent.Received received = read(item);
@@ -179,8 +179,8 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     }
 
     /** Selects a page of both gaps if need be, and takes in the same step. A busy loop would otherwise open a new gap each time. */
-    private synchronized Optional<Object> selectAndTake() {
-        Object item = take();
+    private synchronized Optional<TapBuffer.Item> selectAndTake() {
+        TapBuffer.Item item = take();
         for (int i = 0; i < 2 && item instanceof TapGap gap; i++) {
             host.state().selectPage(gap, periods, limit());
             item = take();
@@ -189,7 +189,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     }
 
     /** See {@link TapBuffer#take}. */
-    private synchronized @Nullable Object take() {
+    private synchronized TapBuffer.@Nullable Item take() {
         requireAlive();
         unread.removeIf(Cursor::isFinished);
         return buffer.take(limit());
@@ -199,7 +199,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
         return unread.isEmpty() ? PublishPoint.END : unread.element().point;
     }
 
-    private LiveEvent.@Nullable Received read(Object item) {
+    private LiveEvent.@Nullable Received read(TapBuffer.Item item) {
         try {
             if (item instanceof Update update) {
                 return host.reader().isExpired(update) ? null : host.reader().read(update, 0);

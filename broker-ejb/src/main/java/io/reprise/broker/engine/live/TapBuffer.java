@@ -15,6 +15,9 @@ final class TapBuffer {
     private static final int MAX_MESSAGES = 20_000;
     private static final long MAX_BYTES = 16_000_000;
 
+    /** A message to deliver, or a gap that needs its next page. */
+    sealed interface Item permits Update, TapGap.Found, TapGap {}
+
     private final BufferMemoryUsage charge;
 
     /** Receives numbers of lost messages. A gap's number is known when it has been read. */
@@ -58,9 +61,9 @@ final class TapBuffer {
         return update;
     }
 
-    /** Returns the next {@link TapGap.Found} or {@link Update} before a limit, a {@link TapGap} that needs a page, or null. */
+    /** Returns the next item before a limit, or null. */
     @Nullable
-    Object take(PublishPoint limit) {
+    Item take(PublishPoint limit) {
         if (reading == null || reading.isFinished()) {
             skipGap();
         }

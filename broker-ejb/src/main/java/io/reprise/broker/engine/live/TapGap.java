@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>For example, a tap has dropped three prices of tea. It gets all three while the history has them. Later it gets only the third, which
  * is the snapshot, or none if a fourth has replaced that. Guarded by the tap's monitor.
  */
-final class TapGap {
+final class TapGap implements TapBuffer.Item {
     private final BufferMemoryUsage charge;
     private final Range msgIds = new Range();
     private final Range orders = new Range();
@@ -27,7 +27,7 @@ final class TapGap {
      * @param throughMsgId see {@link Update#throughMsgId}
      * @param order 0 for a guaranteed message
      */
-    record Found(Selected message, long throughMsgId, long order) {}
+    record Found(Selected message, long throughMsgId, long order) implements TapBuffer.Item {}
 
     /** The keys in {@code (after, through]} have not been examined. */
     private static final class Range {

@@ -10,7 +10,8 @@ import io.reprise.broker.model.live.SubjectPosition;
  * @param head the sequence position of the topic's newest guaranteed message, including this one
  * @param throughMsgId the message id up to which a stream is complete once this update is delivered
  */
-record Update(long order, String topic, Content content, SubjectPosition head, long throughMsgId) {
+record Update(long order, String topic, Content content, SubjectPosition head, long throughMsgId)
+        implements TapBuffer.Item {
     boolean isGuaranteed() {
         return content.isGuaranteed();
     }
