@@ -3,7 +3,11 @@ package io.reprise.broker.it.bench;
 import io.reprise.broker.it.cli.Cli;
 import io.reprise.broker.model.spi.management.ProductionVpn;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The steady state of {@code bench.fullLog}: production settings, and a full replay log that every further send trims. The log is filled one
@@ -15,14 +19,11 @@ final class FullLog {
 
     static final String REPLAY_ROW = "replay-full-log";
 
-    /** What {@code reprise server install --production} sets. */
-    private static final Map<String, String> PROPERTIES = Map.of(
-            "RecoveryEnvironmentBean.periodicRecoveryPeriod", "10",
-            "reprise.maxSequentialDeliveryFailures", "5",
-            "reprise.failurePauseInterval", "PT1S",
-            "reprise.outageExceptions",
-                    "java.net.SocketException,java.net.SocketTimeoutException,java.net.http.HttpTimeoutException",
-            "reprise.sharedDataSourceRequired", "true");
+    /** Sets the same system properties as {@code reprise server install --production}. */
+    private static final Path LAYER =
+            Path.of("broker-ear/feature-pack/src/main/galleon/layers/standalone/reprise-production/layer-spec.xml");
+
+    private static final Pattern PROPERTY_WITH_DEFAULT = Pattern.compile("\\$\\{([\\w.]+):([^}]+)}");
 
     private final BenchServer server;
 
@@ -34,8 +35,14 @@ final class FullLog {
         return MEGABYTES > 0;
     }
 
-    static Map<String, String> systemProperties() {
-        return isSelected() ? PROPERTIES : Map.of();
+    static Map<String, String> systemProperties() throws IOException {
+        if (!isSelected()) {
+            return Map.of();
+        }
+        return PROPERTY_WITH_DEFAULT
+                .matcher(Files.readString(LAYER))
+                .results()
+                .collect(Collectors.toMap(property -> property.group(1), property -> property.group(2)));
     }
 
     /** Must precede the queues, which take their retry defaults from the VPN. */
