@@ -17,10 +17,14 @@ public final class BranchId implements Xid {
     private final byte[] globalTransactionId;
     private final byte[] branchQualifier;
 
+    /** Each transaction looks its id up in several maps. */
+    private final int hash;
+
     public BranchId(int formatId, byte[] globalTransactionId, byte[] branchQualifier) {
         this.formatId = formatId;
         this.globalTransactionId = globalTransactionId.clone();
         this.branchQualifier = branchQualifier.clone();
+        hash = 31 * (31 * formatId + Arrays.hashCode(globalTransactionId)) + Arrays.hashCode(branchQualifier);
     }
 
     public static BranchId of(Xid xid) {
@@ -86,7 +90,7 @@ public final class BranchId implements Xid {
 
     @Override
     public int hashCode() {
-        return 31 * (31 * formatId + Arrays.hashCode(globalTransactionId)) + Arrays.hashCode(branchQualifier);
+        return hash;
     }
 
     @Override
