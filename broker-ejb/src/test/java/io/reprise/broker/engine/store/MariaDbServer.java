@@ -15,8 +15,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +38,8 @@ public final class MariaDbServer implements AutoCloseable {
             "--max-allowed-packet=16M",
             "--innodb-log-file-size=96M");
 
+    private static final Pattern TABLE_CHANGE =
+            Pattern.compile("(?:INSERT INTO|UPDATE|CREATE TABLE|DROP TABLE) (\\w+)\\.");
     private static final int BUFFER_POOL_MB = 128;
     private static final AtomicInteger DATABASES = new AtomicInteger();
     private static @Nullable MariaDbServer shared;
@@ -43,6 +49,7 @@ public final class MariaDbServer implements AutoCloseable {
     private final String user;
     private final String password;
     private final Supplier<String> newDatabase;
+    private final Set<String> schemas = ConcurrentHashMap.newKeySet();
 
     private MariaDbServer(ExistingMariaDb existing) {
         server = null;
@@ -99,7 +106,9 @@ public final class MariaDbServer implements AutoCloseable {
 
     /** Creates an empty schema and returns its name. */
     public String newDatabase() {
-        return newDatabase.get();
+        String name = newDatabase.get();
+        schemas.add(name);
+        return name;
     }
 
     private String newNumberedDatabase() {
@@ -122,8 +131,9 @@ public final class MariaDbServer implements AutoCloseable {
         return DriverManager.getConnection(url(database), user(), password());
     }
 
+    /** On a user's server, refuses everything but a change to a table in a schema from {@link #newDatabase}. */
     public void execute(String sql) {
-        if (sql.startsWith("GRANT") || sql.startsWith("SET GLOBAL")) {
+        if (!changesOwnTable(sql)) {
             own();
         }
         try (Connection connection = connect("");
@@ -132,6 +142,11 @@ public final class MariaDbServer implements AutoCloseable {
         } catch (SQLException failure) {
             throw new IllegalStateException(sql, failure);
         }
+    }
+
+    private boolean changesOwnTable(String sql) {
+        Matcher change = TABLE_CHANGE.matcher(sql);
+        return change.lookingAt() && schemas.contains(change.group(1));
     }
 
     /** Creates the schema on another server, from a dump. */
