@@ -3,11 +3,14 @@ package io.reprise.broker.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.campaign.Campaign;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.server.ClusterNode;
 import io.reprise.broker.it.shop.MailService;
 import io.reprise.broker.it.shop.Shop;
+import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.suite.TestSchema;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -21,11 +24,22 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Two nodes of the previous release are upgraded, taken back, upgraded again and finalized, while the shop takes orders. */
+/** Two nodes of the previous release, with a full replay log, are upgraded, taken back, upgraded again and finalized, while the shop takes orders. */
 @Tag("system")
 class ShopUpgradeIT {
 
     private static final int ORDERS_AT_ONCE = 3;
+    private static final int LOG_MEGABYTES = 6;
+    private static final String VISITS = "visits";
+
+    /** Only the long form has enough commits for a segment of the log's index. */
+    private static final int VISIT_COUNT = Campaign.isLongForm() ? 25_000 : 2_500;
+
+    /** The visits to one page span the whole log, and are few enough for a replay without a consumer. */
+    private static final int VISITS_PER_PAGE = 500;
+
+    private static final int PAGES = VISIT_COUNT / VISITS_PER_PAGE;
+
     private static final String COMPLETE = "reservations = 1 AND timeouts = 1 AND mails = 1";
 
     @TempDir
@@ -44,7 +58,7 @@ class ShopUpgradeIT {
             PageShell.wrapDatabaseClients(folder, database);
             mail.start();
             shop.start(previous);
-            shop.broker().createReplayLog("all", Map.of("maxSpoolUsage", 100));
+            fillLog(shop);
             order(shop);
             shop.backUp("released", folder.resolve("mariadb-dump"), folder);
 
@@ -53,10 +67,52 @@ class ShopUpgradeIT {
             onEachNode(shop, ClusterNode::redeploy);
             orderDuring(shop, () -> shop.command().run("upgrade finalize --yes").ok());
             assertEveryOrderIsComplete(shop);
+            if (Campaign.isLongForm()) {
+                awaitPagedIndex(database);
+            }
 
             recover(shop);
             assertEveryOrderIsComplete(shop);
+            assertVisitsReplayWithoutAGap(shop);
+            Campaign.recordResult(
+                    "upgrade under the shop, " + transactions, 1, "", orders + " orders, each processed once");
         }
+    }
+
+    /** Logs one message a commit, until each order has to trim one. */
+    private static void fillLog(Shop shop) {
+        RepriseClient broker = shop.broker();
+        broker.createReplayLog("all", Map.of("maxSpoolUsage", LOG_MEGABYTES));
+        String padding = " ".repeat(LOG_MEGABYTES * 1_000_000 / VISIT_COUNT);
+        IntStream.range(0, VISIT_COUNT)
+                .forEach(number -> broker.publish("visits/" + number % PAGES, (number / PAGES) + padding));
+        assertThat(shop.command().object("log show").getInt("trimmedMsgs")).isPositive();
+    }
+
+    private static void awaitPagedIndex(EmbeddedMariaDb database) {
+        TestSchema broker = new TestSchema(database.jdbcUrl(), database.user(), database.password());
+        await("a segment of the index")
+                .atMost(Shop.TIMEOUT)
+                .until(() -> !broker.column("SELECT 1 FROM entry_segment").isEmpty());
+    }
+
+    /** Each order has trimmed the log, so only its later visits are left. */
+    private static void assertVisitsReplayWithoutAGap(Shop shop) {
+        RepriseClient broker = shop.broker();
+        broker.createQueue(VISITS, Map.of());
+        broker.subscribe(VISITS, "visits/0");
+        broker.startReplay(VISITS, Map.of());
+        broker.awaitReplayed(VISITS, Shop.TIMEOUT);
+
+        List<Integer> replayed = shop.command().rows("queue browse " + VISITS + " -n " + VISIT_COUNT).stream()
+                .map(visit -> Integer.valueOf(visit.getString("payloadPreview").strip()))
+                .toList();
+        assertThat(replayed)
+                .hasSizeGreaterThan(VISITS_PER_PAGE / 2)
+                .isEqualTo(IntStream.range(VISITS_PER_PAGE - replayed.size(), VISITS_PER_PAGE)
+                        .boxed()
+                        .toList());
+        Campaign.log(replayed.size() + " visits were replayed in order");
     }
 
     /** Begins at the node that owns nothing. Orders go to the other node. */
