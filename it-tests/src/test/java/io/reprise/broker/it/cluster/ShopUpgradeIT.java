@@ -107,11 +107,11 @@ class ShopUpgradeIT {
         List<Integer> replayed = shop.command().rows("queue browse " + VISITS + " -n " + VISIT_COUNT).stream()
                 .map(visit -> Integer.valueOf(visit.getString("payloadPreview").strip()))
                 .toList();
+        String logged = shop.command().run("log export --topic visits/0").ok();
+        int oldest = VISITS_PER_PAGE - (int) logged.lines().count();
         assertThat(replayed)
                 .hasSizeGreaterThan(VISITS_PER_PAGE / 2)
-                .isEqualTo(IntStream.range(VISITS_PER_PAGE - replayed.size(), VISITS_PER_PAGE)
-                        .boxed()
-                        .toList());
+                .isEqualTo(IntStream.range(oldest, VISITS_PER_PAGE).boxed().toList());
         Campaign.log(replayed.size() + " visits were replayed in order");
     }
 
