@@ -39,10 +39,14 @@ final class FullLog {
         if (!isSelected()) {
             return Map.of();
         }
-        return PROPERTY_WITH_DEFAULT
+        Map<String, String> properties = PROPERTY_WITH_DEFAULT
                 .matcher(Files.readString(LAYER))
                 .results()
                 .collect(Collectors.toMap(property -> property.group(1), property -> property.group(2)));
+        if (properties.isEmpty()) {
+            throw new IllegalStateException("Found no system property with a default in " + LAYER);
+        }
+        return properties;
     }
 
     /** Must precede the queues, which take their retry defaults from the VPN. */
