@@ -15,9 +15,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,14 +48,15 @@ public final class MariaDbServer implements AutoCloseable {
     private final String user;
     private final String password;
     private final Supplier<String> newDatabase;
-    private final Set<String> schemas = ConcurrentHashMap.newKeySet();
+    private final Predicate<String> ownsSchema;
 
-    private MariaDbServer(ExistingMariaDb existing) {
+    MariaDbServer(ExistingMariaDb existing) {
         server = null;
         port = existing.localPort();
         user = existing.user();
         password = existing.password();
         newDatabase = existing::newSchema;
+        ownsSchema = existing::hasCreated;
         Runtime.getRuntime().addShutdownHook(new Thread(existing::dropCreated));
     }
 
@@ -73,6 +73,7 @@ public final class MariaDbServer implements AutoCloseable {
         user = server.user();
         password = server.password();
         newDatabase = this::newNumberedDatabase;
+        ownsSchema = name -> true;
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
     }
 
@@ -106,9 +107,7 @@ public final class MariaDbServer implements AutoCloseable {
 
     /** Creates an empty schema and returns its name. */
     public String newDatabase() {
-        String name = newDatabase.get();
-        schemas.add(name);
-        return name;
+        return newDatabase.get();
     }
 
     private String newNumberedDatabase() {
@@ -146,7 +145,7 @@ public final class MariaDbServer implements AutoCloseable {
 
     private boolean changesOwnTable(String sql) {
         Matcher change = TABLE_CHANGE.matcher(sql);
-        return change.lookingAt() && schemas.contains(change.group(1));
+        return change.lookingAt() && ownsSchema.test(change.group(1));
     }
 
     /** Creates the schema on another server, from a dump. */

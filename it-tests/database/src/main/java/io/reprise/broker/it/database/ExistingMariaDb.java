@@ -114,9 +114,14 @@ public final class ExistingMariaDb {
         return name;
     }
 
+    /** Returns whether {@link #newSchema} of this object returned the name, and the database has not been dropped. */
+    public boolean hasCreated(String name) {
+        return created.contains(name);
+    }
+
     /** Drops a database that {@link #newSchema} of this object returned, and refuses any other. */
     public void drop(String name) {
-        if (!created.contains(name)) {
+        if (!hasCreated(name)) {
             throw new DatabaseFailure(
                     "The database " + name + " was not created by this test run, so it is not dropped");
         }
