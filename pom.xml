@@ -810,6 +810,8 @@
       <id>full</id>
       <properties>
         <test.server.jit.args>-XX:+TieredCompilation</test.server.jit.args>
+        <!-- With four such servers on two cores, each deployment of the broker takes 30 s or more -->
+        <test.timeout>20m</test.timeout>
       </properties>
     </profile>
     <profile>

@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.setup.ShippedServer;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The reference run, on an unchanged {@code standalone-full.xml}. */
 @Tag("system")
@@ -29,7 +27,6 @@ class OnArtemisIT extends PortableApplications {
     }
 
     @Test
-    @Timeout(value = 6, unit = TimeUnit.MINUTES)
     void theRecordedObservationsAreThoseOfArtemis() throws Exception {
         assertThat(Comparison.observe("artemis")).containsExactlyElementsOf(Comparison.onArtemis());
     }

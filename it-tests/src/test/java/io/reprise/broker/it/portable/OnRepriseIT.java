@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -28,7 +27,6 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -86,7 +84,6 @@ class OnRepriseIT extends PortableApplications implements DeclarationCases, Logi
     }
 
     @Test
-    @Timeout(value = 6, unit = TimeUnit.MINUTES)
     void anApplicationObservesOnlyTheListedDifferencesFromArtemis() throws Exception {
         assertThat(Comparison.observe("reprise")).containsExactlyElementsOf(Comparison.onReprise());
     }

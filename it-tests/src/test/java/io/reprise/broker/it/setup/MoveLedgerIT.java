@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jboss.as.controller.client.helpers.Operations;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of docs/migrating.md under load: a move, a move back and a second move, with kills during the drains. */
@@ -126,7 +124,6 @@ class MoveLedgerIT {
 
     @Test
     @Tag("smoke")
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void everyMessageArrivesOnceAndInOrder() throws Exception {
         moveThreeTimes(2_000, List.of(Victim.SERVER), List.of(Victim.DATABASE), List.of());
         bridgeBothWays();
@@ -141,7 +138,6 @@ class MoveLedgerIT {
     }
 
     @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void subscribersFindTheirMessagesAfterEachMove() throws Exception {
         shop.receive("audit", 0);
         shop.sendOversized("news");

@@ -31,12 +31,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows docs/production.md from a stock WildFly to two teams' applications, which then meet each other's faults, an outage, and the loss of the database. */
 @Tag("system")
-@Timeout(600)
 class ProductionPageIT {
     private static final ManualPage PAGE = ManualPage.named("production.md");
     private static final Duration LIMIT = Duration.ofMinutes(2);

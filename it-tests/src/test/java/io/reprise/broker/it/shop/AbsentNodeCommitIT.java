@@ -12,11 +12,9 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A backup on one node, while the only node that knows of an unfinished commit is down. */
 @Tag("system")
-@Timeout(400)
 class AbsentNodeCommitIT {
     private static final String BACKUP = "restore-point create nightly --replace --exec true --queue ";
 

@@ -12,11 +12,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The shop's database fails during two-phase commits, and its tables become exact without an operator. */
 @Tag("system")
-@Timeout(600)
 class InterruptedXaCommitIT {
     private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(3);
 

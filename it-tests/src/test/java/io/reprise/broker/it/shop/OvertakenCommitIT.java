@@ -22,14 +22,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Work that runs one at a time must not read a row whose {@code XA COMMIT} has lost its connection. */
 @Tag("system")
-@Timeout(300)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OvertakenCommitIT {
     private static final int MESSAGES = 20;

@@ -21,11 +21,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What an operator sees, and may do, while the shop's database has not finished a transaction. */
 @Tag("system")
-@Timeout(300)
 class UnfinishedCommitIT {
     private static final String ALARM = "commit-unfinished";
     private static final String HEURISTIC = "heuristic-transaction";

@@ -18,11 +18,9 @@ import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The broker reports the configurations in which it cannot complete every transaction exactly once. */
 @Tag("system")
-@Timeout(300)
 class UnprotectedCommitIT {
     @Test
     void withoutTheHookOnlyAListedBranchIsResolved() throws Exception {
