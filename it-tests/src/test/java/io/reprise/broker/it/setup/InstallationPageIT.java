@@ -183,7 +183,9 @@ class InstallationPageIT {
                 .filter(block -> block.code().contains("server uninstall"))
                 .flatMap(block -> block.output().lines())
                 .toList();
-        assertThat(run("server uninstall").lines()).containsSubsequence(shown);
+        // The answer is typed ahead, so its line break comes before the question.
+        String output = run("server uninstall").replace("[y/N] ", "[y/N]\n");
+        assertThat(output.lines()).containsSubsequence(shown);
         assertShopAnswers();
         assertThat(server.configuration())
                 .filteredOn(line -> line.matches(".*(reprise[.-]|Reprise|broker-ear).*"))
