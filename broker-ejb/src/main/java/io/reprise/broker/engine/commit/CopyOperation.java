@@ -149,12 +149,10 @@ public final class CopyOperation extends Operation {
             return new Rejected(
                     ErrorCode.NOT_ALLOWED, refused + "its sender has cancelled or replaced it by its schedule key");
         }
-        boolean isScheduled = original.deliveryTimeMillis() > draft.nowMillis();
-        boolean isValue = endpoint.settings().isLastValueQueue()
-                || (!isScheduled && keys.lastValues().containsKey(endpoint.id()));
-        if (isValue && LastValues.overtakesStaged(original.rootMsgId(), endpoint, core.directory(), draft.state())) {
+        if (LastValues.mayBeReplacedByStaged(original.withKeys(keys), endpoint, core.directory(), draft)) {
             return new Rejected(ErrorCode.NOT_ALLOWED, refused + LastValues.stagedRefusal(endpoint));
         }
+        boolean isScheduled = original.deliveryTimeMillis() > draft.nowMillis();
         long replaced = Math.max(
                 LastValues.ofQueue(endpoint, draft), isScheduled ? 0 : LastValues.withKey(endpoint, keys, draft));
         return replaced > original.rootMsgId()

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.Replaceable;
 import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.MessageKeys;
+import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
@@ -87,6 +88,15 @@ public final class LastValues {
         EndpointState staging = queue == null ? null : state.endpoint(queue.id());
         long oldest = staging == null ? 0 : staging.firstMsgId();
         return oldest != 0 && oldest < rootMsgId;
+    }
+
+    /** Returns whether a message would be a value on the endpoint, and an older staged one might replace it. */
+    public static boolean mayBeReplacedByStaged(
+            MessageSlot slot, EndpointConfig endpoint, EndpointDirectory directory, Draft draft) {
+        boolean isDue = slot.deliveryTimeMillis() <= draft.nowMillis();
+        boolean isValue = endpoint.settings().isLastValueQueue()
+                || (isDue && slot.keys().lastValues().containsKey(endpoint.id()));
+        return isValue && overtakesStaged(slot.rootMsgId(), endpoint, directory, draft.state());
     }
 
     /** Explains why a message that {@link #overtakesStaged} is refused. */

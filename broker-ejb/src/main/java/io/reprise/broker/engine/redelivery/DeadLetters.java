@@ -142,6 +142,9 @@ final class DeadLetters {
         if (hasNewerValue(destination, slot, draft)) {
             return new RetryBlocker(RetryObstacle.REPLACED, LastValues.refusal(destination));
         }
+        if (LastValues.mayBeReplacedByStaged(slot, destination, directory, draft)) {
+            return new RetryBlocker(RetryObstacle.NO_ROOM, LastValues.stagedRefusal(destination));
+        }
         List<Long> remainingPath = path.before(destination);
         long expirationMillis =
                 remainingPath.isEmpty() ? AdmissionCheck.deadline(draft.nowMillis(), message.ttlMillis()) : 0;

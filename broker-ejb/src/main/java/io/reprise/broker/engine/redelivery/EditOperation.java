@@ -117,8 +117,12 @@ final class EditOperation extends Operation {
     }
 
     private @Nullable String obstacle(EndpointConfig source, Draft draft) {
-        if (DeadLetters.hasNewerValue(source, original.withKeys(keysOn(source)), draft)) {
+        MessageSlot keyed = original.withKeys(keysOn(source));
+        if (DeadLetters.hasNewerValue(source, keyed, draft)) {
             return LastValues.refusal(source);
+        }
+        if (LastValues.mayBeReplacedByStaged(keyed, source, core.directory(), draft)) {
+            return LastValues.stagedRefusal(source);
         }
         if (isLogged(source)
                 && core.replayLogQuota().check(corrected.sizeBytes(), draft) != ReplayLogQuota.Verdict.FITS) {

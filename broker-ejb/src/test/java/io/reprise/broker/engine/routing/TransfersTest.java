@@ -56,6 +56,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TransfersTest {
     private static final EndpointKey ORDERS = new EndpointKey(EndpointKind.QUEUE, "orders");
@@ -214,6 +215,42 @@ class TransfersTest {
 
         transfers.release(ORDERS);
         messages(AUDIT).act(msgId, move, Duration.ZERO);
+        assertThat(texts(ORDERS)).containsExactly("newer");
+    }
+
+    /** A scheduled message bypasses the hold, and counts as a value when it is retried after its delivery time. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRetriedMessageDoesNotOvertakeTheHeldValueThatWouldReplaceIt(boolean edited) {
+        createOrders(Map.of("lastValueKey", "key"));
+        transfers.hold(ORDERS);
+        publish(order("older").property("key", "a"));
+        publish(order("newer").property("key", "a").deliveryTimeMillis(clock.millis() + 500));
+        clock.advance(Duration.ofSeconds(1));
+        messages(ORDERS).deadLetter("");
+        EndpointMessages dead = messages(DEAD);
+        long msgId = dead.after(0, 1).get(0).msgId();
+        Runnable retry = edited ? () -> dead.editAndRetry(msgId, "newer") : () -> dead.retryOne(msgId);
+
+        assertThatThrownBy(retry::run).hasMessageContaining("migration hold");
+
+        transfers.release(ORDERS);
+        retry.run();
+        assertThat(texts(ORDERS)).containsExactly("newer");
+    }
+
+    @Test
+    void aValueFromBeforeTheHoldCanBeRetried() {
+        createOrders(Map.of("lastValueKey", "key"));
+        publish(order("older").property("key", "a"));
+        messages(ORDERS).deadLetter("");
+        transfers.hold(ORDERS);
+        publish(order("newer").property("key", "a"));
+
+        messages(DEAD).retry("");
+        assertThat(texts(ORDERS)).containsExactly("older");
+
+        transfers.release(ORDERS);
         assertThat(texts(ORDERS)).containsExactly("newer");
     }
 

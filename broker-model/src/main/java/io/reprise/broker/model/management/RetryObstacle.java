@@ -8,7 +8,7 @@ public enum RetryObstacle {
     NOT_FREE("not-free"),
     /** The source endpoint no longer exists. */
     ORIGIN_DELETED("origin-deleted"),
-    /** The source endpoint is full, has ingress disabled, or has a size limit that the message exceeds. */
+    /** The source endpoint cannot accept the message, because of its quota, ingress setting, size limit or migration hold. */
     NO_ROOM("no-room"),
     /** The source endpoint is a last-value queue that holds a newer message. */
     REPLACED("replaced"),
