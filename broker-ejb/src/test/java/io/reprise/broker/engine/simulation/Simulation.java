@@ -14,6 +14,7 @@ final class Simulation {
     private final World world;
     private final boolean usesLedger;
     private final List<Invariant> invariants;
+    private final ReplayLogContent replayLog = new ReplayLogContent();
 
     private Simulation(World world, EngineErrors errors, Trace.Mode mode) {
         this.world = world;
@@ -22,6 +23,8 @@ final class Simulation {
         if (mode.audited()) {
             invariants.add(world.audit);
             world.audit.watch(world.deployment.store());
+        } else if (usesLedger) {
+            replayLog.watch(world.deployment.store());
         }
         world.checkWithinStep = () -> {
             check();
@@ -114,7 +117,7 @@ final class Simulation {
     }
 
     private void updateLedger() {
-        ReplayLogContent.reconcile(world);
+        replayLog.reconcile(world);
         new Conservation(world).reconcile();
         for (Client client : world.clients.values()) {
             for (Delivery delivery = client.nextArrival(); delivery != null; delivery = client.nextArrival()) {

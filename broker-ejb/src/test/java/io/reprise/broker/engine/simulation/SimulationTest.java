@@ -77,6 +77,23 @@ class SimulationTest {
                 .isEmpty();
     }
 
+    /** Trimming the first message would be enough for the quota, but the rest of its commit goes with it. */
+    @Test
+    void fullLogOvertakesAReplayByAWholeCommit() {
+        List<Step> steps = List.of(
+                new EndpointSteps.Create("a", EndpointSteps.Type.EXCLUSIVE, "t/>"),
+                new SendSteps.Publish(0, false, List.of(Send.plain(1, 700_000), send(2), send(3), send(4), send(5))),
+                new ReplaySteps.StartReplay("a", 0, 100, 1, Selection.ALL, false),
+                new ConsumerSteps.Bind(0, "a", Client.Kind.PUSHED, Selection.ALL, 5, 0, false),
+                new TimeSteps.Advance(1_000, false),
+                new TimeSteps.Advance(1_000, false),
+                new SendSteps.Publish(0, false, List.of(Send.plain(6, 700_000), Send.plain(7, 700_000))),
+                new FinalDrain());
+
+        assertThat(Simulation.run(Trace.of(0, Trace.Mode.SINGLE, steps)).map(Failure::violation))
+                .isEmpty();
+    }
+
     /** The first transaction is on the owner, and the second is leased over a link. */
     @Test
     void handoverHoldsOnlyTheMessagesOfALockedSlot() {
