@@ -167,7 +167,7 @@ final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHa
 
     /** The protocol's closing packet has no reason, and a client takes it for the end of the node. */
     @Override
-    public void writeClosingPacket(CloseReason reason, String detail) {
+    public void writeAfterReadGrace(CloseReason reason) {
         if (reason == CloseReason.SHUTDOWN
                 || (reason == CloseReason.UNAVAILABLE && wire.context().isSuspended())) {
             topology.redirect();

@@ -19,7 +19,7 @@ final class ClosingSequence {
     private static final Duration ANSWER_WAIT = Duration.ofSeconds(5);
 
     /**
-     * A client can lose an answer that a close follows at once. Artemis's replaces it with the failure unless the calling thread has
+     * A client can lose an answer that a close or a redirect follows at once. Artemis's replaces it with the failure unless the calling thread has
      * woken, and a write to the closed socket resets the connection.
      */
     private static final Duration READ_GRACE = Duration.ofMillis(250);
@@ -29,6 +29,7 @@ final class ClosingSequence {
     private final Channel channel;
     private final LongSupplier nanoTime;
     private @Nullable Waiting waiting;
+    private Runnable writeAfterGrace = () -> {};
     private boolean ended;
     private long graceEndNanos;
 
@@ -46,6 +47,7 @@ final class ClosingSequence {
             return;
         }
         Runnable writeClosingPacket = () -> handler.writeClosingPacket(reason, detail);
+        writeAfterGrace = () -> handler.writeAfterReadGrace(reason);
         if (reason == CloseReason.CLIENT_CLOSED || reason == CloseReason.CONNECTION_LOST) {
             graceEndNanos = nanoTime.getAsLong();
             end(writeClosingPacket);
@@ -101,8 +103,12 @@ final class ClosingSequence {
     }
 
     private void closeAfterFlush() {
-        channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
-        unlessClosed(FLUSH_WAIT.toNanos(), channel::close);
+        try {
+            writeAfterGrace.run();
+        } finally {
+            channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+            unlessClosed(FLUSH_WAIT.toNanos(), channel::close);
+        }
     }
 
     private void unlessClosed(long delayNanos, Runnable task) {

@@ -27,6 +27,26 @@ class ClosingSequenceTest implements WireHandler {
         assertThat(channel.isOpen()).isFalse();
     }
 
+    @Test
+    void aRedirectWaitsUntilTheClientHasHadTimeToRead() {
+        channel.freezeTime();
+        ClosingSequence closing = new ClosingSequence(channel, () -> nowNanos);
+        closing.begin(this, CloseReason.SHUTDOWN, "stopping");
+
+        owesAnswers = false;
+        closing.answered();
+
+        passMillis(249);
+        assertThat(channel.outboundMessages()).isEmpty();
+        passMillis(1);
+        assertThat(channel.outboundMessages()).startsWith("redirect");
+    }
+
+    @Override
+    public void writeAfterReadGrace(CloseReason reason) {
+        channel.writeAndFlush("redirect");
+    }
+
     @Override
     public void writeClosingPacket(CloseReason reason, String detail) {
         passMillis(700);
