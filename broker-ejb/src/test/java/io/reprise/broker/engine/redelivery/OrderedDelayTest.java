@@ -4,8 +4,10 @@ import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.nextText;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.QueueFixture;
+import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -13,8 +15,14 @@ import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.EndpointHealth;
+import io.reprise.broker.model.replay.ConsumedPeriod;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.replay.Replays;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +70,36 @@ class OrderedDelayTest extends QueueFixture {
             restarted.clock.advance(Duration.ofSeconds(1));
             assertThat(nextText(session)).isEqualTo("first");
         }
+    }
+
+    @Test
+    void aReplayOfConsumedMessagesComesFirstButItKeepsItsPlaceInTheBacklog() {
+        ReplayLogs.enable(broker);
+        publish("consumed");
+        try (Flow flow = broker.bind("q")) {
+            DeliverySession session = flow.openSession();
+            List<Delivery> open = List.of(next(session), next(session), next(session));
+            broker.vpn.fail(open.get(0)).await().orThrow();
+            broker.acknowledge(open.get(1));
+            broker.acknowledge(open.get(2));
+        }
+        publish("later");
+        Replays replays = broker.administration.replays();
+        boolean acceptGap = true; // "second" is older than the log
+        replays.start(
+                EndpointKind.QUEUE,
+                "q",
+                ReplayRequest.consumedIn(new ConsumedPeriod(Optional.empty(), Optional.empty(), acceptGap)));
+
+        DeliverySession session = broker.consume("q");
+        Delivery replayed = next(session);
+        assertThat(TestVpn.text(replayed)).isEqualTo("consumed");
+        broker.acknowledge(replayed);
+        await().atMost(TestVpn.SOON)
+                .until(() -> replays.status(EndpointKind.QUEUE, "q").state() == ReplayState.COMPLETE);
+        assertThat(session.receive(NOW)).isNull();
+        broker.clock.advance(Duration.ofSeconds(1));
+        assertThat(List.of(nextText(session), nextText(session))).containsExactly("first", "later");
     }
 
     @Test

@@ -18,7 +18,7 @@ final class ExclusiveOrder implements Invariant {
             Violation.check(
                     !other.inLockedSlot, "slot overtaken", "%s got %s while %s may return", client, copy, other);
             Violation.check(
-                    client.binding.sessionsOpened > 1 || !keepsPlace(other),
+                    client.binding.sessionsOpened > 1 || !keepsPlace(other) || followsReplay(other, copy),
                     "delay overtaken",
                     "%s got %s during the delay of %s",
                     client,
@@ -49,6 +49,11 @@ final class ExclusiveOrder implements Invariant {
 
     static boolean coversDelays(EndpointLedger endpoint) {
         return endpoint.isExclusive() && endpoint.settings.get(EndpointAttributes.REDELIVERY_DELAY_ORDER_ENABLED);
+    }
+
+    /** A replay's copies come before the backlog that it keeps. */
+    private static boolean followsReplay(ExpectedCopy waiting, ExpectedCopy delivered) {
+        return delivered.replayed && !waiting.replayed;
     }
 
     private static boolean keepsPlace(ExpectedCopy copy) {

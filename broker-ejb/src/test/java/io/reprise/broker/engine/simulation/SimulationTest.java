@@ -73,8 +73,7 @@ class SimulationTest {
         }
         steps.add(new FinalDrain());
 
-        assertThat(Simulation.run(Trace.of(0, Trace.Mode.SINGLE, steps)).map(Failure::violation))
-                .isEmpty();
+        assertKeepsGuarantees(Trace.of(0, Trace.Mode.SINGLE, steps));
     }
 
     /** Trimming the first message would be enough for the quota, but the rest of its commit goes with it. */
@@ -90,8 +89,25 @@ class SimulationTest {
                 new SendSteps.Publish(0, false, List.of(Send.plain(6, 700_000), Send.plain(7, 700_000))),
                 new FinalDrain());
 
-        assertThat(Simulation.run(Trace.of(0, Trace.Mode.SINGLE, steps)).map(Failure::violation))
-                .isEmpty();
+        assertKeepsGuarantees(Trace.of(0, Trace.Mode.SINGLE, steps));
+    }
+
+    /** The backlog follows the replay, so its delayed message has no place before the copies. */
+    @Test
+    void replayMayPrecedeADelayedMessageOfTheBacklog() {
+        List<Step> steps = List.of(
+                new EndpointSteps.Create("a", EndpointSteps.Type.EXCLUSIVE, "t/>"),
+                new EndpointSteps.Configure("a", Map.of("redeliveryDelayEnabled", true)),
+                new ConsumedSteps.CreatePoint("daily"),
+                new SendSteps.Publish(0, false, List.of(send(1), send(2))),
+                new ConsumerSteps.Bind(0, "a", Client.Kind.PUSHED, Selection.ALL, 5, 0, false),
+                new ConsumerSteps.Settle(0, 0, Outcome.FAIL),
+                new ConsumerSteps.Settle(0, 0, Outcome.ACCEPT),
+                new EndpointSteps.Configure("a", Map.of("redeliveryDelayOrderEnabled", true)),
+                new ConsumedSteps.ReplaySincePoint("a", "daily", Selection.ALL),
+                new FinalDrain());
+
+        assertKeepsGuarantees(Trace.of(0, Trace.Mode.SINGLE, steps));
     }
 
     /** The first transaction is on the owner, and the second is leased over a link. */
@@ -105,8 +121,7 @@ class SimulationTest {
                 new SlotHandover(0, 1, List.of(send(5)), 1, false),
                 new FinalDrain());
 
-        assertThat(Simulation.run(Trace.of(0, Trace.Mode.CLUSTER, steps)).map(Failure::violation))
-                .isEmpty();
+        assertKeepsGuarantees(Trace.of(0, Trace.Mode.CLUSTER, steps));
     }
 
     /**
@@ -136,8 +151,7 @@ class SimulationTest {
                 new TimeSteps.Advance(1_000, false),
                 new FinalDrain());
 
-        assertThat(Simulation.run(Trace.of(0, Trace.Mode.CLUSTER, steps)).map(Failure::violation))
-                .isEmpty();
+        assertKeepsGuarantees(Trace.of(0, Trace.Mode.CLUSTER, steps));
     }
 
     /** A bean has been paused on one node for minutes, and the owner's restart interrupts its deliveries on another. */
@@ -183,9 +197,11 @@ class SimulationTest {
                 new OutageSteps.Finish(1, 8, false),
                 new OutageSteps.Restart(Deployment.Fault.RESTART));
 
-        assertThat(Simulation.run(Trace.of(804780732, Trace.Mode.OUTAGE_CLUSTER, steps))
-                        .map(Failure::violation))
-                .isEmpty();
+        assertKeepsGuarantees(Trace.of(804780732, Trace.Mode.OUTAGE_CLUSTER, steps));
+    }
+
+    private static void assertKeepsGuarantees(Trace trace) {
+        assertThat(Simulation.run(trace).map(Failure::violation)).isEmpty();
     }
 
     private static Step bindOverLink(int slot, String queue, int credit) {
