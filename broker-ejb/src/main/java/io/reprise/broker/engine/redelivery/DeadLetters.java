@@ -139,11 +139,9 @@ final class DeadLetters {
         if (refusal != null) {
             return new RetryBlocker(RetryObstacle.NO_ROOM, refusal);
         }
-        if (hasNewerValue(destination, slot, draft)) {
-            return new RetryBlocker(RetryObstacle.REPLACED, LastValues.refusal(destination));
-        }
-        if (LastValues.mayBeReplacedByStaged(slot, destination, directory, draft)) {
-            return new RetryBlocker(RetryObstacle.NO_ROOM, LastValues.stagedRefusal(destination));
+        RetryBlocker blocker = lastValueBlocker(destination, slot, draft);
+        if (blocker != null) {
+            return blocker;
         }
         List<Long> remainingPath = path.before(destination);
         long expirationMillis =
@@ -269,8 +267,20 @@ final class DeadLetters {
         return null;
     }
 
+    /** Returns why a last-value queue cannot take this dead letter back, or null. */
+    @Nullable
+    RetryBlocker lastValueBlocker(EndpointConfig destination, MessageSlot slot, Draft draft) {
+        if (hasNewerValue(destination, slot, draft)) {
+            return new RetryBlocker(RetryObstacle.REPLACED, LastValues.refusal(destination));
+        }
+        if (LastValues.mayBeReplacedByStaged(slot, destination, directory, draft)) {
+            return new RetryBlocker(RetryObstacle.NO_ROOM, LastValues.stagedRefusal(destination));
+        }
+        return null;
+    }
+
     /** Returns whether a last-value queue holds a message that would have replaced this dead letter. */
-    static boolean hasNewerValue(EndpointConfig destination, MessageSlot slot, Draft draft) {
+    private static boolean hasNewerValue(EndpointConfig destination, MessageSlot slot, Draft draft) {
         return LastValues.withKey(destination, slot.keys(), draft) >= slot.rootMsgId()
                 || LastValues.ofQueue(destination, draft) != 0;
     }

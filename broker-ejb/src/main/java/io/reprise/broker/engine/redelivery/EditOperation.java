@@ -3,7 +3,6 @@ package io.reprise.broker.engine.redelivery;
 import io.reprise.broker.engine.commit.AdmissionCheck;
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.EncodedMessage;
-import io.reprise.broker.engine.commit.LastValues;
 import io.reprise.broker.engine.commit.MessagePlacer;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.PartitionKey;
@@ -117,18 +116,16 @@ final class EditOperation extends Operation {
     }
 
     private @Nullable String obstacle(EndpointConfig source, Draft draft) {
-        MessageSlot keyed = original.withKeys(keysOn(source));
-        if (DeadLetters.hasNewerValue(source, keyed, draft)) {
-            return LastValues.refusal(source);
-        }
-        if (LastValues.mayBeReplacedByStaged(keyed, source, core.directory(), draft)) {
-            return LastValues.stagedRefusal(source);
+        DeadLetters deadLetters = new DeadLetters(core);
+        RetryBlocker blocker = deadLetters.lastValueBlocker(source, original.withKeys(keysOn(source)), draft);
+        if (blocker != null) {
+            return blocker.text();
         }
         if (isLogged(source)
                 && core.replayLogQuota().check(corrected.sizeBytes(), draft) != ReplayLogQuota.Verdict.FITS) {
             return "the replay log is full";
         }
-        return new DeadLetters(core).tryAdmitRetry(source, corrected.sizeBytes(), draft);
+        return deadLetters.tryAdmitRetry(source, corrected.sizeBytes(), draft);
     }
 
     private boolean refuse(String reason) {
