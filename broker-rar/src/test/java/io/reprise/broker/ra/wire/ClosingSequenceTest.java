@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.reprise.broker.model.spi.wire.CloseReason;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ClosingSequenceTest implements WireHandler {
@@ -12,15 +13,18 @@ class ClosingSequenceTest implements WireHandler {
     private long nowNanos;
     private boolean owesAnswers = true;
 
-    @Test
-    void aPauseDuringTheLastWritesDoesNotShortenTheClientsTimeToRead() {
+    @BeforeEach
+    void answerWhileStopping() {
         channel.freezeTime();
         ClosingSequence closing = new ClosingSequence(channel, () -> nowNanos);
         closing.begin(this, CloseReason.SHUTDOWN, "stopping");
 
         owesAnswers = false;
         closing.answered();
+    }
 
+    @Test
+    void aPauseDuringTheLastWritesDoesNotShortenTheClientsTimeToRead() {
         passMillis(249);
         assertThat(channel.isOpen()).isTrue();
         passMillis(1);
@@ -29,13 +33,6 @@ class ClosingSequenceTest implements WireHandler {
 
     @Test
     void aRedirectWaitsUntilTheClientHasHadTimeToRead() {
-        channel.freezeTime();
-        ClosingSequence closing = new ClosingSequence(channel, () -> nowNanos);
-        closing.begin(this, CloseReason.SHUTDOWN, "stopping");
-
-        owesAnswers = false;
-        closing.answered();
-
         passMillis(249);
         assertThat(channel.outboundMessages()).isEmpty();
         passMillis(1);
