@@ -139,7 +139,8 @@ final class Audit implements Invariant {
             configure(commit.configurationRows);
             EntryHead head = EntryCodec.decode(commit.head);
             for (MessageSlot slot : head.messages()) {
-                place(slot, commit.timeMillis);
+                // A step can advance the clock between the decision of a background commit and its append.
+                place(slot, head.lastTimeMillis());
             }
             // A copy may replace a message in its own commit, and a replay may end with the removal of its last copy.
             each(head, Effect.ReplayFed.class).forEach(this::addCopies);
