@@ -26,12 +26,15 @@ public final class ClusterNodes implements UpgradeNodes {
     private final Cluster cluster;
     private final Peers peers;
     private final Membership membership;
+    private final Runnable awaitHandshakes;
 
     /** @param refresh reads this node's level from the database */
-    public ClusterNodes(Cluster cluster, Peers peers, Membership membership, Runnable refresh) {
+    public ClusterNodes(
+            Cluster cluster, Peers peers, Membership membership, Runnable awaitHandshakes, Runnable refresh) {
         this.cluster = cluster;
         this.peers = peers;
         this.membership = membership;
+        this.awaitHandshakes = awaitHandshakes;
         peers.serve(LEVEL_RAISED, request -> {
             refresh.run();
             return CompletableFuture.completedFuture(request);
@@ -42,6 +45,11 @@ public final class ClusterNodes implements UpgradeNodes {
     public Map<String, UpgradeSpi.Release> releases() {
         return peers.members().stream()
                 .collect(Collectors.toMap(Peers.Peer::node, Peers.Peer::release, (first, second) -> first));
+    }
+
+    @Override
+    public void awaitReleases() {
+        awaitHandshakes.run();
     }
 
     @Override

@@ -15,6 +15,11 @@ public record SingleServerNodes(Cluster server) implements UpgradeNodes {
     }
 
     @Override
+    public void awaitReleases() {
+        // No other server reports one.
+    }
+
+    @Override
     public List<String> obstacles() {
         return server.ownsLocally(Broker.DEFAULT_VPN)
                 ? List.of()

@@ -10,6 +10,9 @@ public interface UpgradeNodes {
     /** See {@link UpgradeSpi#releases}. */
     Map<String, UpgradeSpi.Release> releases();
 
+    /** Waits briefly until the nodes that have just joined have reported their releases. */
+    void awaitReleases();
+
     /** Describes each node that is, or may be, too old for the latest format level. Never blocks. */
     List<String> obstacles();
 

@@ -18,6 +18,7 @@ import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.vpn.Broker;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +45,23 @@ class UpgradeTest {
         assertThat(upgrade.level()).isEqualTo(FormatLevel.LATEST);
         soon().until(() -> !hasAlarm(cluster.node(0)) && !hasAlarm(cluster.node(1)));
         assertThat(upgrade.finalizeUpgrade()).isEqualTo(FormatLevel.LATEST);
+    }
+
+    @Test
+    void finalizingWaitsForTheHandshakeWithANewMember() throws Exception {
+        cluster.node(1).port().hold();
+        cluster.add("new", "new");
+        soon().until(() -> cluster.node(0).peers().members().size() == 3);
+        cluster.node(1).port().awaitDelivered();
+
+        FutureTask<FormatLevel> finalizing = new FutureTask<>(upgrade::finalizeUpgrade);
+        Thread caller = new Thread(finalizing);
+        caller.start();
+        soon().until(() -> finalizing.isDone() || caller.getState() == Thread.State.TIMED_WAITING);
+        cluster.node(1).port().release();
+
+        assertThat(finalizing.get()).isEqualTo(FormatLevel.PREVIOUS);
+        assertThat(upgrade.level()).isEqualTo(FormatLevel.LATEST);
     }
 
     @Test

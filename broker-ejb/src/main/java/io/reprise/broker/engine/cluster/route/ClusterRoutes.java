@@ -272,6 +272,11 @@ public final class ClusterRoutes implements Routes, Membership {
         return peers;
     }
 
+    /** Waits briefly for the handshakes with all new members. */
+    public void awaitHandshakes() {
+        awaitPeers(peer -> false);
+    }
+
     /** Waits briefly for the handshakes with new members, until the wanted one has answered. A node can be ready before that. */
     List<Peers.Peer> awaitPeers(Predicate<Peers.Peer> wanted) {
         synchronized (peersMaintained) {
