@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -152,7 +153,11 @@ class EmbeddedMariaDbTest {
     }
 
     @Test
-    void missingSharedLibraryFailsNamingTheLibrary() throws IOException {
+    void missingSharedLibraryIsNamedUnlessAnInstalledServerCanBeUsed() throws IOException {
+        MariaDbBinaries working = MariaDbBinaries.locate();
+        InstalledMariaDb installed =
+                new InstalledMariaDb("Linux", List.of(working.server().getParent()));
+        InstalledMariaDb none = new InstalledMariaDb("Linux", List.of());
         Path programs = Files.createDirectories(
                 folder.resolve("cache").resolve("mariadb-11.4.5").resolve("bin"));
         Files.createFile(programs.resolveSibling("complete"));
@@ -165,10 +170,13 @@ class EmbeddedMariaDbTest {
         System.setProperty("reprise.cache", folder.resolve("cache").toString());
 
         try {
-            assertThatThrownBy(() -> EmbeddedMariaDb.start(MariaDbSettings.kept(folder.resolve("db"))))
+            assertThat(MariaDbBinaries.locate("amd64", installed).folder())
+                    .isEqualTo(working.folder().toRealPath());
+            assertThatThrownBy(() -> MariaDbBinaries.locate("amd64", none))
                     .isInstanceOf(DatabaseFailure.class)
                     .hasMessage("The embedded MariaDB needs the shared library libsystemd.so.0, which this machine"
-                            + " doesn't have: install the system package that brings it" + ExistingMariaDb.HINT);
+                            + " doesn't have: install the system package that brings it"
+                            + ". No mariadbd is on the PATH either. Install it" + ExistingMariaDb.HINT);
         } finally {
             System.clearProperty("reprise.cache");
         }
