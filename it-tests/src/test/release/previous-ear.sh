@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Prints the path of the previous release's EAR. The first call builds it from the repository's history, and keeps it in ~/.cache/reprise.
 set -euo pipefail
-commit=07e407ae0e5f1b9f71c19ea27d5cff7bebe58829
+commit=f912b7884b50ac548320f2ea0f287420895bc681
 ear=~/.cache/reprise/$commit/broker-ear.ear
 
 build() {

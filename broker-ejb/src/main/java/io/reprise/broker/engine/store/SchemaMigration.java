@@ -53,6 +53,8 @@ final class SchemaMigration {
 
     private static final List<String> LEVEL_FIVE = List.of("V28__format_level_5.sql", "V29__entry_segments.sql");
 
+    private static final List<String> LEVEL_SIX = List.of("V30__format_level_6.sql");
+
     private SchemaMigration() {}
 
     static List<String> migrations(FormatLevel level) {
@@ -62,6 +64,7 @@ final class SchemaMigration {
             case THREE -> LEVEL_THREE;
             case FOUR -> LEVEL_FOUR;
             case FIVE -> LEVEL_FIVE;
+            case SIX -> LEVEL_SIX;
         };
     }
 

@@ -17,19 +17,21 @@ public enum FormatLevel {
     THREE,
     /** Release 1.2: schemas V25 to V27. */
     FOUR,
-    /** Release 1.3: schema V28 and later. */
-    FIVE;
+    /** Release 1.3: schemas V28 and V29. */
+    FIVE,
+    /** Release 1.4: schema V30 and later. */
+    SIX;
 
     /** The level of a format that declares none. */
     public static final FormatLevel OLDEST = ONE;
 
     /** The lowest level at which this release runs. The formats of lower ones are only read. */
-    public static final FormatLevel PREVIOUS = FOUR;
+    public static final FormatLevel PREVIOUS = FIVE;
 
     /** The release whose own level is {@link #PREVIOUS}. */
-    public static final String PREVIOUS_RELEASE = "1.2";
+    public static final String PREVIOUS_RELEASE = "1.3";
 
-    public static final FormatLevel LATEST = FIVE;
+    public static final FormatLevel LATEST = SIX;
 
     private static final ClassValue<List<FormatLevel>> OF_CONSTANTS = new ClassValue<>() {
         @Override
