@@ -6,7 +6,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * A short list of numbers, stored as offsets from a base in as little space as their range needs. Equal numbers need no bytes.
+ * A list of up to 32,767 numbers, stored as offsets from a base in as little space as their range needs. Equal numbers need no bytes.
  * Zero has its own code, so an unset value does not widen a column of timestamps. Not thread-safe.
  *
  * <p>A column of {@link PackedTable} uses whole bytes, so that values can be shifted. A column of {@link #zeros fixed size} can also
@@ -20,7 +20,10 @@ public final class PackedColumn {
     private byte[] bytes = NO_BYTES;
     private long base;
     private byte widthBits;
-    private int size;
+    private short size;
+
+    /** In a column of fixed size, all values from this index on are zero, so widening need not copy them. */
+    private short used;
 
     PackedColumn(long... values) {
         fixedSize = false;
@@ -28,7 +31,7 @@ public final class PackedColumn {
     }
 
     private PackedColumn(int size, boolean fixedSize) {
-        this.size = size;
+        this.size = (short) size;
         this.fixedSize = fixedSize;
     }
 
@@ -42,11 +45,13 @@ public final class PackedColumn {
     }
 
     public long get(int index) {
-        if (widthBits == 0) {
-            return base;
-        }
+        return widthBits == 0 ? base : read(index);
+    }
+
+    private long read(int index) {
         int bit = index * widthBits;
-        long code = ((long) WORD.get(bytes, bit >>> 3) >>> (bit & 7)) & mask();
+        long word = widthBits <= Byte.SIZE ? bytes[bit >>> 3] : (long) WORD.get(bytes, bit >>> 3);
+        long code = (word >>> (bit & 7)) & mask();
         return code == 0 ? 0 : base + code;
     }
 
@@ -55,16 +60,24 @@ public final class PackedColumn {
     }
 
     public void set(int index, long value) {
+        if (index >= used && value != 0) {
+            used = (short) (index + 1);
+        }
         if (fits(value)) {
             write(index, value);
-        } else if (fixedSize) {
-            widenFor(value);
-            write(index, value);
-        } else {
-            long[] values = toArray(0, size);
-            values[index] = value;
-            pack(values);
+            return;
         }
+        long[] values = toArray(0, fixedSize ? used : size);
+        values[index] = value;
+        // A column of fixed size widens even if a new base would do, so that a counter that keeps leaving the range
+        // causes few copies.
+        pack(values, values.length, fixedSize ? widthBits + 1 : Byte.SIZE);
+    }
+
+    /** Replaces the content of a column of fixed size by the first {@code count} values, followed by zeros. */
+    public void setAll(long[] values, int count) {
+        used = (short) count;
+        pack(values, count, 1);
     }
 
     void insert(int index, long value) {
@@ -106,7 +119,9 @@ public final class PackedColumn {
 
     private long[] toArray(int from, int to) {
         long[] values = new long[to - from];
-        Arrays.setAll(values, i -> get(from + i));
+        for (int i = from; i < to; i++) {
+            values[i - from] = get(i);
+        }
         return values;
     }
 
@@ -125,53 +140,45 @@ public final class PackedColumn {
         }
     }
 
-    /** Always widens the column, even if a new base would do, so that a counter that keeps leaving the range causes only a few copies. */
-    private void widenFor(long value) {
-        long min = value;
-        long max = value;
-        for (int i = 0; i < size; i++) {
-            if (get(i) != 0) {
-                min = Math.min(min, get(i));
-                max = Math.max(max, get(i));
-            }
-        }
-        PackedColumn wider = zeros(size);
-        wider.chooseEncoding(min, max, widthBits + 1);
-        wider.bytes = new byte[wider.bytesFor(size)];
-        for (int i = 0; i < size; i++) {
-            wider.write(i, get(i));
-        }
-        bytes = wider.bytes;
-        base = wider.base;
-        widthBits = wider.widthBits;
-    }
-
     private void pack(long[] values) {
-        chooseEncoding(values);
-        size = values.length;
-        bytes = widthBits == 0 ? NO_BYTES : new byte[bytesFor(size)];
-        for (int i = 0; i < size; i++) {
-            write(i, values[i]);
-        }
+        size = (short) values.length;
+        pack(values, size, Byte.SIZE);
     }
 
-    private void chooseEncoding(long[] values) {
-        long min = Long.MAX_VALUE;
-        long max = Long.MIN_VALUE;
-        boolean equal = true;
-        for (long value : values) {
-            equal &= value == values[0];
-            if (value != 0) {
-                min = Math.min(min, value);
-                max = Math.max(max, value);
-            }
+    private void pack(long[] values, int count, int leastBits) {
+        long first = count < size ? 0 : values[0];
+        int equal = 0;
+        while (equal < count && values[equal] == first) {
+            equal++;
         }
-        if (equal) {
+        if (equal == count) {
             widthBits = 0;
-            base = values[0];
+            base = first;
+            bytes = NO_BYTES;
             return;
         }
-        chooseEncoding(min, max, Byte.SIZE);
+        long min = Long.MAX_VALUE;
+        long max = Long.MIN_VALUE;
+        for (int i = 0; i < count; i++) {
+            if (values[i] != 0) {
+                min = Math.min(min, values[i]);
+                max = Math.max(max, values[i]);
+            }
+        }
+        chooseEncoding(min, max, leastBits);
+        bytes = encode(values, count);
+    }
+
+    private byte[] encode(long[] values, int count) {
+        byte[] encoded = new byte[bytesFor(size)];
+        int width = widthBits;
+        for (int i = 0, bit = 0; i < count; i++, bit += width) {
+            long code = values[i] == 0 ? 0 : values[i] - base;
+            for (int done = 0; done < width; done += Byte.SIZE) {
+                encoded[(bit + done) >>> 3] |= (byte) ((code >>> done) << (bit & 7));
+            }
+        }
+        return encoded;
     }
 
     private void chooseEncoding(long min, long max, int leastBits) {

@@ -40,4 +40,30 @@ class PackedColumnTest {
                     .isEqualTo(expected);
         }
     }
+
+    @Test
+    void keepsValuesThatWereSetAtOnceThroughLaterChanges() {
+        Random random = new Random(Seeds.seed());
+        for (int bits = 0; bits <= Long.SIZE; bits++) {
+            for (int count : new int[] {0, 1, 37, 100}) {
+                long[] expected = new long[100];
+                for (int i = 0; i < count; i++) {
+                    expected[i] = bits == 0 ? 1_000 : random.nextLong() >>> (Long.SIZE - bits);
+                }
+                PackedColumn packed = PackedColumn.zeros(expected.length);
+
+                packed.setAll(expected, count);
+
+                for (long value : new long[] {0, 1_000, 7, -1, 0}) {
+                    int index = random.nextInt(expected.length);
+                    expected[index] = value;
+                    packed.set(index, value);
+                    assertThat(IntStream.range(0, expected.length)
+                                    .mapToLong(packed::get)
+                                    .toArray())
+                            .isEqualTo(expected);
+                }
+            }
+        }
+    }
 }
