@@ -2,7 +2,6 @@ package io.reprise.broker.engine.feature;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.management.ApplicationServer;
@@ -30,11 +29,11 @@ public final class NodeApplications implements ApplicationServer.Registry {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
 
     private final AtomicReference<@Nullable ApplicationServer> server = new AtomicReference<>();
-    private volatile OtherNodes others = (request, level) -> Map.of();
+    private volatile OtherNodes others = request -> Map.of();
 
     /** Calls {@link #answer} on each other node of a cluster, and returns the answers by the node's name. */
     public interface OtherNodes {
-        Map<String, CompletableFuture<List<DeployedApplication>>> ask(Request request, FormatLevel level);
+        Map<String, CompletableFuture<List<DeployedApplication>>> ask(Request request);
     }
 
     /** @param hold the recovery for which to stop the applications with these start ids; null to restart them */
@@ -127,8 +126,8 @@ public final class NodeApplications implements ApplicationServer.Registry {
     }
 
     /** Calls {@link #answer} on all nodes, and waits up to five seconds for the others. */
-    public Answers askAll(String localNode, Request wanted, FormatLevel level) {
-        Map<String, CompletableFuture<List<DeployedApplication>>> requests = new TreeMap<>(others.ask(wanted, level));
+    public Answers askAll(String localNode, Request wanted) {
+        Map<String, CompletableFuture<List<DeployedApplication>>> requests = new TreeMap<>(others.ask(wanted));
         requests.put(localNode, CompletableFuture.completedFuture(wanted).thenApply(this::answer));
         Uninterruptibly.awaitDone(
                 CompletableFuture.allOf(requests.values().toArray(CompletableFuture<?>[]::new)),

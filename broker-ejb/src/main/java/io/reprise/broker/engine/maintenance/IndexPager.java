@@ -2,7 +2,6 @@ package io.reprise.broker.engine.maintenance;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.state.IndexPaging;
-import io.reprise.broker.model.format.FormatLevel;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -24,8 +23,7 @@ public final class IndexPager implements BackgroundTask {
 
     @Override
     public void runOnce() {
-        if (core.formatLevel().allows(FormatLevel.FIVE)
-                && core.summary().replayLog().messages() > 0) {
+        if (core.summary().replayLog().messages() > 0) {
             pageOut(core.firstRetainedCommitNo(durableTailFrom.get()));
             core.paging().readAhead();
         }

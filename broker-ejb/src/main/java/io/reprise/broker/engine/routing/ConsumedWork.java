@@ -6,7 +6,6 @@ import io.reprise.broker.engine.log.Alias;
 import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.log.Consumption.Sends;
 import io.reprise.broker.engine.log.WorkOrder;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.WorkUnit;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -37,12 +36,10 @@ final class ConsumedWork {
         if (unit.acknowledgements().isEmpty() || core.directory().replayLog() == null) {
             return List.of();
         }
-        boolean mapsUnordered = core.formatLevel().allows(FormatLevel.FIVE);
         List<ConsumerTransaction> transactions = ConsumerTransaction.allIn(core, unit);
-        Iterator<Optional<Sends>> sends =
-                RecordedSends.of(transactions, mapsUnordered).iterator();
-        Function<EngineDelivery, Consumption.Commit> commit = delivery ->
-                new Consumption.Commit(coordinated, delivery.isConcurrent(), delivery.isRemote(), mapsUnordered);
+        Iterator<Optional<Sends>> sends = RecordedSends.of(transactions).iterator();
+        Function<EngineDelivery, Consumption.Commit> commit = delivery -> new Consumption.Commit(
+                coordinated, delivery.isConcurrent(), delivery.isRemote(), /* mapsUnordered= */ true);
         List<Consumption> consumed = new ArrayList<>(unit.acknowledgements().size());
         for (ConsumerTransaction transaction : transactions) {
             consumed.addAll(number(transaction, commit, sends.next().orElse(null)));

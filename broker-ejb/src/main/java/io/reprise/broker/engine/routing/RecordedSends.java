@@ -22,15 +22,15 @@ final class RecordedSends {
     private RecordedSends() {}
 
     /** Returns one for each transaction; empty if there is nothing to record. */
-    static List<Optional<Sends>> of(List<ConsumerTransaction> batch, boolean mapsUnordered) {
+    static List<Optional<Sends>> of(List<ConsumerTransaction> batch) {
         List<Optional<Sends>> sends = new ArrayList<>(batch.size());
-        batch.forEach(transaction -> sends.add(Optional.ofNullable(of(transaction, mapsUnordered))));
+        batch.forEach(transaction -> sends.add(Optional.ofNullable(of(transaction))));
         allowForLateSends(sends);
         sends.replaceAll(each -> each.filter(found -> !found.digest().equals(SendsDigest.NOTHING)));
         return sends;
     }
 
-    private static @Nullable Sends of(ConsumerTransaction transaction, boolean mapsUnordered) {
+    private static @Nullable Sends of(ConsumerTransaction transaction) {
         List<EngineDelivery> deliveries = transaction.recorded();
         if (deliveries.isEmpty()) {
             return null;
@@ -38,7 +38,7 @@ final class RecordedSends {
         List<Message> sent = transaction.unit().publishes();
         return transaction.dropsSends()
                 ? compare(sent, deliveries)
-                : new Sends(Sends.Kind.SENT, deliveries.size(), SendsDigest.of(sent, mapsUnordered));
+                : new Sends(Sends.Kind.SENT, deliveries.size(), SendsDigest.of(sent, /* mapsUnordered= */ true));
     }
 
     /** Uses the digest function of the original. Returns null if the record does not say what was sent the first time. */

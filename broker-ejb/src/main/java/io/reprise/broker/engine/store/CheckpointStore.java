@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.store;
 
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.store.BacklogRow;
 import io.reprise.broker.model.store.Checkpoint;
 import io.reprise.broker.model.store.ClientSessionRow;
@@ -108,10 +107,10 @@ final class CheckpointStore {
         }
     }
 
-    CheckpointHeader load(long tailCommitNo, FormatLevel level, Consumer<Object> rows) {
+    CheckpointHeader load(long tailCommitNo, Consumer<Object> rows) {
         return sessions.call(session -> {
             CHECKPOINT_ENTITIES.forEach(type -> stream(session, type, rows));
-            streamIndex(session, level.allows(FormatLevel.FIVE) ? segments(session) : List.of(), rows);
+            streamIndex(session, segments(session), rows);
             Vpn row = session.get(Vpn.class, vpn);
             return new CheckpointHeader(row.origin(), session.get(Checkpoint.class, vpn), tailCommitNo);
         });

@@ -181,7 +181,7 @@ class JpaVpnStore implements VpnStore {
 
     @Override
     public CheckpointHeader loadCheckpoint(Consumer<Object> rows) {
-        return checkpoints.load(openingEntry.commitNo(), formatLevel(), rows);
+        return checkpoints.load(openingEntry.commitNo(), rows);
     }
 
     @Override

@@ -132,9 +132,7 @@ final class SqlLevelTable implements LevelTable {
         SchemaMigration.run(dataSource, galera, SchemaMigration.lastVersion(target));
         Conflicts.retry(() -> query(connection -> {
             try (Statement statement = connection.createStatement()) {
-                if (target.allows(FormatLevel.FIVE)) {
-                    statement.executeUpdate(DELETE_STALE_SEGMENTS);
-                }
+                statement.executeUpdate(DELETE_STALE_SEGMENTS);
                 return statement.executeUpdate(
                         "INSERT IGNORE INTO format_level (level) VALUES (" + target.number() + ")");
             }

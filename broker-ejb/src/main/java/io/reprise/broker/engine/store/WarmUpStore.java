@@ -62,7 +62,7 @@ final class WarmUpStore extends JpaVpnStore {
 
     @Override
     public CheckpointHeader loadCheckpoint(Consumer<Object> rows) {
-        defaultVpnCheckpoints.load(0, formatLevel(), row -> {});
+        defaultVpnCheckpoints.load(0, row -> {});
         return new CheckpointHeader(0, null, openingCommitNo());
     }
 

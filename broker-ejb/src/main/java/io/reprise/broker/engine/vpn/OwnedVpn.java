@@ -436,7 +436,7 @@ final class OwnedVpn implements VpnEpoch {
 
     @Override
     public NodeApplications.Answers applications(NodeApplications.Request request) {
-        return features.applications().askAll(settings.node(), request, core.formatLevel());
+        return features.applications().askAll(settings.node(), request);
     }
 
     @Override

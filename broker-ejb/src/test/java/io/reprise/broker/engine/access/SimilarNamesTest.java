@@ -100,7 +100,7 @@ class SimilarNamesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(from = "FOUR")
+    @EnumSource(from = "FIVE")
     void rulesOfAnAliasApplyToOpenConnectionsOnEveryNode(FormatLevel level) {
         try (InMemoryCluster cluster = InMemoryCluster.startAt(level, 2)) {
             List<MessageVpn> connections = Stream.of(0, 1)
@@ -130,7 +130,7 @@ class SimilarNamesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(from = "FOUR")
+    @EnumSource(from = "FIVE")
     void rulesApplyToDirectMessagesOnAnotherNode(FormatLevel level) {
         try (InMemoryCluster cluster = InMemoryCluster.startAt(level, 2)) {
             restrictTill(cluster);
@@ -148,7 +148,7 @@ class SimilarNamesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(from = "FOUR")
+    @EnumSource(from = "FIVE")
     void rulesApplyToASessionsSubscriptionsOnAnotherNode(FormatLevel level) {
         try (InMemoryCluster cluster = InMemoryCluster.startAt(level, 2)) {
             restrictTill(cluster);

@@ -18,15 +18,15 @@ class LevelGuardTest {
 
     enum Cause {
         RELEASED,
-        @SinceLevel(5)
+        @SinceLevel(6)
         ADDED
     }
 
-    @SinceLevel(5)
+    @SinceLevel(6)
     record Added() {}
 
     record Extended(
-            Cause cause, List<Object> parts, @SinceLevel(5) long extra) {}
+            Cause cause, List<Object> parts, @SinceLevel(6) long extra) {}
 
     @Test
     void findsANewRecordComponentOrConstantAtAnyDepth() {
@@ -54,6 +54,6 @@ class LevelGuardTest {
         list.defaults().requireWritable(FormatLevel.PREVIOUS);
         set.requireWritable(FormatLevel.LATEST);
         assertThatThrownBy(() -> set.requireWritable(FormatLevel.PREVIOUS))
-                .hasMessageContaining("The attribute added needs format level 5");
+                .hasMessageContaining("The attribute added needs format level 6");
     }
 }

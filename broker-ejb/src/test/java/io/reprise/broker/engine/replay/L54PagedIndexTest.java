@@ -16,7 +16,6 @@ import io.reprise.broker.model.erasure.ErasureState;
 import io.reprise.broker.model.erasure.Erasures;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -253,14 +252,9 @@ class L54PagedIndexTest extends ReplayFixture {
     }
 
     @Test
-    void previousLevelStoresNoSummaryAndIsConvertedAfterFinalizing() {
-        broker.rows().formatLevel(FormatLevel.FOUR);
+    void backgroundTaskPagesOutWholeSegments() {
         send(2 * MESSAGES);
-        maintain();
-        assertThat(segments()).isZero();
-        assertThat(broker.rows().checkpointRows(EntrySegment.class)).isEmpty();
 
-        broker.rows().formatLevel(FormatLevel.FIVE);
         maintain();
 
         assertThat(broker.rows().checkpointRows(EntrySegment.class))

@@ -154,7 +154,7 @@ class L37FormatLevelTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ONE, HOLD, FOUR", "TWO, ROLLING, FOUR", "THREE, HOLD, FOUR", "THREE, AUTOMATIC, FIVE"})
+    @CsvSource({"ONE, HOLD, FIVE", "TWO, ROLLING, FIVE", "FOUR, HOLD, FIVE", "THREE, AUTOMATIC, SIX"})
     void aRetiredLevelEndsAtTheStartAlsoAfterItsOwnerCrashed(
             FormatLevel retired, UpgradePolicy policy, FormatLevel expected) throws SQLException {
         createAt(retired);
@@ -171,24 +171,24 @@ class L37FormatLevelTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aNodeWaitsAtARetiredLevelUntilTheOwnerFinalizesOrStops(boolean finalizes) throws SQLException {
-        createAt(FormatLevel.THREE);
+        createAt(FormatLevel.FOUR);
         addOwner(false);
         try (Connection owner = server.connect(schema)) {
             SchemaMigration.queryLong(owner, "SELECT GET_LOCK('" + OwnerLock.name(schema, "hr") + "', 0)");
             try (BrokerNode node = new BrokerNode(() -> connect(IMPATIENT))) {
                 node.awaitAlarm(
                         "database-away",
-                        "node 'old' is using the database at level 3. If it runs release 1.2, run 'reprise upgrade finalize'");
-                assertThat(recordedVersion()).isEqualTo(24);
+                        "node 'old' is using the database at level 4. If it runs release 1.3, run 'reprise upgrade finalize'");
+                assertThat(recordedVersion()).isEqualTo(27);
 
                 if (finalizes) {
-                    createAt(FormatLevel.FOUR);
+                    createAt(FormatLevel.PREVIOUS);
                 } else {
                     SchemaMigration.queryLong(owner, "SELECT RELEASE_ALL_LOCKS()");
                 }
 
                 soon().until(() -> UpgradeSpi.of(node.broker).storedLevel().isPresent());
-                assertThat(UpgradeSpi.of(node.broker).level()).isEqualTo(FormatLevel.FOUR);
+                assertThat(UpgradeSpi.of(node.broker).level()).isEqualTo(FormatLevel.PREVIOUS);
             }
         }
     }
@@ -196,7 +196,7 @@ class L37FormatLevelTest {
     /** An owner on another Galera member shows no lock. */
     @Test
     void aHeartbeatAloneKeepsARetiredLevel() throws SQLException {
-        createAt(FormatLevel.THREE);
+        createAt(FormatLevel.FOUR);
         addOwner(true);
 
         var start = CompletableFuture.runAsync(
@@ -207,12 +207,12 @@ class L37FormatLevelTest {
         });
 
         assertThatThrownBy(start::join).hasMessageContaining("node 'old' is using the database");
-        assertThat(recordedVersion()).isEqualTo(24);
+        assertThat(recordedVersion()).isEqualTo(27);
     }
 
     @Test
     void onlyTheFirstFinalizingDeletesTheSummariesThatARestoreLeftBehind() throws SQLException {
-        createAt(FormatLevel.PREVIOUS);
+        createAt(FormatLevel.FOUR);
         DataSource source = dataSource(server.user(), server.password());
         SchemaMigration.run(source, false, SchemaMigration.lastVersion(FormatLevel.FIVE));
 

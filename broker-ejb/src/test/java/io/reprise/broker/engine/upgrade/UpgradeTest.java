@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class UpgradeTest {
 
-    private static final UpgradeSpi.Release OLD = new UpgradeSpi.Release(new BuildInfo("1.2.0", "unknown"), 4);
+    private static final UpgradeSpi.Release OLD = new UpgradeSpi.Release(new BuildInfo("1.3.0", "unknown"), 5);
 
     private final InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2);
     private final UpgradeSpi upgrade = UpgradeSpi.of(cluster.node(1).broker());
@@ -71,7 +71,7 @@ class UpgradeTest {
         assertThat(upgrade.releases()).containsEntry("old", OLD).containsEntry("node0", UpgradeSpi.Release.CURRENT);
         assertThatThrownBy(upgrade::finalizeUpgrade)
                 .hasMessage(
-                        "Cannot finalize the upgrade: node 'old' runs version 1.2.0, which supports at most format level 4");
+                        "Cannot finalize the upgrade: node 'old' runs version 1.3.0, which supports at most format level 5");
         assertThat(cluster.catalog().levels().excludesOlderBrokers()).isFalse();
     }
 
@@ -102,20 +102,20 @@ class UpgradeTest {
 
         soon().untilAsserted(() -> assertThat(old.broker().health())
                 .anyMatch(check -> !check.up()
-                        && check.detail().contains("has been finalized, but node 'old' runs version 1.2.0")));
+                        && check.detail().contains("has been finalized, but node 'old' runs version 1.3.0")));
         assertThat(upgrade.releases()).containsOnlyKeys("node0", "node1");
     }
 
     @Test
     void theCommitterRefusesARowOfTheNewLevelAndGoesOn() {
-        @SinceLevel(5)
+        @SinceLevel(6)
         record NewRow() {}
         VpnCore core =
                 Objects.requireNonNull(EngineInternals.core(cluster.node(0).engine(), Broker.DEFAULT_VPN));
         ConfigurationPlan plan = new ConfigurationPlan(List.of(), writes -> writes.insert(new NewRow()), () -> {});
 
         assertThatThrownBy(() -> core.configure(state -> plan).await().orThrow())
-                .hasMessageContainingAll("NewRow needs format level 5", "reprise upgrade finalize");
+                .hasMessageContainingAll("NewRow needs format level 6", "reprise upgrade finalize");
         core.configure(state -> ConfigurationPlan.NOTHING).await().orThrow();
     }
 

@@ -25,6 +25,10 @@ final class WrittenFormats {
     /** A declaration with a body and at least the given level, up to the closing brace at the same indentation. */
     private static final String NEWER = "(?ms)^( *)@SinceLevel\\([%d-9]\\)$[^;{]*\\{$.*?^\\1}";
 
+    /** Every match of {@link #CODEC} contains one of these, which are much faster to find. */
+    private static final List<String> CODEC_MARKERS =
+            List.of("WireWriter", "Codec", "Command.", "Notice.", "BodyRequest.");
+
     private static final Pattern CODEC =
             Pattern.compile("WireWriter|ValueCodec|\\bCodecs\\.|\\b(Command|Notice|BodyRequest)\\.[A-Z]");
     private static final Pattern WRITE = Pattern.compile(
@@ -48,9 +52,12 @@ final class WrittenFormats {
     }
 
     static List<String> describe(String name, String source, FormatLevel level) {
-        String released = source.replaceAll(NEWER.formatted(level.number() + 1), "");
+        String released =
+                source.contains("@SinceLevel") ? source.replaceAll(NEWER.formatted(level.number() + 1), "") : source;
         List<String> lines = new ArrayList<>();
-        if (CODEC.matcher(released).find() && WRITE.matcher(released).find()) {
+        if (CODEC_MARKERS.stream().anyMatch(released::contains)
+                && CODEC.matcher(released).find()
+                && WRITE.matcher(released).find()) {
             lines.add("bytes " + name + ": "
                     + WRITE.matcher(released)
                             .results()

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An ordered queue with delays of a minute, and a bean that pauses after two failures. Messages that start with {@code bad} fail. */
 class BeanRejectionTest {
     private final SettableClock clock = new SettableClock();
-    private final InMemoryBroker engine = InMemoryBroker.startAt(FormatLevel.FOUR, clock, settings -> settings);
+    private final InMemoryBroker engine = InMemoryBroker.startAt(FormatLevel.PREVIOUS, clock, settings -> settings);
 
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker(engine);

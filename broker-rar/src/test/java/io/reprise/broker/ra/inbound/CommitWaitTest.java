@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The bean's node does not own the VPN. {@code OvertakenCommitIT} has the real transaction log and database. */
 @OverLink
 class CommitWaitTest {
-    private final InMemoryBroker engine = InMemoryBroker.startAt(FormatLevel.FOUR);
+    private final InMemoryBroker engine = InMemoryBroker.startAt(FormatLevel.PREVIOUS);
 
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker(engine);
@@ -47,7 +47,7 @@ class CommitWaitTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void oneSessionWaitsForItsCommitAndSaysSoFromLevelFive(boolean finalized) throws Exception {
+    void oneSessionWaitsForItsCommitAndSaysSo(boolean finalized) throws Exception {
         if (finalized) {
             engine.finalizeUpgrade();
         }
@@ -56,7 +56,7 @@ class CommitWaitTest {
         deploy(1);
 
         assertThat(vpn.acknowledged()).hasSize(1);
-        assertThat(condition()).isEqualTo(finalized ? EndpointCondition.COMMIT_UNFINISHED : EndpointCondition.OK);
+        assertThat(condition()).isEqualTo(EndpointCondition.COMMIT_UNFINISHED);
         assertContinuesAfterRecovery();
     }
 

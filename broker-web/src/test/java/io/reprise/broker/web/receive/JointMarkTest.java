@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
-import io.reprise.broker.engine.fixture.OverLink;
 import io.reprise.broker.engine.fixture.ScriptedBean;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.EntryCodec;
@@ -42,7 +41,7 @@ class JointMarkTest {
 
     @AutoClose
     private final InMemoryBroker engine = InMemoryBroker.startAt(
-            FormatLevel.FOUR, InstantSource.system(), settings -> settings.withMarkAges(NEVER, NEVER));
+            FormatLevel.PREVIOUS, InstantSource.system(), settings -> settings.withMarkAges(NEVER, NEVER));
 
     private final HttpConsumers consumers = new HttpConsumers(
             new WebSettings(10, 10, 10, MESSAGES, 10, AllowedTargets.NONE),
@@ -76,7 +75,7 @@ class JointMarkTest {
 
         assertAttempt(2, receive(open()));
 
-        assertThat(commits).hasValue(finalized || !Boolean.getBoolean(OverLink.PROPERTY) ? 1 : MESSAGES);
+        assertThat(commits).hasValue(1);
         engine.reopen("default");
         assertAttempt(3, receive(open()));
     }

@@ -115,10 +115,10 @@ class RollingUpgradeIT {
 
     private void assertOldNodeIsReported() throws InterruptedException {
         assertThat(cli(second).run("nodes").ok())
-                .containsPattern("node1 .* 1.2.0 +4 +4")
-                .containsPattern("node2 .* 4 +5");
-        assertThat(runFromPage(second, "reprise status")).contains("Format level 4", "upgrade-unfinished");
-        assertThat(cli(second).run(FINALIZE).err()).contains("node 'node1' runs version 1.2.0");
+                .containsPattern("node1 .* 1.3.0 +5 +5")
+                .containsPattern("node2 .* 5 +6");
+        assertThat(runFromPage(second, "reprise status")).contains("Format level 5", "upgrade-unfinished");
+        assertThat(cli(second).run(FINALIZE).err()).contains("node 'node1' runs version 1.3.0");
         assertThat(cli(first).run(FINALIZE).err()).contains("node 'node1' runs an older release");
     }
 
@@ -157,11 +157,11 @@ class RollingUpgradeIT {
     private void finalizeWithAKill(ClusterNode node) throws SQLException, InterruptedException {
         killDuringTheMigration(node);
         try {
-            assertThat(runFromPage(cluster.other(node), FINALIZE)).contains("at format level 5");
+            assertThat(runFromPage(cluster.other(node), FINALIZE)).contains("at format level 6");
         } finally {
             node.restart();
         }
-        assertThat(cli(node).run("status").ok()).contains("Format level 5").doesNotContain("upgrade-unfinished");
+        assertThat(cli(node).run("status").ok()).contains("Format level 6").doesNotContain("upgrade-unfinished");
     }
 
     private void assertReleasedPointRecovers() {
@@ -176,7 +176,7 @@ class RollingUpgradeIT {
         first.server().management().deploy(previous);
         await().atMost(LIMIT)
                 .untilAsserted(
-                        () -> assertThat(first.client().health()).contains("this broker supports at most version 27"));
+                        () -> assertThat(first.client().health()).contains("this broker supports at most version 29"));
     }
 
     private void step(String what, ClusterNode node, ThrowingConsumer<ClusterNode> maintenance) throws Throwable {
@@ -241,7 +241,7 @@ class RollingUpgradeIT {
                             .isEmpty());
             node.server().kill();
             assertThat(error.join()).isNotEmpty();
-            assertThat(schema.column("SELECT level FROM format_level")).containsExactly("4");
+            assertThat(schema.column("SELECT level FROM format_level")).containsExactly("5");
         }
         schema.execute("DROP TRIGGER pause");
         await("the new view")

@@ -124,18 +124,18 @@ class SecondInstallIT {
     @ParameterizedTest
     @CsvSource({
         "0.1.0-SNAPSHOT, all other servers",
-        "1.1.0, all other servers",
-        "1.2.0, cannot ask",
-        "1.2.3, cannot ask"
+        "1.2.0, all other servers",
+        "1.3.0, cannot ask",
+        "1.3.3, cannot ask"
     })
     void thePlanSaysWhenOnlyABackupLeadsBack(String version, String plan) throws IOException {
         deployed(version);
         edit("reprise.cluster.channelFactory", "other");
 
         assertThat(cli().run("server install --dry-run --hold-format-level").ok())
-                .contains(plan, "only a backup leads back to a release before 1.2", "would hold the format level");
+                .contains(plan, "only a backup leads back to a release before 1.3", "would hold the format level");
         assertThat(cli().run("server install").failed(2).contains("add --hold-format-level"))
-                .isEqualTo(version.startsWith("1.2"));
+                .isEqualTo(version.startsWith("1.3"));
     }
 
     @Test

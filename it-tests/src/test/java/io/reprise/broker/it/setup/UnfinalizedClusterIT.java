@@ -39,14 +39,14 @@ class UnfinalizedClusterIT {
             storeAnOrder(cli);
 
             assertThat(archive.install(server, schema).output())
-                    .contains("will first finalize the upgrade to 1.2", "only a backup leads back", "--yes");
-            assertThat(cli.run("status").ok()).as("before the confirmation").contains("Format level 1");
+                    .contains("will first finalize the upgrade to 1.3", "only a backup leads back", "--yes");
+            assertThat(cli.run("status").ok()).as("before the confirmation").contains("Format level 4");
             archive.install(server, schema, "--yes").assertSuccess();
 
             assertThat(ShippedServer.HOME.resolve("standalone/log/server.log"))
                     .content()
                     .as("the previous release's report")
-                    .contains("the upgrade is finalized: format level 4");
+                    .contains("the upgrade is finalized: format level 5");
             assertServesAtThePreviousLevel(cli);
         }
     }
@@ -64,7 +64,7 @@ class UnfinalizedClusterIT {
 
             await().atMost(LIMIT)
                     .untilAsserted(() -> assertThat(upgraded.client().health())
-                            .contains("node 'node1' is using the database at level 1", "reprise upgrade finalize"));
+                            .contains("node 'node1' is using the database at level 4", "reprise upgrade finalize"));
             storeAnOrder(cli(cluster.node(0)));
             cli(cluster.node(0)).run("upgrade finalize --yes").ok();
             upgraded.awaitReady();
@@ -95,7 +95,7 @@ class UnfinalizedClusterIT {
     }
 
     private static void assertServesAtThePreviousLevel(Cli cli) {
-        assertThat(cli.run("status").ok()).contains("Format level 4 (the upgrade is not finalized)");
+        assertThat(cli.run("status").ok()).contains("Format level 5 (the upgrade is not finalized)");
         assertThat(cli.run("consume orders --count 1").ok()).isEqualTo("tea\n");
     }
 

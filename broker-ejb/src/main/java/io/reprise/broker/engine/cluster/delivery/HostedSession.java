@@ -76,8 +76,7 @@ final class HostedSession {
         limit = taken + frame.readVarInt();
         setDrain(Codecs.FLAG.read(frame));
         prefetchOnAck = Codecs.FLAG.read(frame);
-        // A node of release 1.2 omits the flag until it has noticed that level 1 has ended.
-        waits = frame.remaining() > 0 ? Codecs.FLAG.read(frame) : prefetchOnAck;
+        waits = Codecs.FLAG.read(frame);
         BeanCommit.requestedOverLink(session, prefetchOnAck);
         resume();
     }

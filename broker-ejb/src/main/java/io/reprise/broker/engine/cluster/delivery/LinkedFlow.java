@@ -133,9 +133,7 @@ final class LinkedFlow implements ConsumerFlow, CommittingFlow, ProbingFlow, Lin
     @Override
     @SinceLevel(5)
     public void reportUnfinishedCommit(String commit) {
-        if (owner.link().formatLevel().allows(FormatLevel.FIVE)) {
-            owner.send(Command.REPORT_COMMIT.to(id).writeString(commit));
-        }
+        owner.send(Command.REPORT_COMMIT.to(id).writeString(commit));
     }
 
     @Override

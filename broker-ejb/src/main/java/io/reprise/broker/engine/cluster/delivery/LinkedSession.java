@@ -2,7 +2,6 @@ package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.engine.cluster.delivery.SessionInbox.Arrival;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -240,9 +239,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
 
     @Override
     public List<Delivery> presentAll(List<Delivery> taken) {
-        return remote || !owner.link().formatLevel().allows(FormatLevel.FIVE)
-                ? taken.stream().filter(this::present).toList()
-                : presentAtOwner(taken);
+        return remote ? taken.stream().filter(this::present).toList() : presentAtOwner(taken);
     }
 
     @SinceLevel(5)

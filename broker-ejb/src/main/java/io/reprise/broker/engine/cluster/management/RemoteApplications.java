@@ -3,7 +3,6 @@ package io.reprise.broker.engine.cluster.management;
 import io.reprise.broker.engine.cluster.Peers;
 import io.reprise.broker.engine.cluster.codec.ValueCodec;
 import io.reprise.broker.engine.feature.NodeApplications;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.spi.management.DeployedApplication;
 import java.util.List;
@@ -11,17 +10,19 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** Carries a recovery's requests to list, stop and restart applications between the nodes. Level 4 cannot stop them. */
+/** Carries a recovery's requests to list, stop and restart applications between the nodes. */
 @SinceLevel(4)
 public record RemoteApplications(Peers peers) implements NodeApplications.OtherNodes {
+    /** A node of release 1.3 uses it until it has noticed that level 4 has ended. */
     private static final String TOPIC = "applications";
+
     private static final ValueCodec<List<String>> REQUEST =
             ValueCodec.of(String.class).list();
     private static final ValueCodec<List<DeployedApplication>> ANSWER =
             ValueCodec.of(DeployedApplication.class).list();
     private static final String TOPIC_WITH_STOPS = "applications-5";
     private static final ValueCodec<NodeApplications.Request> REQUEST_WITH_STOPS =
-            ValueCodec.of(NodeApplications.Request.class).at(FormatLevel.FIVE);
+            ValueCodec.of(NodeApplications.Request.class);
 
     public static void connect(NodeApplications local, Peers peers) {
         peers.serve(
@@ -33,19 +34,12 @@ public record RemoteApplications(Peers peers) implements NodeApplications.OtherN
     }
 
     @Override
-    public Map<String, CompletableFuture<List<DeployedApplication>>> ask(
-            NodeApplications.Request request, FormatLevel level) {
+    public Map<String, CompletableFuture<List<DeployedApplication>>> ask(NodeApplications.Request request) {
         return peers.members().stream()
                 .map(Peers.Peer::node)
                 .filter(node -> !node.equals(peers.node()))
                 .collect(Collectors.toMap(
-                        node -> node, node -> send(node, request, level).thenApply(ANSWER::decode)));
-    }
-
-    private CompletableFuture<byte[]> send(String node, NodeApplications.Request request, FormatLevel level) {
-        return level.allows(FormatLevel.FIVE)
-                ? sendWithStops(node, request)
-                : peers.request(node, TOPIC, REQUEST.encode(request.startIds()));
+                        node -> node, node -> sendWithStops(node, request).thenApply(ANSWER::decode)));
     }
 
     @SinceLevel(5)
@@ -55,6 +49,6 @@ public record RemoteApplications(Peers peers) implements NodeApplications.OtherN
 
     @SinceLevel(5)
     private static byte[] answerWithStops(NodeApplications local, byte[] request) {
-        return ANSWER.at(FormatLevel.FIVE).encode(local.answer(REQUEST_WITH_STOPS.decode(request)));
+        return ANSWER.encode(local.answer(REQUEST_WITH_STOPS.decode(request)));
     }
 }

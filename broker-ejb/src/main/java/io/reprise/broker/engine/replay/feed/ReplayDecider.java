@@ -28,7 +28,6 @@ import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -100,9 +99,7 @@ public final class ReplayDecider {
                 state.lastMsgId(), Math.max(plan.fromMsgId(), state.log().trimmedThroughMsgId()));
         int generation = endpointState.lastGeneration() + 1;
         ReplayScope scope = new StartingRoutes(core).fix(plan, endpoint);
-        boolean movable = plan.startMsgId().isEmpty()
-                && scope.consumed() == null
-                && draft.formatLevel().allows(FormatLevel.FIVE);
+        boolean movable = plan.startMsgId().isEmpty() && scope.consumed() == null;
         draft.addEffect(new ReplayStarted(
                 endpointState.id(),
                 generation,

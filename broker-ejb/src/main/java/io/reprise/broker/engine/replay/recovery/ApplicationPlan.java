@@ -1,11 +1,9 @@
 package io.reprise.broker.engine.replay.recovery;
 
-import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.feature.NodeApplications;
 import io.reprise.broker.engine.replay.point.ApplicationAccess;
 import io.reprise.broker.engine.replay.point.ApplicationBean;
 import io.reprise.broker.engine.replay.point.StoredPoint;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.spi.management.DeployedApplication;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +16,7 @@ import java.util.stream.Collectors;
  *
  * @param restarted the applications that the recovery stops and starts
  */
-record ApplicationPlan(VpnCore core, ApplicationAccess reader, StoredPoint point, List<String> restarted) {
+record ApplicationPlan(ApplicationAccess reader, StoredPoint point, List<String> restarted) {
     private static final String OWN_CODE =
             "The application's start-up code and timers will run on the restored tables; the test kit's rehearseRecovery shows what they change.";
 
@@ -42,9 +40,10 @@ record ApplicationPlan(VpnCore core, ApplicationAccess reader, StoredPoint point
                     "The point does not have " + name
                             + ", whose beans consume its endpoints. Their work is redone too, so their database must be restored to the same moment.");
         }
-        nodes.where(name, Predicate.not(this::isManual))
-                .ifPresent(where -> sentences.add(automaticRestart(name, where)));
-        nodes.where(name, this::isManual)
+        nodes.where(name, Predicate.not(DeployedApplication::manual))
+                .ifPresent(where ->
+                        sentences.add(name + " is stopped on " + where + " before the restore, and started after it."));
+        nodes.where(name, DeployedApplication::manual)
                 .ifPresent(where -> sentences.add("The broker cannot redeploy " + name + " on " + where
                         + ". Undeploy it before the restore, and deploy it afterwards."));
         if (restarted.stream().map(nodes::named).allMatch(List::isEmpty)) {
@@ -52,21 +51,6 @@ record ApplicationPlan(VpnCore core, ApplicationAccess reader, StoredPoint point
                     + " is not deployed. Deploy it after the restore.");
         }
         return sentences;
-    }
-
-    private String automaticRestart(String name, String where) {
-        return canStop()
-                ? name + " is stopped on " + where + " before the restore, and started after it."
-                : "After the restore, " + name + " is redeployed on " + where
-                        + ". Until the upgrade is finalized, the broker cannot stop it first: if it writes when it stops, undeploy it before the restore.";
-    }
-
-    private boolean isManual(DeployedApplication application) {
-        return canStop() ? application.manual() : !application.restartProblem().isEmpty();
-    }
-
-    private boolean canStop() {
-        return core.formatLevel().allows(FormatLevel.FIVE);
     }
 
     private String dataSourcesOf(String name, List<ApplicationBean> beans) {

@@ -8,7 +8,6 @@ import io.reprise.broker.engine.replay.feed.AckReader;
 import io.reprise.broker.engine.replay.feed.LogReader;
 import io.reprise.broker.engine.replay.point.ApplicationBean;
 import io.reprise.broker.engine.replay.point.StoredPoint;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.spi.management.DeployedApplication;
 import java.util.ArrayList;
@@ -56,11 +55,9 @@ final class ApplicationRisks {
                 certainLosses(workedIds), find(application -> !freshStart.restarts(application), workedIds));
     }
 
-    /** Names the applications that run at the end of the restore. Below level 5, the plan says that all do. */
+    /** Names the applications that run at the end of the restore. */
     List<RecoveryRisk> notStopped() {
-        if (!core.formatLevel().allows(FormatLevel.FIVE)) {
-            return List.of();
-        }
+
         List<RecoveryRisk> risks = new ArrayList<>();
         for (String name : freshStart.applications()) {
             nodes.where(name, application -> !application.stopped())

@@ -4,7 +4,6 @@ import io.reprise.broker.engine.feature.NodeApplications;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.replay.point.ApplicationAccess;
 import io.reprise.broker.engine.replay.point.StoredPoint;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
  *
  * <ol>
  *   <li>{@link #begin} notes which applications run when delivery stops, each by its start id. They are now stale.
- *   <li>{@link #advanceStop} asks every node to stop the recovery's applications. The restore waits for that. Level 4 lacks this step.
+ *   <li>{@link #advanceStop} asks every node to stop the recovery's applications. The restore waits for that.
  *   <li>{@link #restored} notes those applications again, because one that started during the restore is stale too.
  *   <li>{@link #advanceStart} asks every node to start them anew. The redo delivers nothing while one is stale or has yet to start.
  * </ol>
@@ -46,9 +45,9 @@ record FreshStart(
         this(applications, staleIds, obstacle, false);
     }
 
-    static FreshStart begin(List<String> applications, ApplicationAccess access, FormatLevel level) {
+    static FreshStart begin(List<String> applications, ApplicationAccess access) {
         FreshStart noted = new FreshStart(applications, startIds(access.nodes().all()), "");
-        return applications.isEmpty() || !level.allows(FormatLevel.FIVE)
+        return applications.isEmpty()
                 ? noted
                 : noted.waitingFor("Waiting for the application to stop.").withVpnOnly(access.isVpnOnly());
     }

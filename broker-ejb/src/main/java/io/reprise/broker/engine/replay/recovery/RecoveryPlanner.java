@@ -152,7 +152,7 @@ final class RecoveryPlanner {
     }
 
     FreshStart freshStart() {
-        return FreshStart.begin(applications(), access, core.formatLevel());
+        return FreshStart.begin(applications(), access);
     }
 
     List<Part> parts() {
@@ -264,7 +264,7 @@ final class RecoveryPlanner {
                     .forEach(named ->
                             warnings.add("The point also names " + named.label() + ", which is not recovered."));
         }
-        warnings.addAll(new ApplicationPlan(core, access, point, applications()).describe(redoneBeans()));
+        warnings.addAll(new ApplicationPlan(access, point, applications()).describe(redoneBeans()));
         if (request.options().batchSize() > 0) {
             warnings.add("Beans with container-managed transactions on the VPN's owner redo up to "
                     + request.options().batchSize()

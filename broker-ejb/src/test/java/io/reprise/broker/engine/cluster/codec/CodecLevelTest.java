@@ -18,9 +18,9 @@ class CodecLevelTest {
 
     enum Reason {
         KNOWN,
-        @SinceLevel(value = 5, fallback = "KNOWN")
+        @SinceLevel(value = 6, fallback = "KNOWN")
         REFINED,
-        @SinceLevel(5)
+        @SinceLevel(6)
         ADDED
     }
 
@@ -29,11 +29,11 @@ class CodecLevelTest {
     record Request(
             Reason reason,
             Map<Reason, Long> counts,
-            @SinceLevel(5) String target,
-            @SinceLevel(value = 5, optional = true) long hint) {}
+            @SinceLevel(6) String target,
+            @SinceLevel(value = 6, optional = true) long hint) {}
 
     sealed interface Call {
-        @SinceLevel(5)
+        @SinceLevel(6)
         record Added() implements Call {}
     }
 
@@ -56,9 +56,9 @@ class CodecLevelTest {
         assertThatThrownBy(() -> NEW.encode(List.of(new Request(Reason.KNOWN, Map.of(), "other", 0))))
                 .hasMessageContainingAll("'target' of a Request", "reprise upgrade finalize");
         assertThatThrownBy(() -> NEW.encode(List.of(new Request(Reason.ADDED, Map.of(), "", 0))))
-                .hasMessageContaining("Reason ADDED needs format level 5");
+                .hasMessageContaining("Reason ADDED needs format level 6");
         assertThatThrownBy(() -> ValueCodec.of(Call.class).encode(new Call.Added()))
-                .hasMessageContaining("Added needs format level 5");
+                .hasMessageContaining("Added needs format level 6");
     }
 
     @Test

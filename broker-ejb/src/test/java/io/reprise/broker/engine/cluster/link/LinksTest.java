@@ -53,7 +53,7 @@ class LinksTest {
 
     private enum FrameType {
         RELEASED,
-        @SinceLevel(5)
+        @SinceLevel(6)
         ADDED
     }
 
@@ -256,7 +256,7 @@ class LinksTest {
 
         assertThatThrownBy(() -> link.send(ServiceId.SEND, added)).hasMessageContaining("reprise upgrade finalize");
         assertThatThrownBy(() -> link.call(ServiceId.SEND, added))
-                .hasMessageContaining("FrameType ADDED needs format level 5");
+                .hasMessageContaining("FrameType ADDED needs format level 6");
 
         CompletableFuture<WireReader> answer =
                 link.request(ServiceId.SEND, new byte[] {(byte) FrameType.RELEASED.ordinal()});

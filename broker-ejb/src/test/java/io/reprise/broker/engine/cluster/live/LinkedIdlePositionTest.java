@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.cluster.live;
 
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.OverLink;
@@ -14,28 +13,21 @@ import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.publish.WorkUnit;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 @OverLink
 class LinkedIdlePositionTest {
     @Test
-    void idlePositionCrossesTheLinkOnceTheUpgradeIsFinalized() {
+    void idlePositionCrossesTheLink() {
         SettableClock clock = new SettableClock();
-        try (InMemoryBroker broker = InMemoryBroker.startAt(FormatLevel.FOUR, clock, settings -> settings)) {
-            AtomicInteger signals = new AtomicInteger();
+        try (InMemoryBroker broker = InMemoryBroker.startAt(FormatLevel.PREVIOUS, clock, settings -> settings)) {
             LiveSubscription quiet = broker.vpn()
                     .live()
-                    .subscribe(
-                            LiveRequest.of(TestVpn.filters("quiet"), new LiveStart.Nothing(), "c"),
-                            signals::incrementAndGet);
+                    .subscribe(LiveRequest.of(TestVpn.filters("quiet"), new LiveStart.Nothing(), "c"), () -> {});
             soon().until(() -> quiet.poll() instanceof LiveEvent.Begun && quiet.poll() == null);
 
             publishElsewhereAndWait(broker, clock);
-            soon().until(() -> signals.get() == 2);
-            assertThat(quiet.poll()).isNull();
-            assertThat(quiet.isEnded()).isFalse();
-            assertThat(quiet.idlePosition()).isEmpty();
+            soon().until(() -> quiet.poll() == null && quiet.idlePosition().orElse(0) == 1);
 
             broker.finalizeUpgrade();
             publishElsewhereAndWait(broker, clock);

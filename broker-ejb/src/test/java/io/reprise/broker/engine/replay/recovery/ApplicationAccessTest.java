@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.TestApplications;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -19,7 +18,6 @@ import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.replay.RestorePoints;
-import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.management.DeployedApplication;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.List;
@@ -157,8 +155,8 @@ class ApplicationAccessTest extends RecoveryFixture {
     }
 
     @Test
-    void theRuleHoldsAcrossNodesBeforeFinalizingAndAnOwnerThatLacksItIsNotAsked() {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.FOUR, 2)) {
+    void theRuleHoldsAcrossNodesBeforeFinalizing() {
+        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2)) {
             cluster.handOver(VPN, cluster.node(0));
             cluster.node(0)
                     .administration()
@@ -171,18 +169,6 @@ class ApplicationAccessTest extends RecoveryFixture {
             TestApplications.of(cluster.node(1).broker()).deploy("hr.war", FOREIGN);
             assertThatThrownBy(() -> linked.preview(List.of("hr"), EndpointNames.ALL))
                     .hasMessageEndingWith("Running: none");
-
-            InMemoryCluster.Node old =
-                    cluster.add("old", "old", new UpgradeSpi.Release(new BuildInfo("1.2.0", "unknown"), 4));
-            cluster.awaitReady();
-            cluster.handOver(VPN, old);
-            assertThatThrownBy(linked::list).hasMessageContaining("Upgrade all nodes");
-            assertThat(cluster.node(1)
-                            .broker()
-                            .replay()
-                            .restorePoints(Caller.management(VPN))
-                            .list())
-                    .isEmpty();
         }
     }
 

@@ -10,7 +10,6 @@ import io.reprise.broker.engine.fixture.TestApplications;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryPreview;
@@ -116,23 +115,6 @@ class FreshStartTest extends RecoveryFixture {
         server().stop(List.of(server().applications().get(0).startId()), new ApplicationServer.Hold("deleted", 1));
 
         soon().until(() -> server().asked.contains("shop.war"));
-    }
-
-    @Test
-    void beforeFinalizingTheApplicationIsRedeployedAfterTheRestoreAndThePlanSaysSo() {
-        startAgainAt(FormatLevel.FOUR);
-        deployTheShop();
-        points().create(pointOf("shop.war"));
-        assertThat(recoveries().preview(from("app")).warnings())
-                .anyMatch(text -> text.contains("cannot stop it first"));
-
-        long id = stop("app");
-        assertThat(server().stopped()).isEmpty();
-        recoveries().redo(id, RecoveryOptions.DEFAULT);
-        assertThat(server().asked).containsExactly("shop.war");
-        deployTheShop();
-
-        assertThat(await(id, RecoveryState.COMPLETE).risks()).isEmpty();
     }
 
     @Test

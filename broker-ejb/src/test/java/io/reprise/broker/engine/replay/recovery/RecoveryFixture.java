@@ -142,12 +142,6 @@ public abstract class RecoveryFixture extends RestorePointFixture {
         return lease;
     }
 
-    protected void startAgainAt(FormatLevel level) {
-        broker.close();
-        broker = InMemoryBroker.startAt(level);
-        setUpAgain();
-    }
-
     /** Prepares for {@link #upgradeFrom}. */
     protected void startWithoutCheckpoints() {
         broker.close();
@@ -158,9 +152,13 @@ public abstract class RecoveryFixture extends RestorePointFixture {
 
     /** Restarts the broker as if an earlier release had written its log. */
     protected void upgradeFrom(FormatLevel retired) {
+        upgradeFrom(new RetiredFormats(retired));
+    }
+
+    protected void upgradeFrom(RetiredFormats formats) {
         InMemoryVpnStore store = broker.store(VPN);
         broker.close();
-        new RetiredFormats(retired).rewrite(store);
+        formats.rewrite(store);
         broker = broker.restarted();
     }
 

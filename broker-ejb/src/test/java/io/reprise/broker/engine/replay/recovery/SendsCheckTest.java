@@ -3,6 +3,7 @@ package io.reprise.broker.engine.replay.recovery;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.RetiredFormats;
 import io.reprise.broker.engine.log.SendsDigest;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.erasure.ErasureCriteria;
@@ -152,11 +153,13 @@ class SendsCheckTest extends RecoveryFixture {
 
     @ParameterizedTest
     @CsvSource({"a3 b4,COMPLETE", "a3 b5,INCOMPLETE", "b4 a3,INCOMPLETE"})
-    void mapsFromBeforeFinalizingAreStillComparedEvenInParts(String again, RecoveryState state) {
-        startAgainAt(FormatLevel.FOUR);
+    void mapsOfLevelFourAreStillComparedEvenInParts(String again, RecoveryState state) {
+        startWithoutCheckpoints();
         publish("q", "a", "b", "c");
-        commit(2, map("b2 a1"), map("a3 b4"));
-        broker.finalizeUpgrade();
+        List<Message> sent = List.of(map("b2 a1"), map("a3 b4"));
+        commit(2, sent.get(0), sent.get(1));
+        upgradeFrom(
+                new RetiredFormats(FormatLevel.FOUR, Map.of(SendsDigest.of(sent, true), SendsDigest.of(sent, false))));
         commit(1, map("a5 b6"));
         long id = recover(RecoveryOptions.DROP_SENDS);
 

@@ -22,20 +22,20 @@ class UpgradeActionTest {
 
     @Test
     void showsEachNodesVersionAndFinalizesOnceTheOlderNodeHasLeft() {
-        InMemoryCluster.Node old = cluster.add("old", "old", new UpgradeSpi.Release(new BuildInfo("0.9", "abcd"), 4));
+        InMemoryCluster.Node old = cluster.add("old", "old", new UpgradeSpi.Release(new BuildInfo("0.9", "abcd"), 5));
         cluster.awaitReady();
 
         assertThat(nodes("version")).containsExactly(BuildInfo.current().version(), "0.9");
-        assertThat(nodes("maxFormatLevel")).containsExactly("5", "4");
-        assertThat(nodes("formatLevel")).containsOnly("4");
+        assertThat(nodes("maxFormatLevel")).containsExactly("6", "5");
+        assertThat(nodes("formatLevel")).containsOnly("5");
         assertThat(finalizeAs("admin").text()).contains("node 'old' runs version 0.9");
 
         old.stop();
         cluster.awaitReady();
 
         assertThat(finalizeAs("operator").status()).isEqualTo(403);
-        assertThat(finalizeAs("admin").text()).contains("{\"previousFormatLevel\":4,\"formatLevel\":5}");
-        assertThat(nodes("formatLevel")).containsExactly("5");
+        assertThat(finalizeAs("admin").text()).contains("{\"previousFormatLevel\":5,\"formatLevel\":6}");
+        assertThat(nodes("formatLevel")).containsExactly("6");
     }
 
     private TestResponse finalizeAs(String user) {
