@@ -28,6 +28,10 @@ public record LiveRequest(
 
     public LiveRequest {
         filters = List.copyOf(filters);
+        check(filters, conflation, bufferMessages, bufferBytes);
+    }
+
+    static void check(List<TopicFilter> filters, Duration conflation, int bufferMessages, long bufferBytes) {
         if (filters.isEmpty()) {
             throw new IllegalArgumentException("no filter");
         }
