@@ -249,6 +249,10 @@ public record EndpointSteps(ConfigurationDraft draft) {
         replaceSubscriptions(require(EndpointKind.QUEUE, queueName), new TreeSet<>(filters));
     }
 
+    public void setTopic(String topicEndpointName, TopicFilter topic) {
+        replaceSubscriptions(require(EndpointKind.TOPIC_ENDPOINT, topicEndpointName), new TreeSet<>(Set.of(topic)));
+    }
+
     void replaceSubscriptions(EndpointConfig before, TreeSet<TopicFilter> filters) {
         rejectSecondTopic(before.kind(), before.name(), filters);
         draft.put(before.withSubscriptions(List.copyOf(filters)));

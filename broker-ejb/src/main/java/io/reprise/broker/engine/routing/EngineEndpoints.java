@@ -118,6 +118,12 @@ record EngineEndpoints(CallScope scope) implements EndpointsSpi {
         commit(steps -> steps.unsubscribe(kind, name, filter));
     }
 
+    void setTopic(String topicEndpointName, TopicFilter topic) {
+        requireDurable(EndpointKind.TOPIC_ENDPOINT, topicEndpointName, Permission.MODIFY_TOPIC, "subscribing");
+        requireSubscribe(topic);
+        commit(steps -> steps.setTopic(topicEndpointName, topic));
+    }
+
     @Override
     public void requireSubscribe(TopicFilter filter) {
         scope.requireSubscribe(List.of(filter));

@@ -71,6 +71,11 @@ public class RoutingService extends Feature<RoutingSpi> implements RoutingSpi {
     }
 
     @Override
+    public void correctTopic(Caller caller, String endpointName, TopicFilter topic) {
+        new EngineEndpoints(host().scope(caller)).setTopic(endpointName, topic);
+    }
+
+    @Override
     public void setSubscriptions(Caller caller, String queueName, Set<TopicFilter> filters) {
         CallScope scope = host().scope(caller);
         EndpointConfig queue = scope.core().endpoint(EndpointKind.QUEUE, queueName);

@@ -258,7 +258,12 @@ public enum AlarmCode {
     REPLAY_FALLING_BEHIND(
             "endpoint or recovery",
             "A replay or recovery needs the oldest messages of a replay log that is over 95 % full. It fails if they are trimmed, at 100 %.",
-            "Raise the log's `maxSpoolUsage`, or let the replay run faster than the senders.");
+            "Raise the log's `maxSpoolUsage`, or let the replay run faster than the senders."),
+    @SinceLevel(6)
+    DESTINATION_SHORTENED(
+            "activation",
+            "A bean names a queue or topic with slashes that JNDI does not know, and only the text after the last slash is used.",
+            "The detail gives both names. Set `useJNDI=false` to use the whole name, or write the short one, and redeploy the application.");
 
     private final String scope;
     private final String text;

@@ -23,6 +23,9 @@ public interface RoutingSpi {
 
     void unsubscribe(Caller caller, String endpointName);
 
+    /** Replaces the topic of a durable subscription in one commit. Unlike {@link #subscribe}, it keeps the messages and the consumers. */
+    void correctTopic(Caller caller, String endpointName, TopicFilter topic);
+
     TemporaryEndpoint createTemporary(Caller caller, TemporaryRequest request);
 
     void setSubscriptions(Caller caller, String queueName, Set<TopicFilter> filters);

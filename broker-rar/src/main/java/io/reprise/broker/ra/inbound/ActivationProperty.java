@@ -19,8 +19,7 @@ public enum ActivationProperty {
             "destination",
             "text",
             "",
-            "JNDI name of a Queue or Topic. If nothing is bound there, the text after the last `/` is the"
-                    + " destination's name."),
+            "JNDI name of a Queue or Topic. If nothing is bound there, [the text itself names the destination](../jakarta-messaging.md#a-beans-destination). Set `useJNDI=false` for a name with slashes."),
     DESTINATION_LOOKUP(
             "destinationLookup", "text", "", "The standard equivalent of `destination`. It takes precedence."),
     DESTINATION_TYPE(
@@ -152,7 +151,7 @@ public enum ActivationProperty {
             "useJNDI",
             "`true`, `false`",
             "true",
-            "Legacy. With `false`, the destination is a literal name, including any slashes."),
+            "With `false`, `destination` is the name of the queue or topic itself, including any slashes."),
     RECONNECT_INTERVAL("reconnectInterval", "seconds", "", "Legacy. `setupInterval` in seconds."),
     PREFETCH(
             EndpointAttributes.PREFETCH,
@@ -172,7 +171,7 @@ public enum ActivationProperty {
             "0–2147483647",
             "0",
             "Pauses the bean after this many consecutive failures across its sessions, involving at least"
-                    + " two messages. 0 disables pausing."),
+                    + " two messages. With 0, only outages pause the bean."),
     FAILURE_PAUSE_INTERVAL(
             "failurePauseInterval",
             "milliseconds, or a duration such as `1s` or `PT1S`; 0 means no limit",

@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +41,13 @@ public final class DestinationResolver {
 
     private static final ClientScope DEFAULT_SCOPE = new ClientScope(Broker.DEFAULT_VPN, "");
 
+    private static final Pattern JNDI_PREFIX = Pattern.compile("/?(java:|jms/|queue/|topic/)");
+    private static final Pattern WILDCARD = Pattern.compile("\\*(/|$)|/>$");
+
     private final Naming naming;
+
+    /** At most the bean's queue and its dead message queue. */
+    private final Set<String> wholeNames = ConcurrentHashMap.newKeySet();
 
     DestinationResolver(Naming naming) {
         this.naming = naming;
@@ -58,7 +66,7 @@ public final class DestinationResolver {
         ClientScope scope = resolveScope(settings.identity());
         ActivationSettings.Destination configured = settings.destination();
         NamedDestination found = configured.useJndi()
-                ? lookUp(configured)
+                ? lookUp(configured, settings.flow().live().isPresent())
                 : new NamedDestination(configured.name(), configured.kind(), Origin.NAMED);
         EndpointKind kind = found.kind() == null ? EndpointKind.QUEUE : found.kind();
         rejectOptions(kind, found.name());
@@ -89,7 +97,16 @@ public final class DestinationResolver {
 
     /** Resolves the queue that {@code dLQJNDIName} names. */
     NamedDestination deadMessageQueue(String name) throws InvalidPropertyException {
-        return lookUp(new ActivationSettings.Destination(name, EndpointKind.QUEUE, true));
+        return lookUp(new ActivationSettings.Destination(name, EndpointKind.QUEUE, true), false);
+    }
+
+    /** Stops shortening this name for the rest of the activation, so that a queue that is created later cannot divert the bean. */
+    void takeWhole(String name) {
+        wholeNames.add(name);
+    }
+
+    static String lastPart(String name) {
+        return name.substring(name.lastIndexOf('/') + 1);
     }
 
     /** Returns the property by which the bean asks for another broker, if any. */
@@ -146,12 +163,13 @@ public final class DestinationResolver {
         }
     }
 
-    private NamedDestination lookUp(ActivationSettings.Destination configured) throws InvalidPropertyException {
+    private NamedDestination lookUp(ActivationSettings.Destination configured, boolean live)
+            throws InvalidPropertyException {
         Object bound;
         try {
             bound = naming.lookup(configured.name());
         } catch (NamingException e) {
-            return guessFromUnboundName(configured);
+            return guessFromUnboundName(configured.name(), configured.kind(), live);
         }
         NamedDestination named = fromBoundObject(bound, configured.name());
         if (configured.kind() != null && configured.kind() != named.kind()) {
@@ -161,9 +179,14 @@ public final class DestinationResolver {
         return named;
     }
 
-    private static NamedDestination guessFromUnboundName(ActivationSettings.Destination configured) {
-        String name = configured.name().substring(configured.name().lastIndexOf('/') + 1);
-        return new NamedDestination(name, configured.kind(), Origin.GUESSED);
+    /** See "A bean's destination" in docs/jakarta-messaging.md. */
+    private NamedDestination guessFromUnboundName(String name, @Nullable EndpointKind kind, boolean live) {
+        if (!name.contains("/") || JNDI_PREFIX.matcher(name).lookingAt()) {
+            return new NamedDestination(lastPart(name), kind, Origin.GUESSED);
+        }
+        return live || WILDCARD.matcher(name).find() || wholeNames.contains(name)
+                ? new NamedDestination(name, kind, Origin.GUESSED)
+                : new NamedDestination(lastPart(name), kind, Origin.SHORTENED);
     }
 
     /** Destination options are for application-created consumers. A bean uses activation properties. */

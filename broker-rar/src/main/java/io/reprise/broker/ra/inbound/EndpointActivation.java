@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EndpointActivation implements Activation, ManagedActivation {
     private static final Logger LOG = SafeLogger.of(EndpointActivation.class);
-    private static final Set<AlarmCode> ALARMS = EnumSet.of(AlarmCode.ACTIVATION_PAUSED, AlarmCode.ACTIVATION_UNBOUND);
+    private static final Set<AlarmCode> ALARMS =
+            EnumSet.of(AlarmCode.ACTIVATION_PAUSED, AlarmCode.ACTIVATION_UNBOUND, AlarmCode.ACTIVATION_INVALID);
 
     private final String name;
     private final PresenterFactory presenters;
@@ -56,6 +57,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
     private boolean bindInProgress;
     private volatile boolean clustered;
     private volatile boolean awaitsDataSource;
+    private volatile boolean namesCollide;
     private int attempts;
     private int pauseCount;
     private volatile @Nullable SharedAdapterState sharedState;
@@ -135,12 +137,13 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         }
         ContainerLogFilter.SERVER.remove(calls);
         presenters.sharedDataSource().ifPresent(SharedDataSource::stop);
-        endpoint.release();
+        endpoint.close();
         if (shared != null) {
             shared.pendingSubscriptions().remove(this);
             shared.activations().unregister(registeredName);
             clearAlarms();
             clearAlarm(AlarmCode.DESTINATION_SPLIT);
+            clearAlarm(AlarmCode.DESTINATION_SHORTENED);
             shared.health().deactivated(name);
         }
         LOG.log(Level.INFO, "{0} is deactivated", name);
@@ -349,6 +352,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                 return;
             }
             bindInProgress = true;
+            namesCollide = false;
             scheduledTask = null;
         }
         boolean starting = false;
@@ -365,6 +369,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         } finally {
             synchronized (this) {
                 bindInProgress = false;
+                setAlarm(AlarmCode.DESTINATION_SHORTENED, endpoint.describeShortenedNames());
                 if (starting || awaitsDataSource) {
                     scheduledTask = environment.executor().schedule(StartupGrace.POLL_INTERVAL, this::bind);
                 }
@@ -494,8 +499,13 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         refreshStatus();
         if (endpoint.isGuessWrong()) {
             rebind("Its JNDI name is now bound to another destination");
+            if (namesCollide) {
+                resume();
+            }
         }
-        reportSplit(DestinationSplit.describe(endpoint.destination(), endpoint.otherBroker(), artemis));
+        setAlarm(
+                AlarmCode.DESTINATION_SPLIT,
+                DestinationSplit.describe(endpoint.destination(), endpoint.otherBroker(), artemis));
     }
 
     private void rebind(String reason) {
@@ -513,20 +523,22 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         stopping.stop();
     }
 
-    private synchronized void reportSplit(String detail) {
+    /** An empty detail clears the alarm. */
+    private synchronized void setAlarm(AlarmCode code, String detail) {
         if (sharedState == null || status.is(ActivationState.STOPPED)) {
             return;
         }
         if (detail.isEmpty()) {
-            clearAlarm(AlarmCode.DESTINATION_SPLIT);
+            clearAlarm(code);
         } else {
-            raiseAlarm(AlarmCode.DESTINATION_SPLIT, detail);
+            raiseAlarm(code, detail);
         }
     }
 
-    /** A retry cannot fix a rejected replay or a wrong password, and repeated failed logins lock the user out. */
+    /** A retry cannot fix a rejected replay or a wrong password, and repeated failed logins lock the user out. After a collision, it would take over the other bean's messages. */
     private static boolean isPermanentFailure(RuntimeException e) {
         return e instanceof ReplayRefusedException
+                || e instanceof ShortenedNames.CollisionException
                 || e instanceof BrokerException refusal && refusal.code() == ErrorCode.UNAUTHORIZED;
     }
 
@@ -558,7 +570,9 @@ public final class EndpointActivation implements Activation, ManagedActivation {
             }
         }
         health().reportUnbound(name, vpn(), reason, isMisconfigured(e));
-        raiseAlarm(AlarmCode.ACTIVATION_UNBOUND, reason);
+        namesCollide = e instanceof ShortenedNames.CollisionException;
+        setAlarm(AlarmCode.ACTIVATION_INVALID, namesCollide ? reason : "");
+        setAlarm(AlarmCode.ACTIVATION_UNBOUND, namesCollide ? "" : reason);
     }
 
     /** Handles the end of a flow once its last session has closed, or after a failover its first, so a slow delivery delays no others. */

@@ -16,6 +16,7 @@ import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.ra.artemis.ArtemisNames;
 import io.reprise.broker.ra.jms.DeclaredQueues;
 import io.reprise.broker.ra.jms.SubscriberNotes;
 import java.lang.System.Logger;
@@ -133,6 +134,7 @@ final class EndpointSetup {
             return name;
         }
         existing.ifPresent(this::refuseGuessedTopicChange);
+        existing.filter(this::hasShortenedTopic).ifPresent(this::correctTopic);
         Sharing sharing = settings.subscription().shared() ? Sharing.SHARED : Sharing.ANY;
         DurableSubscription wanted = new DurableSubscription(
                 name, destination.topic(), settings.flow().selector(), sharing, destination.declared());
@@ -158,8 +160,8 @@ final class EndpointSetup {
     /** Refuses to change the subscription's topic to one guessed from an unbound JNDI name, because a change deletes its messages. */
     private void refuseGuessedTopicChange(EndpointView existing) {
         String configuredName = settings.destination().name();
-        boolean unboundJndiName =
-                destination.guessed() && (configuredName.contains("/") || configuredName.startsWith("java:"));
+        boolean unboundJndiName = destination.guessed()
+                && (configuredName.startsWith("java:") || (configuredName.contains("/") && !usesWholeName()));
         List<TopicFilter> topics = existing.subscriptions();
         if (unboundJndiName && !topics.equals(destination.subscriptions())) {
             throw new BrokerException(
@@ -167,6 +169,31 @@ final class EndpointSetup {
                     "Nothing is bound to '" + configuredName + "', so the subscription keeps its topic " + topics
                             + ". Bind the name, or give the topic's name with useJNDI=false");
         }
+    }
+
+    private boolean usesWholeName() {
+        return destination
+                .topic()
+                .text()
+                .equals(ArtemisNames.topic(settings.destination().name()));
+    }
+
+    /** Whether the subscription dates from a time when this same {@code destination} lost all up to its last slash. */
+    private boolean hasShortenedTopic(EndpointView existing) {
+        String topic = destination.topic().text();
+        return usesWholeName()
+                && topic.contains("/")
+                && existing.subscriptions().get(0).text().equals(DestinationResolver.lastPart(topic));
+    }
+
+    private void correctTopic(EndpointView existing) {
+        broker.routing().correctTopic(caller, existing.name(), destination.topic());
+        LOG.log(
+                Level.WARNING,
+                "Corrected the topic of {0} from {1} to {2}. It keeps the messages that it has collected",
+                destination,
+                existing.subscriptions(),
+                destination.subscriptions());
     }
 
     private Optional<EndpointView> find(String name) {

@@ -211,8 +211,7 @@ public final class InboundDelivery {
         if (destination.guessed()) {
             LOG.log(
                     Level.INFO,
-                    "{0}: nothing is bound to ''{1}''; using the text after the last / as the destination "
-                            + "name unless it is bound later",
+                    "{0}: nothing is bound to ''{1}''; taking the destination from that text unless it is bound later",
                     name,
                     settings.destination().name());
         }

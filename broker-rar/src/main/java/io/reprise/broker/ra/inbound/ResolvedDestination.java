@@ -30,12 +30,14 @@ public record ResolvedDestination(
         NAMED,
         /** Another provider's object, which the application server created from a declaration. */
         DECLARED,
-        /** The last part of an unbound JNDI name. It is looked up again before each bind, because it may be bound later. */
-        GUESSED
+        /** A name that JNDI does not know. It is looked up again before each bind, because it may be bound later. */
+        GUESSED,
+        /** Like {@link #GUESSED}, for the last part of a name such as {@code orders/eu}, which may have been meant whole. */
+        SHORTENED
     }
 
     boolean guessed() {
-        return origin == Origin.GUESSED;
+        return origin == Origin.GUESSED || origin == Origin.SHORTENED;
     }
 
     boolean declared() {

@@ -59,6 +59,12 @@ public final class DeclaredQueues {
         return resolveOrCreate(name, declared, false);
     }
 
+    /** Whether a plain name refers to a queue that exists or is declared. */
+    public boolean isKnown(String name) {
+        String plain = ArtemisNames.withoutPrefix(name);
+        return find(name).or(() -> find(plain)).isPresent() || declarations.hasQueue(plain);
+    }
+
     private String resolveOrCreate(String name, boolean declared, boolean sending) {
         String plain = ArtemisNames.withoutPrefix(name);
         Optional<String> existing = find(name).or(() -> find(plain));

@@ -97,6 +97,16 @@ class DestinationResolverTest {
     }
 
     @Test
+    void aLiveSubscriberUsesTheWholeTextUnlessItLooksLikeAJndiName() throws Exception {
+        assertThat(resolve(Map.of("destination", "prices/eur", "destinationType", "Topic", "snapshot", "true"))
+                        .displayName())
+                .isEqualTo("prices/eur");
+        assertThat(resolve(Map.of("destination", "/topic/eur", "destinationType", "Topic", "snapshot", "true"))
+                        .displayName())
+                .isEqualTo("eur");
+    }
+
+    @Test
     void refusesLiveDeliveryForAQueueOrDurableSubscription() {
         assertThatThrownBy(() -> resolve(Map.of("destination", "q", "history", "3")))
                 .hasMessageContaining("topicDelivery: contradicts the destination, which is a queue");

@@ -56,6 +56,11 @@ record LocalManagement(BrokerSpi local, String vpnName) implements VpnManagement
     }
 
     @Override
+    public void correctTopic(Caller caller, String endpointName, TopicFilter topic) {
+        local.routing().correctTopic(caller, endpointName, topic);
+    }
+
+    @Override
     public void setSubscriptions(Caller caller, String queueName, Set<TopicFilter> filters) {
         local.routing().setSubscriptions(caller, queueName, filters);
     }

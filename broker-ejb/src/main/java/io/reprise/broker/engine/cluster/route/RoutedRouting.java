@@ -51,6 +51,11 @@ record RoutedRouting(ClusterRoutes routes) implements RoutingSpi {
     }
 
     @Override
+    public void correctTopic(Caller caller, String endpointName, TopicFilter topic) {
+        routes.management(caller.vpnName()).correctTopic(caller, endpointName, topic);
+    }
+
+    @Override
     public void setSubscriptions(Caller caller, String queueName, Set<TopicFilter> filters) {
         routes.management(caller.vpnName()).setSubscriptions(caller, queueName, filters);
     }
