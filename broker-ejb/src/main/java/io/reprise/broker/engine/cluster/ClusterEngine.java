@@ -37,9 +37,6 @@ public interface ClusterEngine {
     /** Reads which VPNs exist from the database, or throws a {@code BrokerException}. Blocks. */
     void discoverVpns();
 
-    /** Throws {@code VPN_STARTING} while the definitions file is still to be applied. */
-    void requireDefinitions();
-
     /** Stops serving a VPN if {@link #owners} shows that another node has taken it over. May block. */
     void stepDownIfReplaced(String vpnName);
 

@@ -449,7 +449,8 @@ public final class EngineBroker implements BrokerSpi {
                 || (boot != null && boot.isInFirstImport());
     }
 
-    void requireDefinitions() {
+    @Override
+    public void requireDefinitions() {
         BootDefinitions boot = definitionsFile;
         if (boot != null && database != null && boot.isPending()) {
 
@@ -460,11 +461,7 @@ public final class EngineBroker implements BrokerSpi {
     @Override
     public void requireStarted(String vpnName) {
         requireDefinitions();
-        VpnSupervisor supervisor = supervisor(vpnName);
-        supervisor.epoch();
-        if (!supervisor.isReady()) {
-            throw new BrokerException(ErrorCode.VPN_STARTING, "VPN '" + vpnName + "' is still being opened");
-        }
+        supervisor(vpnName).epoch();
     }
 
     @Override

@@ -97,7 +97,7 @@ record NodeEngine(EngineBroker local, VpnRegistry vpns, FeatureHost features) im
         }
         OwnedVpn ownedVpn = supervisor.epochOrNull();
         if (ownedVpn != null) {
-            return supervisor.isReady() ? new Running(supervisor, ownedVpn) : null;
+            return new Running(supervisor, ownedVpn);
         }
         DamagedVpn damaged = supervisor.damaged();
         return damaged == null
@@ -128,11 +128,6 @@ record NodeEngine(EngineBroker local, VpnRegistry vpns, FeatureHost features) im
         } catch (StoreUnavailableException e) {
             throw new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, "Cannot list the VPNs: " + e.getMessage(), e);
         }
-    }
-
-    @Override
-    public void requireDefinitions() {
-        local.requireDefinitions();
     }
 
     @Override

@@ -55,9 +55,12 @@ final class VpnSupervisor implements LocalVpn {
 
     private String rollback = "";
     private Instant rolledBackAt = Instant.MIN;
+    /** The current epoch, from before its start. Only the methods that end it may use it while it is opening. */
     private @Nullable OwnedVpn ownedVpn;
+
+    private boolean opening;
     private volatile boolean deleted;
-    private volatile boolean initialized;
+
     private volatile boolean requiredForReadiness = true;
     private volatile @Nullable PendingHandover pendingHandover;
     private volatile @Nullable DamagedVpn damaged;
@@ -115,7 +118,7 @@ final class VpnSupervisor implements LocalVpn {
         boolean isStalled = busy.compareTo(stallThreshold) > 0;
         return new HealthCheck(
                 "committer." + vpn,
-                status() == VpnStatus.ACTIVE && initialized && !isStalled,
+                status() == VpnStatus.ACTIVE && !isStalled,
                 isStalled ? "one commit has taken " + busy.toSeconds() + " s" : detail(),
                 requiredForReadiness ? Set.of() : Set.of(vpn));
     }
@@ -150,14 +153,14 @@ final class VpnSupervisor implements LocalVpn {
     /** Returns the current ownership epoch, or throws if this server does not serve the VPN now. */
     @Override
     public synchronized OwnedVpn epoch() {
-        OwnedVpn current = ownedVpn;
+        OwnedVpn current = epochOrNull();
         if (current == null) {
             if (deleted) {
                 throw notFound(vpn);
             }
             ErrorCode code = switch (status) {
                 case STARTING, RECOVERING -> ErrorCode.VPN_STARTING;
-                case FENCED -> ErrorCode.STEPPED_DOWN;
+                case FENCED -> opening ? ErrorCode.VPN_STARTING : ErrorCode.STEPPED_DOWN;
                 case ACTIVE, STOPPED -> ErrorCode.VPN_DOWN;
             };
             throw new BrokerException(code, "VPN '" + vpn + "' is not served now: " + detail);
@@ -174,9 +177,9 @@ final class VpnSupervisor implements LocalVpn {
         deleted = true;
     }
 
-    /** Returns whether the VPN is served here and its first opening has created the built-in objects. */
+    /** Returns whether the VPN is served here. */
     boolean isReady() {
-        return initialized && epochOrNull() != null;
+        return epochOrNull() != null;
     }
 
     boolean isDeleted() {
@@ -209,8 +212,13 @@ final class VpnSupervisor implements LocalVpn {
         return current == null ? 0 : current.core().waitingOperations();
     }
 
+    /** Every call reaches the VPN through this method, so no client sees a VPN that is only partly loaded. */
     @Override
     public synchronized @Nullable OwnedVpn epochOrNull() {
+        return opening ? null : ownedVpn;
+    }
+
+    private synchronized @Nullable OwnedVpn epochToEnd() {
         return ownedVpn;
     }
 
@@ -218,7 +226,7 @@ final class VpnSupervisor implements LocalVpn {
     void openNow() {
         VpnStore store = opener.get();
         OwnedVpn opened = recover(store);
-        if (!activate(opened)) {
+        if (!beginOpening(opened)) {
             store.close();
             return;
         }
@@ -237,15 +245,8 @@ final class VpnSupervisor implements LocalVpn {
             opened.slots().awaitRecovered();
             createBuiltInObjects(opened);
         } finally {
-            initialized = true;
-            excludeFromReadiness();
+            activate(opened);
         }
-        LOG.log(
-                System.Logger.Level.INFO,
-                "VPN ''{0}'' is active in epoch {1}, {2} entries recovered",
-                vpn,
-                store.epoch(),
-                opened.recoveredEntries());
     }
 
     /**
@@ -292,15 +293,32 @@ final class VpnSupervisor implements LocalVpn {
         return damaged;
     }
 
-    private synchronized boolean activate(OwnedVpn opened) {
+    private synchronized boolean beginOpening(OwnedVpn opened) {
         if (deleted || status == VpnStatus.STOPPED) {
             return false;
         }
         ownedVpn = opened;
         standby = false;
         epochEnded = new CountDownLatch(1);
-        transitionTo(VpnStatus.ACTIVE, "serving");
+        opening = true;
+        detail = "opening";
         return true;
+    }
+
+    /** Lets clients in, unless the epoch has ended or the VPN was stopped while it was opening. */
+    private synchronized void activate(OwnedVpn opened) {
+        if (ownedVpn != opened || status == VpnStatus.STOPPED) {
+            return;
+        }
+        opening = false;
+        transitionTo(VpnStatus.ACTIVE, "serving");
+        excludeFromReadiness();
+        LOG.log(
+                System.Logger.Level.INFO,
+                "VPN ''{0}'' is active in epoch {1}, {2} entries recovered",
+                vpn,
+                opened.store().epoch(),
+                opened.recoveredEntries());
     }
 
     /** Changes the status. No other method assigns it. */
@@ -438,15 +456,21 @@ final class VpnSupervisor implements LocalVpn {
             return false;
         }
         ownedVpn = null;
+        opening = false;
         PendingHandover handover = pendingHandover;
         pendingHandover = null;
-        if (deleted || status != VpnStatus.ACTIVE) {
+        if (deleted || status == VpnStatus.STOPPED) {
             return false;
         }
         String lostCommits = epoch.store().status().rollback();
         if (!lostCommits.isEmpty()) {
             rollback = lostCommits;
             rolledBackAt = context.clock().instant();
+        }
+        if (status != VpnStatus.ACTIVE) {
+            return true; // The epoch ended while it was opening.
+        }
+        if (!lostCommits.isEmpty()) {
             transitionTo(VpnStatus.RECOVERING, lostCommits);
         } else if (handover != null) {
             standby = true;
@@ -461,7 +485,7 @@ final class VpnSupervisor implements LocalVpn {
 
     /** Stops passing new messages to consumers. */
     void beginDrain() {
-        OwnedVpn current = epochOrNull();
+        OwnedVpn current = epochToEnd();
         if (current != null) {
             current.core().dispatch().endAll("broker is stopping");
         }
@@ -469,7 +493,7 @@ final class VpnSupervisor implements LocalVpn {
 
     /** Stops new deliveries, and waits up to the timeout for those in progress to be settled [LOG.md L29]. */
     void drain(Duration timeout) {
-        OwnedVpn current = epochOrNull();
+        OwnedVpn current = epochToEnd();
         if (current != null) {
             drain(current, "broker is stopping", timeout);
         }
@@ -525,7 +549,7 @@ final class VpnSupervisor implements LocalVpn {
 
     /** Ends the current epoch without waiting for the database, if the given owner has since taken the VPN over. */
     void stepDownFor(Owner owner) {
-        OwnedVpn current = epochOrNull();
+        OwnedVpn current = epochToEnd();
         if (current != null && current.store().epoch() < owner.epoch()) {
             String reason = "node '" + owner.node() + "' has taken it over";
             // Senders and consumers are released first, because the commit thread may be blocked in the database

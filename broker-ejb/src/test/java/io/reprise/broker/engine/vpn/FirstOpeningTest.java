@@ -38,10 +38,10 @@ class FirstOpeningTest {
     }
 
     @Test
-    void aNewVpnIsHealthyOnlyOnceItsBuiltInObjectsAreStored() {
+    void aNewVpnIsHealthyAndServedOnlyOnceItsBuiltInObjectsAreStored() {
         List<Boolean> healthyAtEachCommit = new CopyOnWriteArrayList<>();
         script.interceptAppends((entry, append) -> {
-            healthyAtEachCommit.add(isHealthy());
+            healthyAtEachCommit.add(isHealthy() || supervisor.epochOrNull() != null);
             return append.get();
         });
 

@@ -22,6 +22,9 @@ public interface BrokerSpi extends Singletons {
 
     void requireStarted(String vpnName);
 
+    /** Throws {@code VPN_STARTING} until this node has applied or rejected its definitions file. Part of {@link #requireStarted}. */
+    void requireDefinitions();
+
     List<String> vpnNames();
 
     List<String> storedVpnNames();

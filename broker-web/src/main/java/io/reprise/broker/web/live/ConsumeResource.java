@@ -41,7 +41,7 @@ public final class ConsumeResource extends EngineResource {
                 ? Optional.empty()
                 : subject.flatMap(name -> query.problems().parse(() -> SubjectText.exactFilter(name)));
         query.problems().throwIfAny();
-        LiveSubjects live = Callers.vpn(routing, query.vpn(), request).live();
+        LiveSubjects live = Callers.vpn(broker(), routing, query.vpn(), request).live();
         ResponseMemory memory = new ResponseMemory(MemoryBudget.of(broker()));
         SubjectContent empty = new SubjectContent(memory);
         SubjectContent content = filter.isEmpty()

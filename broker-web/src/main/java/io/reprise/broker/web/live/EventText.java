@@ -13,8 +13,9 @@ final class EventText {
 
     static byte[] of(StreamFrame frame) {
         if (frame.name().equals(StreamFrame.ALIVE)) {
-            // Without data, a browser keeps the id and dispatches no event.
-            return ("id: " + frame.position() + "\n\n").getBytes(StandardCharsets.UTF_8);
+            // Without data, a browser keeps the id and dispatches no event. Jakarta REST clients do dispatch it,
+            // and their listeners recognise a heartbeat by its comment.
+            return (":\nid: " + frame.position() + "\n\n").getBytes(StandardCharsets.UTF_8);
         }
         StringBuilder head = new StringBuilder("event: ").append(frame.name()).append('\n');
         if (frame.position() != null) {

@@ -71,7 +71,7 @@ public final class ProduceResource extends EngineResource {
                 .senderTimestampMillis(clock.millis());
         try (ChargedBody charged = new ChargedBody(body, MemoryBudget.of(broker()))) {
             type.readInto(message, charged, headers.getHeaderString(HttpHeaders.CONTENT_LENGTH));
-            VpnSpi vpn = Callers.vpn(routing, query.vpn(), request);
+            VpnSpi vpn = Callers.vpn(broker(), routing, query.vpn(), request);
             Message traced = TraceHeaders.addTo(requireContent(message.build()), headers.getRequestHeaders());
             publish(
                     vpn,

@@ -30,7 +30,8 @@ public final class SnapshotResource extends EngineResource {
         SubjectQuery query = SubjectQuery.forSingleSubject(uri.getQueryParameters(), Set.of());
         Optional<TopicName> subject = query.subject();
         query.problems().throwIfAny();
-        boolean deleted = Callers.vpn(routing, query.vpn(), request).live().deleteSnapshot(subject.orElseThrow());
+        boolean deleted =
+                Callers.vpn(broker(), routing, query.vpn(), request).live().deleteSnapshot(subject.orElseThrow());
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("subject", query.subjectText());
         body.put("deleted", deleted);

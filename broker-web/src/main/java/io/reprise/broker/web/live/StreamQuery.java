@@ -5,6 +5,7 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.request.RequestTarget;
+import io.reprise.broker.web.security.Callers;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
@@ -38,6 +39,8 @@ record StreamQuery(String vpn, long origin, List<TopicFilter> filters, StreamSta
         long conflationMillis = query.millis("conflate", MAX_CONFLATION_MILLIS).orElse(0L);
         Optional<ReplicationGroupMsgId> last = lastEventId(request, query);
         query.problems().throwIfAny();
+        // A user without a role in the VPN must not learn whether it exists.
+        Callers.admit(source.broker(), request, query.vpn());
         long origin = source.broker().administration(query.vpn()).vpn().origin();
         StreamStart start =
                 last.map(position -> StreamStart.after(position, origin)).orElseGet(() -> StreamStart.history(history));

@@ -58,7 +58,7 @@ public final class PublishResource extends EngineResource {
             @Context HttpServletRequest request,
             InputStream body) {
         String topic = DestinationPath.topic(uri);
-        return publish(Callers.vpn(routing, vpn, request), () -> TopicName.of(topic), uri, headers, body);
+        return publish(Callers.vpn(broker(), routing, vpn, request), () -> TopicName.of(topic), uri, headers, body);
     }
 
     @POST
@@ -71,7 +71,8 @@ public final class PublishResource extends EngineResource {
             @Context HttpHeaders headers,
             @Context HttpServletRequest request,
             InputStream body) {
-        return publish(Callers.vpn(routing, vpn, request), () -> TopicName.queueTopic(queue), uri, headers, body);
+        return publish(
+                Callers.vpn(broker(), routing, vpn, request), () -> TopicName.queueTopic(queue), uri, headers, body);
     }
 
     private Response publish(

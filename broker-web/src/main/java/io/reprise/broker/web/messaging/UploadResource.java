@@ -59,7 +59,7 @@ public final class UploadResource extends EngineResource {
             @Context HttpServletRequest request)
             throws IOException {
         QueryParameters.requireNone(uri);
-        VpnSpi vpn = Callers.vpn(routing, name, request);
+        VpnSpi vpn = Callers.vpn(broker(), routing, name, request);
         ClientConnection.allowRequestBytes((long) MAX_DOCUMENT_BYTES + LargeBody.MAX_BYTES);
         try (ChargedBody charged = new ChargedBody(request.getInputStream(), MemoryBudget.of(broker()))) {
             InputStream in = new BufferedInputStream(charged);

@@ -49,7 +49,7 @@ public final class ConsumerResource extends EngineResource {
         ConsumerKey key = ConsumerIds.onLocalNode(
                 consumers.newKey(call.vpn(), call.kind(), call.endpoint(), call.user()), cluster);
         String client = key.user() + "@" + call.request().getRemoteAddr();
-        ClientIdentity user = Callers.of(call.request(), call.vpn());
+        ClientIdentity user = Callers.admit(broker(), call.request(), call.vpn());
         Caller caller = Caller.client(call.vpn(), user);
         HttpConsumer consumer = consumers.open(
                 key,

@@ -30,22 +30,30 @@ public final class Callers {
         return RemoteClients.authenticated(user.identity(vpnName), request.getRemoteAddr());
     }
 
+    /** As {@link #of}, but also refuses a client that would miss the queues and access rules of the definitions file. */
+    public static ClientIdentity admit(BrokerSpi broker, HttpServletRequest request, String vpnName) {
+        ClientIdentity caller = of(request, vpnName);
+        broker.requireDefinitions();
+        return caller;
+    }
+
     /**
      * Connects to a VPN under the caller's access rules, or throws a {@code BrokerException}. Publishes are counted for
      * a client named after the user and address.
      */
     public static VpnSpi vpn(BrokerSource source, String vpnName, HttpServletRequest request) {
-        return vpn(source.broker().routing(), vpnName, request);
+        BrokerSpi broker = source.broker();
+        return vpn(broker, broker.routing(), vpnName, request);
     }
 
-    public static VpnSpi vpn(RoutingSpi routing, String vpnName, HttpServletRequest request) {
-        ClientIdentity caller = of(request, vpnName);
+    public static VpnSpi vpn(BrokerSpi broker, RoutingSpi routing, String vpnName, HttpServletRequest request) {
+        ClientIdentity caller = admit(broker, request, vpnName);
         return named(routing.open(Caller.client(vpnName, caller)), caller);
     }
 
     /** Connects without a call through the container. */
     public static VpnSpi vpn(BrokerSpi broker, String vpnName, HttpServletRequest request) {
-        ClientIdentity caller = of(request, vpnName);
+        ClientIdentity caller = admit(broker, request, vpnName);
         return named(broker.vpn(vpnName, caller), caller);
     }
 

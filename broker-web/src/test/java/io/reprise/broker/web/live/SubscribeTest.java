@@ -10,6 +10,7 @@ import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
@@ -214,12 +215,13 @@ class SubscribeTest {
     }
 
     @Test
-    void idleStreamGetsItsPositionWithoutAnEvent() throws Exception {
+    void idleStreamGetsItsPositionWithAComment() throws Exception {
         try (EventSource events = openLive()) {
             subjects.publish("/b", "1", "2");
             server.engine().advance(Duration.ofSeconds(15));
 
-            assertThat(List.of(events.nextLine(), events.nextLine())).containsExactly("id: " + id(2), "");
+            assertThat(List.of(events.nextLine(), events.nextLine(), events.nextLine()))
+                    .containsExactly(":", "id: " + id(2), "");
         }
     }
 
@@ -383,6 +385,18 @@ class SubscribeTest {
         try (EventSource events = EventSource.open(server.as("client"), "rest/subscribe?" + maxSubjectsQuery)) {
             assertThat(events.response().statusCode()).isEqualTo(200);
         }
+    }
+
+    @Test
+    void clientsAreAskedToRetryUntilTheDefinitionsFileIsApplied() {
+        server.spy().refuse(BrokerSpi.class, "requireDefinitions", ErrorCode.VPN_STARTING);
+        var client = server.as("client");
+
+        assertThat(client.get("rest/consume?subject=/a").status()).isEqualTo(503);
+        assertThat(client.post("rest/produce?subject=/a", "1").status()).isEqualTo(503);
+        assertThat(client.post("rest/v1/default/TOPIC/a", "1").status()).isEqualTo(503);
+        assertThat(client.get(SUBSCRIBE, "Accept", "text/event-stream").text())
+                .isEqualTo(": vpn-starting\nretry: 1000\n");
     }
 
     @Test

@@ -134,6 +134,25 @@ class AccessTableTest {
     }
 
     @Test
+    void foreignVpnGetsTheSameAnswerAsAnUnknownOne() {
+        String stranger = ROLES.stream().map(role -> role + "@other").collect(Collectors.joining(","));
+        fixture.create();
+
+        for (ExampleRequest request : ExampleRequest.all()) {
+            if (!request.pathWith("vpn", "unknown").equals(request.path())) {
+                assertThat(answerAbout("unknown", request, stranger))
+                        .as(request.id())
+                        .isEqualTo(answerAbout("default", request, stranger));
+            }
+        }
+    }
+
+    private String answerAbout(String vpn, ExampleRequest request, String user) {
+        TestResponse answer = server.as(user).json(request.verb(), request.pathWith("vpn", vpn), request.body());
+        return answer.status() + " " + answer.text().replace("unknown", "default");
+    }
+
+    @Test
     void roleForAVpnAllowsThereWhatItAllowsOnTheServer() {
         for (ExampleRequest request : ExampleRequest.all()) {
             for (String role : ROLES) {

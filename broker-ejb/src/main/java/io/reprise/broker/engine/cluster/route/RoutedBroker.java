@@ -79,10 +79,15 @@ public final class RoutedBroker implements BrokerSpi {
         return routing.open(Caller.client(name, client));
     }
 
+    @Override
+    public void requireDefinitions() {
+        local.requireDefinitions();
+    }
+
     /** Succeeds during a takeover, because calls then wait for the next owner. */
     @Override
     public void requireStarted(String vpnName) {
-        routes.engine().requireDefinitions();
+        requireDefinitions();
         OwnerRoute route = routes.vpn(vpnName).route();
         if (!route.expectsOwner()) {
             throw route.unavailable();

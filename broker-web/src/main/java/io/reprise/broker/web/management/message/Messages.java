@@ -134,7 +134,7 @@ public final class Messages extends EngineResource {
         EndpointActions.requireQueue(call);
         EndpointMessages messages = call.messages(routing, redelivery);
         MessageView original = require(call, messages, msgId);
-        Callers.vpn(routing, call.vpn(), request)
+        Callers.vpn(broker(), routing, call.vpn(), request)
                 .requirePublish(Message.to(TopicName.of(original.topic())).build());
         List<String> warnings = recoveryWarnings(call, original);
         long newMsgId = messages.editAndRetry(msgId, text.orElseThrow());
