@@ -42,7 +42,10 @@ enum Baseline {
     /** Release 1.2.0, with schema V27. */
     static final String V27 = "07e407ae";
 
-    static final List<String> RELEASES = List.of(V9, V12, V18, V22, V24, V27);
+    /** Release 1.3.0, with schema V29. */
+    static final String V29 = "f912b788";
+
+    static final List<String> RELEASES = List.of(V9, V12, V18, V22, V24, V27, V29);
 
     private static final Path FOLDER = Path.of("src", "test", "release");
 

@@ -111,6 +111,10 @@ final class SampleData {
                 broker.broker().createVpn(VpnName.of(SECOND_VPN), VpnSettings.DEFAULTS);
                 SampleData second = new SampleData(broker, SECOND_VPN);
                 second.write();
+                if (broker.level().allows(FormatLevel.FIVE)) {
+                    broker.broker().createVpn(VpnName.of(SchemaV29Data.PAGED_VPN), VpnSettings.DEFAULTS);
+                    new SchemaV29Data(new SampleData(broker, SchemaV29Data.PAGED_VPN)).writePagedLog(sql);
+                }
                 leases = List.of(new SchemaV18Data(first).leaseSlot(), new SchemaV18Data(second).leaseSlot());
             }
             for (SlotLease lease : leases) {
@@ -170,6 +174,9 @@ final class SampleData {
         }
         if (broker.level().allows(FormatLevel.FOUR)) {
             new SchemaV27Data(this, broker.broker().replay(), Caller.management(vpn.name())).write();
+        }
+        if (broker.level().allows(FormatLevel.FIVE)) {
+            new SchemaV29Data(this).write();
         }
     }
 
@@ -248,13 +255,17 @@ final class SampleData {
                 delivery -> vpn.prepare(BRANCH, WorkUnit.acknowledging(delivery).publish(reply)));
     }
 
-    private void runningReplay() {
+    void createReplayLog() {
         administration.createReplayLog(
                 "log",
                 ReplayLogSettings.DEFAULTS
                         .with(ReplayLogAttributes.MAX_SPOOL_USAGE, 10L)
                         .with(ReplayLogAttributes.INGRESS_ENABLED, true)
                         .with(ReplayLogAttributes.EGRESS_ENABLED, true));
+    }
+
+    private void runningReplay() {
+        createReplayLog();
         createQueue("replay", DEFAULTS.with(EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 100L));
         WorkUnit events = new WorkUnit();
         for (int i = 0; i < LOGGED; i++) {

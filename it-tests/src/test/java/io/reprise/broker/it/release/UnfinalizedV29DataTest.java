@@ -1,0 +1,20 @@
+package io.reprise.broker.it.release;
+
+import io.reprise.broker.engine.store.UpgradePolicy;
+import io.reprise.broker.model.format.FormatLevel;
+import java.io.IOException;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+
+/** The features of release 1.3.0 keep working before the upgrade is finalized. */
+@Tag("slow")
+class UnfinalizedV29DataTest extends SchemaV29DataTest {
+    UnfinalizedV29DataTest(String vpnName) {
+        super(vpnName);
+    }
+
+    @BeforeAll
+    static void openTheDump() throws IOException {
+        open(Baseline.DATABASE.lines(Baseline.V29), UpgradePolicy.HOLD, FormatLevel.PREVIOUS);
+    }
+}
