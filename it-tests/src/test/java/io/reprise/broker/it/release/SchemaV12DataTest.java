@@ -1,17 +1,11 @@
 package io.reprise.broker.it.release;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.reprise.broker.model.consumer.RemoteConnection;
-import io.reprise.broker.model.delivery.Flow;
-import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.TransactionState;
 import java.io.IOException;
-import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 
-class SchemaV12DataTest extends ReleasedDataTest {
+@Tag("slow")
+class SchemaV12DataTest extends SchemaV12Checks {
     SchemaV12DataTest(String vpnName) {
         super(vpnName);
     }
@@ -19,30 +13,5 @@ class SchemaV12DataTest extends ReleasedDataTest {
     @BeforeAll
     static void openTheDump() throws IOException {
         open(Baseline.V12);
-    }
-
-    @Test
-    void keepsTheSessionRecord() {
-        assertThat(administration.sessionRecords().of(SampleData.SESSION))
-                .containsOnlyKeys("key")
-                .containsEntry("key", new byte[] {1, 2});
-    }
-
-    @Test
-    void keepsTheHeuristicOutcome() {
-        assertThat(administration.transactions().list())
-                .filteredOn(branch -> branch.state() == TransactionState.HEURISTICALLY_ROLLED_BACK)
-                .hasSize(1);
-        assertThat(vpn.commitPrepared(SampleData.HEURISTIC_BRANCH))
-                .extracting("code")
-                .isEqualTo(ErrorCode.XA_HEURISTIC_ROLLBACK);
-    }
-
-    @Test
-    void keepsTheFlagThatAConsumerMayHaveSeenAMessage() {
-        try (Flow flow = SampleData.bind(vpn, "doubted");
-                RemoteConnection connection = vpn.openRemoteConnection(ForkJoinPool.commonPool())) {
-            assertThat(SampleData.nextRemote(connection, flow).doubted()).isTrue();
-        }
     }
 }

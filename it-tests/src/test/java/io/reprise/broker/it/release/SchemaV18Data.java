@@ -30,7 +30,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 
-/** The part of {@link SampleData} that needs schemas V13 to V18. {@link SchemaV18DataTest} checks it. */
+/** The part of {@link SampleData} that needs schemas V13 to V18. {@link SchemaV18Checks} checks it. */
 record SchemaV18Data(SampleData data) {
     /** Its qualifier exceeds XA's 64 bytes, like that of a remote client with a long user name. */
     static final BranchId LONG_BRANCH =

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The part of {@link SampleData} that needs format level 2. {@link SchemaV22DataTest} checks it. */
+/** The part of {@link SampleData} that needs format level 2. {@link SchemaV22Checks} checks it. */
 record SchemaV22Data(SampleData data, Replay replay, Caller caller) {
     /** Requires the replay log. */
     void write() {

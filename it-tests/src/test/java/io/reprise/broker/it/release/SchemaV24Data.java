@@ -28,7 +28,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** The part of {@link SampleData} that needs format level 3. {@link SchemaV24DataTest} checks it. */
+/** The part of {@link SampleData} that needs format level 3. {@link SchemaV24Checks} checks it. */
 record SchemaV24Data(SampleData data, BrokerSpi broker, Caller caller) {
     static final String HALF_AN_EMOJI = "a\ud83d";
     static final SubscriberText SUBSCRIBER = new SubscriberText("jms.topic.news", " a = 1 ", true);

@@ -18,7 +18,7 @@ import io.reprise.broker.model.vpn.Replay;
 import java.util.List;
 import java.util.Map;
 
-/** The part of {@link SampleData} that needs format level 4. {@link SchemaV27DataTest} checks it. */
+/** The part of {@link SampleData} that needs format level 4. {@link SchemaV27Checks} checks it. */
 record SchemaV27Data(SampleData data, Replay replay, Caller caller) {
     static final RecoveryOptions BATCHES = RecoveryOptions.DROP_SENDS.inBatchesOf(50);
 

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-class SchemaV29DataTest extends SchemaV27DataTest {
+class SchemaV29DataTest extends SchemaV27Checks {
     SchemaV29DataTest(String vpnName) {
         super(vpnName);
     }

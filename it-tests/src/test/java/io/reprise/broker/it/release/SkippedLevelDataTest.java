@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Release 1.0.0 still held this database at level 1, and the current broker raises it straight to the latest. */
 @Tag("slow")
-class SkippedLevelDataTest extends SchemaV18DataTest {
+class SkippedLevelDataTest extends SchemaV18Checks {
     SkippedLevelDataTest(String vpnName) {
         super(vpnName);
     }

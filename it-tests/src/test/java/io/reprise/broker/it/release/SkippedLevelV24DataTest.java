@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Release 1.1.0 still held this database at level 1, and the current broker raises it straight to the latest. */
 @Tag("slow")
-class SkippedLevelV24DataTest extends SchemaV18DataTest {
+class SkippedLevelV24DataTest extends SchemaV18Checks {
     SkippedLevelV24DataTest(String vpnName) {
         super(vpnName);
     }

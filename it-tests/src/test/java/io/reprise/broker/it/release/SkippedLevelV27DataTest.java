@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Release 1.2.0 still held this database at level 1, and the current broker raises it straight to the latest. */
 @Tag("slow")
-class SkippedLevelV27DataTest extends SchemaV18DataTest {
+class SkippedLevelV27DataTest extends SchemaV18Checks {
     SkippedLevelV27DataTest(String vpnName) {
         super(vpnName);
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Release 1.3.0 still held this database at level 4, and the current broker raises it straight to the latest. */
 @Tag("slow")
-class SkippedLevelV29DataTest extends SchemaV27DataTest {
+class SkippedLevelV29DataTest extends SchemaV27Checks {
     SkippedLevelV29DataTest(String vpnName) {
         super(vpnName);
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The features of release 1.0.0 keep working before the upgrade is finalized. */
 @Tag("slow")
-class UnfinalizedDataTest extends SchemaV22DataTest {
+class UnfinalizedDataTest extends SchemaV22Checks {
     UnfinalizedDataTest(String vpnName) {
         super(vpnName);
     }

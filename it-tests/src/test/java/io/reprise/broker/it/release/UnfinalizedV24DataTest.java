@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The features of release 1.1.0 keep working before the upgrade is finalized. */
 @Tag("slow")
-class UnfinalizedV24DataTest extends SchemaV24DataTest {
+class UnfinalizedV24DataTest extends SchemaV24Checks {
     UnfinalizedV24DataTest(String vpnName) {
         super(vpnName);
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The features of release 1.2.0 keep working before the upgrade is finalized. */
 @Tag("slow")
-class UnfinalizedV27DataTest extends SchemaV27DataTest {
+class UnfinalizedV27DataTest extends SchemaV27Checks {
     UnfinalizedV27DataTest(String vpnName) {
         super(vpnName);
     }
