@@ -123,9 +123,9 @@
     <test.tags.default>!system &amp; !campaign &amp; !bench</test.tags.default>
     <test.tags.system>system &amp; !campaign</test.tags.system>
     <test.tags.ci>smoke &amp; !campaign</test.tags.ci>
-    <!-- The JVMs for the server suites, and for each module's unit tests. Each one pays for its own warm-up -->
+    <!-- The JVMs for the server suites, and for each module's unit tests. The execution "unit-forks" sets test.cores -->
     <test.forks>1</test.forks>
-    <test.unit.forks>1</test.unit.forks>
+    <test.unit.forks>${test.cores}</test.unit.forks>
     <!-- What a test prints goes to a file beside its report -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- The share of their seeds or inputs that the largest random tests run; see Samples -->
@@ -753,6 +753,29 @@
     </pluginManagement>
     <plugins>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.1</version>
+        <executions>
+          <execution>
+            <!-- One JVM for each core, but at most three: each has a heap of 1 GB, and two modules run at once -->
+            <id>unit-forks</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>cpu-count</goal>
+              <goal>regex-property</goal>
+            </goals>
+            <configuration>
+              <name>test.cores</name>
+              <value>${cpu.count}</value>
+              <regex>^([4-9]|\d\d+)$</regex>
+              <replacement>3</replacement>
+              <failIfNoMatch>false</failIfNoMatch>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.7.0</version>
@@ -800,7 +823,6 @@
       <properties>
         <test.tags>(${test.tags.default}) | (${test.tags.ci})</test.tags>
         <test.forks>2</test.forks>
-        <test.unit.forks>2</test.unit.forks>
         <test.timeout>10m</test.timeout>
         <test.sample.percent>100</test.sample.percent>
       </properties>
@@ -822,6 +844,7 @@
         <test.tags>system | !bench</test.tags>
         <test.jit.args>-XX:+TieredCompilation</test.jit.args>
         <test.forks>1</test.forks>
+        <test.unit.forks>1</test.unit.forks>
         <test.sample.percent>100</test.sample.percent>
         <test.timeout>6h</test.timeout>
         <reprise.seed>random</reprise.seed>
@@ -838,6 +861,7 @@
         <enableAssertions>false</enableAssertions>
         <test.jit.args>-XX:+TieredCompilation</test.jit.args>
         <test.forks>1</test.forks>
+        <test.unit.forks>1</test.unit.forks>
         <test.sample.percent>100</test.sample.percent>
         <test.timeout>1h</test.timeout>
       </properties>
