@@ -51,15 +51,16 @@
     <!-- That of WildFly 41. The full stage runs the store's tests on it too -->
     <version.hibernate.newest>7.4.5.Final</version.hibernate.newest>
     <!-- What the EAR carries -->
+    <!-- 4.0 requires TLS by default, which would break existing database URLs -->
     <version.mariadb.driver>3.5.11</version.mariadb.driver>
-    <version.flyway>13.12.1</version.flyway>
-    <version.httpclient>5.6.5</version.httpclient>
-    <version.hikari>7.0.2</version.hikari>
-    <version.roaringbitmap>1.6.29</version.roaringbitmap>
+    <version.flyway>13.15.0</version.flyway>
+    <version.httpclient>5.6.6</version.httpclient>
+    <version.hikari>7.1.0</version.hikari>
+    <version.roaringbitmap>1.8.0</version.roaringbitmap>
     <version.caffeine>3.3.1</version.caffeine>
     <version.prometheus>1.10.0</version.prometheus>
     <version.qpid.jms>2.7.0</version.qpid.jms>
-    <version.netty>4.2.21.Final</version.netty>
+    <version.netty>4.2.22.Final</version.netty>
     <version.protonj2>1.5.0</version.protonj2>
     <!-- The bundled codec and the client of the tests. WildFly keeps its own Artemis -->
     <version.artemis>2.57.0</version.artemis>
@@ -70,7 +71,7 @@
     <version.resteasy>6.2.15.Final</version.resteasy>
     <!-- The API by which a security domain is asked; the server has it. -->
     <version.elytron>2.8.2.Final</version.elytron>
-    <version.nimbus>10.10</version.nimbus>
+    <version.nimbus>10.11.1</version.nimbus>
     <version.msc>1.5.6.Final</version.msc>
     <version.jgroups>5.5.2.Final</version.jgroups>
     <!-- As in version.wildfly, where the subsystem is there. -->
