@@ -26,15 +26,12 @@ public final class ClusterNodes implements UpgradeNodes {
     private final Cluster cluster;
     private final Peers peers;
     private final Membership membership;
-    private final Runnable awaitHandshakes;
 
     /** @param refresh reads this node's level from the database */
-    public ClusterNodes(
-            Cluster cluster, Peers peers, Membership membership, Runnable awaitHandshakes, Runnable refresh) {
+    public ClusterNodes(Cluster cluster, Peers peers, Membership membership, Runnable refresh) {
         this.cluster = cluster;
         this.peers = peers;
         this.membership = membership;
-        this.awaitHandshakes = awaitHandshakes;
         peers.serve(LEVEL_RAISED, request -> {
             refresh.run();
             return CompletableFuture.completedFuture(request);
@@ -49,7 +46,7 @@ public final class ClusterNodes implements UpgradeNodes {
 
     @Override
     public void awaitReleases() {
-        awaitHandshakes.run();
+        peers.awaitMembers();
     }
 
     @Override

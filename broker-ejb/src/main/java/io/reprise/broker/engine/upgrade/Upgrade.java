@@ -39,8 +39,8 @@ public final class Upgrade implements UpgradeSpi {
     }
 
     /** Makes this a node of a cluster. Must be called before {@link #connected}. */
-    public void join(Cluster cluster, Peers peers, Membership membership, Runnable awaitHandshakes) {
-        nodes = new ClusterNodes(cluster, peers, membership, awaitHandshakes, this::refresh);
+    public void join(Cluster cluster, Peers peers, Membership membership) {
+        nodes = new ClusterNodes(cluster, peers, membership, this::refresh);
     }
 
     public void connected(LevelTable levels) {

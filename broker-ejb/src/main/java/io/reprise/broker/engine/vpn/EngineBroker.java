@@ -237,7 +237,7 @@ public final class EngineBroker implements BrokerSpi {
         broker.shared(Peers.class, routes::peers);
         broker.routes = routes;
         broker.forClients = new RoutedBroker(routes, broker.features);
-        broker.upgrade.join(broker.forClients.cluster(), routes.peers(), routes, routes::awaitHandshakes);
+        broker.upgrade.join(broker.forClients.cluster(), routes.peers(), routes);
         broker.scheduleConnect(0);
         return broker;
     }

@@ -4,8 +4,10 @@ import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.cluster.management.RemoteApplications;
 import io.reprise.broker.engine.commit.ConfigurationPlan;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.feature.NodeApplications;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.InMemoryCluster.Node;
 import io.reprise.broker.engine.vpn.EngineInternals;
@@ -18,6 +20,7 @@ import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.vpn.Broker;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -49,19 +52,31 @@ class UpgradeTest {
 
     @Test
     void finalizingWaitsForTheHandshakeWithANewMember() throws Exception {
+        assertThat(callDuringAHandshake(upgrade::finalizeUpgrade)).isEqualTo(FormatLevel.PREVIOUS);
+        assertThat(upgrade.level()).isEqualTo(FormatLevel.LATEST);
+    }
+
+    @Test
+    void aNewMemberIsAskedForItsApplications() throws Exception {
+        RemoteApplications others = new RemoteApplications(cluster.node(1).peers());
+
+        assertThat(callDuringAHandshake(() -> others.ask(NodeApplications.Request.LIST)))
+                .containsKey("new");
+    }
+
+    private <T> T callDuringAHandshake(Callable<T> call) throws Exception {
         cluster.node(1).port().hold();
         cluster.add("new", "new");
         soon().until(() -> cluster.node(0).peers().members().size() == 3);
         cluster.node(1).port().awaitDelivered();
 
-        FutureTask<FormatLevel> finalizing = new FutureTask<>(upgrade::finalizeUpgrade);
-        Thread caller = new Thread(finalizing);
+        FutureTask<T> task = new FutureTask<>(call);
+        Thread caller = new Thread(task);
         caller.start();
-        soon().until(() -> finalizing.isDone() || caller.getState() == Thread.State.TIMED_WAITING);
+        soon().until(() -> task.isDone() || caller.getState() == Thread.State.TIMED_WAITING);
         cluster.node(1).port().release();
 
-        assertThat(finalizing.get()).isEqualTo(FormatLevel.PREVIOUS);
-        assertThat(upgrade.level()).isEqualTo(FormatLevel.LATEST);
+        return task.get();
     }
 
     @Test

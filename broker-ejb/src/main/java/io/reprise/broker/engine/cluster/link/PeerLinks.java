@@ -6,12 +6,15 @@ import io.reprise.broker.engine.cluster.LinkService;
 import io.reprise.broker.engine.cluster.Peers;
 import io.reprise.broker.engine.cluster.Reply;
 import io.reprise.broker.engine.cluster.ServiceId;
+import io.reprise.broker.engine.owner.Membership;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.UpgradeSpi;
+import io.reprise.broker.model.work.Uninterruptibly;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -19,16 +22,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps one {@link ClusterLink} to every other member. Thread-safe. */
 public final class PeerLinks implements Peers, LinkService {
+    private static final Duration HANDSHAKE_WAIT = Duration.ofSeconds(5);
+
+    private final Membership membership;
+    private final Object maintained = new Object();
     private final Map<String, ClusterLink> byAddress = new ConcurrentHashMap<>();
     private final Map<String, Function<byte[], CompletableFuture<byte[]>>> topics = new ConcurrentHashMap<>();
     private volatile Peer self;
 
-    public PeerLinks(String node, String transactionNodeId, UpgradeSpi.Release release) {
+    public PeerLinks(String node, String transactionNodeId, UpgradeSpi.Release release, Membership membership) {
+        this.membership = membership;
         self = new Peer(node, "", transactionNodeId, release);
     }
 
@@ -40,6 +49,9 @@ public final class PeerLinks implements Peers, LinkService {
             if (!member.equals(ownAddress)) {
                 byAddress.computeIfAbsent(member, address -> links.open(address, Links.NO_VPN));
             }
+        }
+        synchronized (maintained) {
+            maintained.notifyAll();
         }
     }
 
@@ -58,6 +70,18 @@ public final class PeerLinks implements Peers, LinkService {
         return Stream.concat(Stream.of(self), others)
                 .sorted(Comparator.comparing(Peer::node))
                 .toList();
+    }
+
+    @Override
+    public List<Peer> awaitMembers(Predicate<Peer> wanted) {
+        synchronized (maintained) {
+            Uninterruptibly.awaitCondition(
+                    maintained,
+                    () -> members().size() >= membership.members().size()
+                            || members().stream().anyMatch(wanted),
+                    HANDSHAKE_WAIT.toNanos());
+        }
+        return members();
     }
 
     private Stream<ClusterLink> open() {

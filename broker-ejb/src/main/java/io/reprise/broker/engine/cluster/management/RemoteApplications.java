@@ -35,7 +35,7 @@ public record RemoteApplications(Peers peers) implements NodeApplications.OtherN
 
     @Override
     public Map<String, CompletableFuture<List<DeployedApplication>>> ask(NodeApplications.Request request) {
-        return peers.members().stream()
+        return peers.awaitMembers().stream()
                 .map(Peers.Peer::node)
                 .filter(node -> !node.equals(peers.node()))
                 .collect(Collectors.toMap(

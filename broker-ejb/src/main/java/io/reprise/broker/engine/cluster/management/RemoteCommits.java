@@ -36,7 +36,7 @@ public record RemoteCommits(Peers peers, String node) implements ServerCommits {
                 PROGRESS_TOPIC,
                 xid -> CompletableFuture.completedFuture(
                         PROGRESS.encode(managers.localProgressOf(BranchId.parse(TEXT.decode(xid))))));
-        managers.join(() -> peers.members().stream()
+        managers.join(() -> peers.awaitMembers().stream()
                 .filter(peer -> !peer.node().equals(peers.node()))
                 .map(peer -> new TransactionManagers.Member(
                         peer.node(), peer.transactionNodeId(), new RemoteCommits(peers, peer.node())))

@@ -49,7 +49,6 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +57,6 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterRoutes implements Routes, Membership {
     private static final System.Logger LOG = SafeLogger.of(ClusterRoutes.class);
     private static final Duration MAINTENANCE_INTERVAL = Duration.ofMillis(50);
-    private static final Duration HANDSHAKE_WAIT = Duration.ofSeconds(5);
 
     private final ClusterMember member;
     private final ClusterEngine engine;
@@ -69,7 +67,6 @@ public final class ClusterRoutes implements Routes, Membership {
     private final ScheduledExecutorService timer;
     private final SerialWork maintenance;
     private final PeerLinks peers;
-    private final Object peersMaintained = new Object();
     private final OwnerReports reports;
     private final Links links;
     private final Map<String, ClusterVpn> vpns = new ConcurrentHashMap<>();
@@ -98,7 +95,7 @@ public final class ClusterRoutes implements Routes, Membership {
         workers = member.linkWorkers().apply(pools.startElastic("link"));
         timer = pools.start("cluster", 1);
         maintenance = new SerialWork(timer, this::maintain);
-        peers = new PeerLinks(settings.node(), member.transactionNodeId(), member.release());
+        peers = new PeerLinks(settings.node(), member.transactionNodeId(), member.release(), this);
         reports = new OwnerReports(engine, peers);
         List<LinkService> ofPeers = List.of(peers);
         List<LinkService> ofVpns = List.of(
@@ -165,9 +162,6 @@ public final class ClusterRoutes implements Routes, Membership {
         }
         links.retireEndedEpochs();
         peers.maintain(links, address());
-        synchronized (peersMaintained) {
-            peersMaintained.notifyAll();
-        }
         Stream.concat(vpns.keySet().stream(), engine.local().vpnNames().stream())
                 .distinct()
                 .flatMap(name -> Stream.ofNullable(findKnown(name)))
@@ -270,23 +264,6 @@ public final class ClusterRoutes implements Routes, Membership {
 
     public Peers peers() {
         return peers;
-    }
-
-    /** Waits briefly for the handshakes with all new members. */
-    public void awaitHandshakes() {
-        awaitPeers(peer -> false);
-    }
-
-    /** Waits briefly for the handshakes with new members, until the wanted one has answered. A node can be ready before that. */
-    List<Peers.Peer> awaitPeers(Predicate<Peers.Peer> wanted) {
-        synchronized (peersMaintained) {
-            Uninterruptibly.awaitCondition(
-                    peersMaintained,
-                    () -> peers.members().size() >= members().size()
-                            || peers.members().stream().anyMatch(wanted),
-                    HANDSHAKE_WAIT.toNanos());
-        }
-        return peers.members();
     }
 
     ClusterEngine engine() {

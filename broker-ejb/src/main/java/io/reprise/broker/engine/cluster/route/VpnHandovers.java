@@ -70,7 +70,9 @@ final class VpnHandovers implements ClusterSpi.Handovers {
     }
 
     private List<String> members(Predicate<Peers.Peer> wanted) {
-        return routes.awaitPeers(wanted).stream().map(Peers.Peer::node).toList();
+        return routes.peers().awaitMembers(wanted).stream()
+                .map(Peers.Peer::node)
+                .toList();
     }
 
     private String nodeOf(Target target) {

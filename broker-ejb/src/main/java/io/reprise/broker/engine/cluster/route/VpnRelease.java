@@ -85,7 +85,8 @@ final class VpnRelease {
     }
 
     private void announce(ClusterSpi.Move move, long epoch) {
-        List<Peers.Peer> members = routes.awaitPeers(peer -> peer.node().equals(move.toNode()));
+        List<Peers.Peer> members =
+                routes.peers().awaitMembers(peer -> peer.node().equals(move.toNode()));
         Peers.Peer successor = members.stream()
                 .filter(peer -> peer.node().equals(move.toNode()))
                 .findFirst()
