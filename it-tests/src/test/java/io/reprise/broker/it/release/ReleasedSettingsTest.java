@@ -88,7 +88,7 @@ class ReleasedSettingsTest {
                 case "hookConnections" -> check(setting, fromSystem(ServerTransactions.HOOK_CONNECTIONS::read));
                 case "redeployOnRecovery" -> check(setting, fromSystem(ServerApplications.REDEPLOY::read));
                 case "overlapXa" -> check(setting, fromSystem(XaOverlap.ENABLED::read));
-                case "outageExceptions", "maxSequentialDeliveryFailures", "failurePauseInterval" ->
+                case "outageExceptions", "rejectExceptions", "maxSequentialDeliveryFailures", "failurePauseInterval" ->
                     check(setting, fromSystem(() -> activate(ActivationProperty.VPN, Map.of())));
                 case "sharedDataSourceRequired" ->
                     assertThat(SharingSettings.ofBean(Optional.of("shop"), Optional.empty()))
