@@ -5,6 +5,7 @@ import io.reprise.broker.engine.deliver.statistics.ConsumerOverride;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
+import io.reprise.broker.model.error.ErrorText;
 import io.reprise.broker.model.spi.management.EffectiveSetting;
 import java.math.BigDecimal;
 import java.util.Comparator;
@@ -52,8 +53,7 @@ public final class EffectiveSettings {
                     .filter(consumer -> override.apply(consumer.override()).isPresent())
                     .map(EffectiveSettings::label)
                     .distinct()
-                    .limit(MAX_NAMED_CONSUMERS)
-                    .collect(Collectors.joining(", "));
+                    .collect(ErrorText.joiningFirst(MAX_NAMED_CONSUMERS, ", "));
             String values = consumers.stream()
                     .map(consumer -> override.apply(consumer.override())
                             .map(Object::toString)

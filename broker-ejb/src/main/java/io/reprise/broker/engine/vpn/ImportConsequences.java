@@ -8,6 +8,7 @@ import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.model.definition.VpnDefinition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Collects the losses and warnings of an import, before it is applied. Not thread-safe. */
 final class ImportConsequences {
@@ -49,6 +50,13 @@ final class ImportConsequences {
     }
 
     List<String> warnings() {
-        return warnings.stream().limit(MAX_WARNINGS).toList();
+        if (warnings.size() <= MAX_WARNINGS) {
+            return List.copyOf(warnings);
+        }
+        int listed = MAX_WARNINGS - 1;
+        return Stream.concat(
+                        warnings.stream().limit(listed),
+                        Stream.of((warnings.size() - listed) + " more warnings are not listed."))
+                .toList();
     }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collector;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -68,5 +69,15 @@ public final class ErrorText {
             return accepts.test(literal) ? ", without quotes" : "";
         }
         return "";
+    }
+
+    /** Joins the first texts of a stream, and says how many it leaves out. */
+    public static Collector<String, ?, String> joiningFirst(int max, String separator) {
+        return Collectors.collectingAndThen(
+                Collectors.toList(),
+                all -> all.size() <= max
+                        ? String.join(separator, all)
+                        : String.join(separator, all.subList(0, max)) + separator + "(and " + (all.size() - max)
+                                + " more)");
     }
 }

@@ -5,6 +5,7 @@ import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.Table;
+import io.reprise.broker.model.error.ErrorText;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.util.HashMap;
@@ -113,8 +114,7 @@ final class DrainReport {
                 withCounts(names().column("AT START", AT_START).column("MOVED", MOVED)),
                 "Moved " + Fields.messages(sum(MOVED)) + " to " + target() + ". Left in " + source() + ": "
                         + sum(atSource) + ".");
-        String unfinished =
-                in("moving|waiting|left").map(DrainReport::label).limit(5).collect(Collectors.joining(", "));
+        String unfinished = in("moving|waiting|left").map(DrainReport::label).collect(ErrorText.joiningFirst(5, ", "));
         if (!unfinished.isEmpty()) {
             throw ExitCode.FAILED.failure("The drain is not complete. See the notes on " + unfinished + ".");
         }

@@ -7,6 +7,7 @@ import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.model.topic.TopicName;
 import jakarta.json.JsonObject;
+import java.util.List;
 
 /** Warns of the endpoints on which a message never expires, although it was published with a time to live. */
 record IgnoredTtl(Session session) {
@@ -15,10 +16,15 @@ record IgnoredTtl(Session session) {
     /** The message is published by now, so a failure of the check must not fail the command. */
     void warn(TopicName topic) {
         try {
-            session.semp().list("/routes?topic=" + BrokerHttp.encode(topic.text())).stream()
+            List<JsonObject> routes = session.semp().list("/routes?topic=" + BrokerHttp.encode(topic.text())).stream()
                     .filter(route -> Fields.text(route, "outcome").matches("receives|conditional"))
-                    .limit(MAX_ENDPOINTS)
-                    .forEach(this::check);
+                    .toList();
+            routes.stream().limit(MAX_ENDPOINTS).forEach(this::check);
+            if (routes.size() > MAX_ENDPOINTS) {
+                session.terminal()
+                        .note("Checked that --ttl takes effect on only " + MAX_ENDPOINTS + " of " + routes.size()
+                                + " endpoints.");
+            }
         } catch (CommandFailure unreadable) {
             session.terminal().note("Cannot check that --ttl takes effect. It needs respectTtlEnabled on the queue.");
         }

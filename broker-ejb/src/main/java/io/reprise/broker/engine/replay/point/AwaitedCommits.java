@@ -4,10 +4,10 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.NodeCommits;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.ErrorText;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +55,6 @@ public final class AwaitedCommits {
     }
 
     public static String summarize(List<String> sentences) {
-        return sentences.stream().limit(MAX_NAMED).collect(Collectors.joining(" "));
+        return sentences.stream().collect(ErrorText.joiningFirst(MAX_NAMED, " "));
     }
 }

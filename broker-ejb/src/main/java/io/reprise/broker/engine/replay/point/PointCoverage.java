@@ -9,6 +9,7 @@ import io.reprise.broker.engine.replay.feed.AckReader;
 import io.reprise.broker.engine.replay.feed.LogReader;
 import io.reprise.broker.engine.state.AckBlockCodec;
 import io.reprise.broker.engine.state.LoggedIndex;
+import io.reprise.broker.model.error.ErrorText;
 import io.reprise.broker.model.replay.RestorePoint;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +22,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
@@ -117,8 +117,7 @@ public final class PointCoverage implements BackgroundTask {
         risk = newestOfEachEndpoint(all).stream()
                 .map(this::riskTo)
                 .filter(text -> !text.isEmpty())
-                .limit(MAX_REPORTED_RISKS)
-                .collect(Collectors.joining("; "));
+                .collect(ErrorText.joiningFirst(MAX_REPORTED_RISKS, "; "));
         return all;
     }
 

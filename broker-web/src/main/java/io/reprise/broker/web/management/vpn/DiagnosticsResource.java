@@ -1,6 +1,7 @@
 package io.reprise.broker.web.management.vpn;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorText;
 import io.reprise.broker.model.settings.SystemProperties;
 import io.reprise.broker.model.spi.management.DatabaseLatency;
 import io.reprise.broker.model.spi.management.DatabaseSettings;
@@ -83,9 +84,8 @@ public final class DiagnosticsResource extends EngineResource {
 
     private static String threads() {
         return Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false, MAX_FRAMES))
-                .limit(MAX_THREADS)
                 .map(DiagnosticsResource::describe)
-                .collect(Collectors.joining("\n"));
+                .collect(ErrorText.joiningFirst(MAX_THREADS, "\n"));
     }
 
     private static String describe(ThreadInfo thread) {
