@@ -17,6 +17,7 @@ import io.reprise.broker.engine.replay.point.StoredPoint;
 import io.reprise.broker.engine.replay.recovery.LossRecorder;
 import io.reprise.broker.engine.replay.recovery.RecoveryCatalog;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.replay.ReplayPreview;
@@ -86,7 +87,15 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 0,
                 0,
                 "",
-                brokenPoints(endpoint, plan, matching));
+                brokenPoints(endpoint, plan, matching),
+                countReplaced(endpoint));
+    }
+
+    /** Counts the running replay's copies. One whose original is set aside counts as part of the backlog instead, because the original returns. */
+    private long countReplaced(EndpointConfig endpoint) {
+        EndpointSummary summary = ReplayService.committedState(core, endpoint);
+        long withOriginal = summary.setAsideMessages() - summary.own().setAside();
+        return summary.replayedMessages() - withOriginal;
     }
 
     /** Counts the chosen messages of the backlog that another replay could bring back. */
@@ -170,7 +179,8 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 consumed.missing(),
                 consumed.unrecordedBeforeMillis(),
                 consumed.lostWork(),
-                brokenPoints(endpoint, plan, matching));
+                brokenPoints(endpoint, plan, matching),
+                countReplaced(endpoint));
     }
 
     /** Removes the published ids of the endpoint's own messages from a set, and returns how many messages it has. */

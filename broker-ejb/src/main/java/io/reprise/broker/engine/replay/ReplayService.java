@@ -240,7 +240,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
     }
 
     /** Returns the endpoint's replay state as of the last commit. */
-    private static EndpointSummary committedState(VpnCore core, EndpointConfig endpoint) {
+    static EndpointSummary committedState(VpnCore core, EndpointConfig endpoint) {
         EndpointDispatch dispatch = core.dispatch().endpoint(endpoint.id());
         return dispatch == null ? EndpointSummary.NONE : dispatch.storedSummary();
     }

@@ -66,6 +66,15 @@ final class ReplaySteps {
                     selection.text,
                     keepBacklog);
             ReplayPreview dryRun = world.administration().replays().preview(endpoint.kind(), name, request);
+            long held =
+                    world.monitor().endpointStatistics(endpoint.kind(), name).totalMsgCount();
+            Violation.check(
+                    dryRun.removedMsgs() + dryRun.replacedMsgs() + dryRun.keptMsgs() == held,
+                    "dry run",
+                    "%s does not account for the %d messages on %s",
+                    dryRun,
+                    held,
+                    name);
             world.administration().replays().start(endpoint.kind(), name, request);
             List<ConfirmedMessage> selected =
                     log.subList(from, to).stream().filter(selection::selects).toList();

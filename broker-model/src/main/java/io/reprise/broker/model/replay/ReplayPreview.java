@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param range the selected range
  * @param matchingMsgs the messages in the range that match the endpoint's current subscriptions, and would be replayed
- * @param removedMsgs the messages that would be removed from the endpoint
+ * @param removedMsgs the messages that would be removed from the endpoint, apart from {@code replacedMsgs}
  * @param removedNotLoggedMsgs the removed messages that are not in the log, and so cannot be restored by a replay
  * @param topicFilterEnabled whether the log has a topic filter, in which case endpoints may hold messages that were
  *     never logged
@@ -20,6 +20,7 @@ import java.util.List;
  * @param lostWork why the restore point has a gap, if it lies between an unfinished recovery or replay and a redo from an older
  *     point; otherwise empty
  * @param brokenRestorePoints the covered restore points that would no longer be covered after the replay; empty for a client
+ * @param replacedMsgs the unconsumed messages of an unfinished replay, which would leave the endpoint because the new replay cancels that one
  */
 public record ReplayPreview(
         ReplayRange range,
@@ -32,7 +33,36 @@ public record ReplayPreview(
         @SinceLevel(2) long missingMsgs,
         @SinceLevel(2) long unrecordedBeforeMillis,
         @SinceLevel(3) String lostWork,
-        @SinceLevel(value = 4, optional = true) List<String> brokenRestorePoints) {
+        @SinceLevel(value = 4, optional = true) List<String> brokenRestorePoints,
+        @SinceLevel(value = 6, optional = true) long replacedMsgs) {
+
+    /** A preview of a replay that replaces no other. */
+    public ReplayPreview(
+            ReplayRange range,
+            long matchingMsgs,
+            long removedMsgs,
+            long removedNotLoggedMsgs,
+            boolean topicFilterEnabled,
+            long discardedMsgs,
+            long keptMsgs,
+            long missingMsgs,
+            long unrecordedBeforeMillis,
+            String lostWork,
+            List<String> brokenRestorePoints) {
+        this(
+                range,
+                matchingMsgs,
+                removedMsgs,
+                removedNotLoggedMsgs,
+                topicFilterEnabled,
+                discardedMsgs,
+                keptMsgs,
+                missingMsgs,
+                unrecordedBeforeMillis,
+                lostWork,
+                brokenRestorePoints,
+                0);
+    }
 
     /** A preview of a replay that breaks no restore point. */
     public ReplayPreview(

@@ -89,6 +89,11 @@ public record ReplayCommands(Session session) {
         if (session.terminal().isInteractive() || Fields.number(plan, "removedMsgCount") > 0) {
             session.confirm(consequences(plan));
         }
+        if (!session.asks() && plan.getBoolean("replacesReplay", false)) {
+            session.terminal()
+                    .note("Warning: this cancels the unfinished replay to " + queue + ", and removes "
+                            + Fields.messages(plan, "replacedMsgCount") + " of it that nobody has consumed.");
+        }
         JsonObject started = session.semp().action(Semp.queue(queue) + "/startReplay", request);
         if (wait) {
             JsonObject end = awaitEnd(queue, Fields.number(plan, "matchingMsgCount"));

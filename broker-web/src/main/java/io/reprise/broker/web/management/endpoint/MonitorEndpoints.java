@@ -22,6 +22,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -30,6 +31,7 @@ import java.util.Objects;
 @Produces(MediaType.APPLICATION_JSON)
 public final class MonitorEndpoints extends EngineResource {
     private static final String COLLECTION = "monitor/msgVpns/{vpn}/{collection:queues|topicEndpoints}";
+    private static final int MAX_READS = 5;
 
     @GET
     @Path(COLLECTION)
@@ -70,11 +72,11 @@ public final class MonitorEndpoints extends EngineResource {
 
     private Row row(EndpointCall call, VpnEndpoints vpn, VpnTraffic vpnTraffic, EndpointView view) {
         Map<String, Object> attributes = call.collection().attributes(call.vpn(), view);
-        EndpointStatistics statistics = vpn.endpointStatistics(view.kind(), view.name());
+        Counts counts = readCounts(call, vpn, view);
+        EndpointStatistics statistics = counts.statistics();
         StatisticsAttributes.addTo(attributes, statistics);
         StatisticsAttributes.addTo(attributes, ConditionFields.of(view, vpn.endpointHealth(view.kind(), view.name())));
-        ReplayStatus replayed = replay.status(call.managementCaller(), view.kind(), view.name());
-        StatisticsAttributes.addTo(attributes, EndpointReplayStatistics.of(replayed));
+        StatisticsAttributes.addTo(attributes, EndpointReplayStatistics.of(counts.replay()));
         Map<Statistic, Long> traffic = vpnTraffic.ofEndpoint(view.kind(), view.name());
         StatisticsAttributes.addTo(attributes, traffic);
         if (call.semp().isAtRoot()) {
@@ -86,5 +88,26 @@ public final class MonitorEndpoints extends EngineResource {
         attributes.put("txFlows.count", (long) statistics.bindCount());
         attributes.put("subscriptions.count", (long) view.subscriptions().size());
         return new Row(view.name(), attributes, call.links("monitor", view.name()));
+    }
+
+    private record Counts(ReplayStatus replay, EndpointStatistics statistics) {}
+
+    /**
+     * Reads the statistics between two equal readings of the replay's progress. If a replay advances too fast for that, its status is the
+     * older of the two, so that the depth still includes every message that is reported as replayed.
+     */
+    private Counts readCounts(EndpointCall call, VpnEndpoints vpn, EndpointView view) {
+        ReplayStatus status = replay.status(call.managementCaller(), view.kind(), view.name());
+        for (int reads = 1; ; reads++) {
+            Counts counts = new Counts(status, vpn.endpointStatistics(view.kind(), view.name()));
+            status = replay.status(call.managementCaller(), view.kind(), view.name());
+            if (reads == MAX_READS || progress(status).equals(progress(counts.replay()))) {
+                return counts;
+            }
+        }
+    }
+
+    private static List<Object> progress(ReplayStatus status) {
+        return List.of(status.startCount(), status.state(), status.replayedTxMsgs());
     }
 }

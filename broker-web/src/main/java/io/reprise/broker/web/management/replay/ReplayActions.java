@@ -64,7 +64,9 @@ public final class ReplayActions extends EngineResource {
     private Map<String, Object> run(EndpointCall call, Caller caller, StartReplayBody body) {
         return body.dryRun()
                 ? ReplayResponses.previewed(
-                        body.request(), replay.preview(caller, call.kind(), call.name(), body.request()))
+                        body.request(),
+                        replay.preview(caller, call.kind(), call.name(), body.request()),
+                        replay.status(caller, call.kind(), call.name()))
                 : ReplayResponses.started(
                         body.request(), replay.start(caller, call.kind(), call.name(), body.request()));
     }

@@ -3,6 +3,7 @@ package io.reprise.broker.web.management.replay;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStatus;
 import io.reprise.broker.model.spi.BrokenPoints;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -29,20 +30,22 @@ final class ReplayResponses {
         return result;
     }
 
-    static Map<String, Object> previewed(ReplayRequest request, ReplayPreview preview) {
+    static Map<String, Object> previewed(ReplayRequest request, ReplayPreview preview, ReplayStatus running) {
         Map<String, Object> result = started(request, preview.range());
         result.put("dryRun", true);
         result.put("matchingMsgCount", preview.matchingMsgs());
         result.put("removedMsgCount", preview.removedMsgs());
         result.put("removedNotLoggedMsgCount", preview.removedNotLoggedMsgs());
         result.put("discardedMsgCount", preview.discardedMsgs());
+        result.put("replacesReplay", running.state().isRunning());
+        result.put("replacedMsgCount", preview.replacedMsgs());
         result.put("keptMsgCount", preview.keptMsgs());
         result.put("missingMsgCount", preview.missingMsgs());
         result.put("unrecordedBeforeTime", (preview.unrecordedBeforeMillis() + 999) / 1_000);
         result.put("lostWork", preview.lostWork());
         result.put("hasGap", preview.hasGap());
         result.put("brokenRestorePointNames", preview.brokenRestorePoints());
-        result.put("summary", summary(preview));
+        result.put("summary", summary(preview, running));
         result.put("topicFilterEnabled", preview.topicFilterEnabled());
         result.put(
                 "topicFilterRemark",
@@ -50,12 +53,21 @@ final class ReplayResponses {
         return result;
     }
 
-    private static String summary(ReplayPreview preview) {
+    private static String summary(ReplayPreview preview, ReplayStatus running) {
         StringBuilder text = new StringBuilder("The replay would deliver " + messages(preview.matchingMsgs()));
-        if (preview.keptMsgs() > 0) {
-            text.append(" and keep " + messages(preview.keptMsgs()) + " on the queue.");
+        long removed = preview.removedMsgs() + preview.replacedMsgs();
+        if (preview.keptMsgs() == 0) {
+            text.append(" and remove " + messages(removed) + " from the queue.");
         } else {
-            text.append(" and remove " + messages(preview.removedMsgs()) + " from the queue.");
+            text.append(removed == 0 ? "" : ", remove " + messages(removed));
+            text.append(" and keep " + messages(preview.keptMsgs()) + " on the queue.");
+        }
+        if (running.state().isRunning()) {
+            text.append(" Warning: it cancels an unfinished replay");
+            text.append(running.state().holdsBack() ? ", which has not reached the end of its range." : ".");
+        }
+        if (preview.replacedMsgs() > 0) {
+            text.append(" Of that replay, " + messages(preview.replacedMsgs()) + " would leave the queue unconsumed.");
         }
         if (preview.discardedMsgs() > 0) {
             text.append(

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogSettings;
+import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ConsumedPeriod;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
@@ -24,7 +26,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -73,6 +77,50 @@ class ReplayActionsTest {
 
     private Stream<ReplayRequest> requests() {
         return server.spy().calls(Replay.class, "start", "preview").map(call -> call.argument(ReplayRequest.class));
+    }
+
+    private void replayWholeLog() {
+        server.vpn().replays().start(EndpointKind.QUEUE, "a/b", ReplayRequest.from(new ReplayStart.Beginning()));
+        Awaitility.await()
+                .until(() ->
+                        server.vpn().replays().status(EndpointKind.QUEUE, "a/b").state()
+                                == ReplayState.PENDING_COMPLETE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'selector':'customer = 43'", "'consumedAfter':1600000000,'acceptGap':true"})
+    void aDryRunCountsWhatLeavesWithTheReplayThatItReplaces(String second) {
+        putAction("operator", QUEUE + "/deleteMsgs", "{}");
+        publish(2, "wanted");
+        replayWholeLog();
+
+        TestResponse dryRun = putAction("operator", QUEUE + "/startReplay", "{" + second + ",'dryRun':true}");
+        putAction("operator", QUEUE + "/startReplay", "{" + second + "}");
+
+        assertThat(dryRun.data().getString("summary"))
+                .contains("remove 7 messages and keep 2 messages", "cancels an unfinished replay");
+        assertThat(dryRun.data().getInt("replacedMsgCount")).isEqualTo(7);
+        assertThat(server.vpn().endpointStatistics(EndpointKind.QUEUE, "a/b").totalMsgCount())
+                .isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theDepthAgreesWithAReplayThatRunsDuringTheRequest(boolean beforeTheDepthIsRead) {
+        putAction("operator", QUEUE + "/deleteMsgs", "{}");
+        AtomicBoolean replayed = new AtomicBoolean();
+        server.spy().intercept(VpnEndpoints.class, "endpointStatistics", call -> {
+            Object earlier = call.proceed();
+            if (!replayed.getAndSet(true)) {
+                replayWholeLog();
+            }
+            return beforeTheDepthIsRead ? call.proceed() : earlier;
+        });
+
+        TestResponse queue = server.as("monitor").get("SEMP/v2/monitor/msgVpns/default/" + QUEUE);
+
+        assertThat(queue.data().getInt("replayedTxMsgCount")).isEqualTo(7);
+        assertThat(queue.data().getInt("spooledMsgCount")).isEqualTo(7);
     }
 
     @Test
