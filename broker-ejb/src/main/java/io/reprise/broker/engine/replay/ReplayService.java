@@ -81,6 +81,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
                         "holds of recoveries",
                         epoch.state(RecoveryCatalog.class).holds()),
                 epoch.schedule("age limit of the replay log", new AgeTrimmer(epoch.core())),
+                epoch.schedule("replays near the age limit", epoch.state(AgingReplays.class)),
                 epoch.schedule("scrubbing by age", new AgeScrubber(epoch.core(), epoch.state(Scrubber.class))),
                 epoch.schedule("record of acknowledgements", new AckTrimmer(epoch.core(), coverage)),
                 epoch.schedule("restore points", coverage),

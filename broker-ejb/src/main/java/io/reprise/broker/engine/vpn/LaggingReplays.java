@@ -4,6 +4,7 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
+import io.reprise.broker.engine.replay.AgingReplays;
 import io.reprise.broker.engine.replay.recovery.RecoveryHolds;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.ReplayLogSummary;
@@ -11,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Finds the replays and recoveries that trimming is about to overtake [LOG.md L52]. Never waits for the committer or the database. */
-record LaggingReplays(VpnCore core, RecoveryHolds recoveries) {
+record LaggingReplays(VpnCore core, RecoveryHolds recoveries, AgingReplays aging) {
     private static final int WARNING_PERCENT = 95;
 
     /** Returns the alarm's detail by endpoint or recovery. */
@@ -26,7 +27,7 @@ record LaggingReplays(VpnCore core, RecoveryHolds recoveries) {
         long excessBytes = usedBytes - quotaBytes / 100 * WARNING_PERCENT;
         long endangeredMsgId = excessBytes > 0 ? estimateMsgIdAt((double) excessBytes / usedBytes) : 0;
         String usage = "The replay log holds " + AlarmThreshold.describeUsage(usedBytes, quotaBytes);
-        Map<String, String> details = new TreeMap<>();
+        Map<String, String> details = new TreeMap<>(aging.describe());
         recoveries.needing(endangeredMsgId).forEach(label -> details.put(label, usage));
         if (core.summary().runningReplays() == 0) {
             return details;

@@ -32,8 +32,8 @@ import io.reprise.broker.engine.maintenance.SnapshotSweeper;
 import io.reprise.broker.engine.maintenance.UploadSweeper;
 import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.redelivery.Settlements;
+import io.reprise.broker.engine.replay.AgingReplays;
 import io.reprise.broker.engine.replay.point.DeliveryPauses;
-import io.reprise.broker.engine.replay.point.RestorePointCatalog;
 import io.reprise.broker.engine.replay.recovery.RecoveryCatalog;
 import io.reprise.broker.engine.routing.Publishing;
 import io.reprise.broker.engine.routing.SubscriptionChanges;
@@ -64,6 +64,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A VPN during one period (epoch) in which this server owns it. It is recovered, runs with its commit thread
@@ -161,25 +163,18 @@ final class OwnedVpn implements VpnEpoch {
         this.scrubber = new Scrubber(
                 core, durableTailFrom, new Compactor(core, durableTailFrom), new UploadSweeper(core, wallClock));
         RecoveryCatalog recoveries = new RecoveryCatalog(core, features.commits());
-        this.featureState = Map.of(
-                Scrubber.class,
-                scrubber,
-                ErasureJobs.class,
-                new ErasureJobs(new ErasureContext(core, live, slots, messageHistory, scrubber, background())),
-                RestorePointCatalog.class,
-                recoveries.points(),
-                RecoveryCatalog.class,
-                recoveries,
-                DeliveryPauses.class,
-                new DeliveryPauses(core, features.commits()),
-                HistoryWriter.class,
-                messageHistory,
-                Publishing.class,
-                publishing,
-                TemporaryEndpoints.class,
-                new TemporaryEndpoints(core, leftOver),
-                SubscriptionChanges.class,
-                new SubscriptionChanges(core));
+        this.featureState = Stream.of(
+                        scrubber,
+                        new ErasureJobs(new ErasureContext(core, live, slots, messageHistory, scrubber, background())),
+                        recoveries.points(),
+                        recoveries,
+                        new DeliveryPauses(core, features.commits()),
+                        messageHistory,
+                        publishing,
+                        new TemporaryEndpoints(core, leftOver),
+                        new SubscriptionChanges(core),
+                        new AgingReplays(core, recoveries.holds()))
+                .collect(Collectors.toUnmodifiableMap(Object::getClass, each -> each));
     }
 
     /**

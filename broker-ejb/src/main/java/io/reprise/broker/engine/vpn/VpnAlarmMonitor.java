@@ -3,6 +3,7 @@ package io.reprise.broker.engine.vpn;
 import io.reprise.broker.engine.history.HistoryWriter;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.owner.OwnerDirectory;
+import io.reprise.broker.engine.replay.AgingReplays;
 import io.reprise.broker.engine.replay.point.RestorePointCatalog;
 import io.reprise.broker.engine.replay.recovery.RecoveryCatalog;
 import io.reprise.broker.engine.state.VpnSummary;
@@ -108,7 +109,8 @@ final class VpnAlarmMonitor implements BackgroundTask {
                     supervisor.vpn(),
                     new LaggingReplays(
                                     ownedVpn.core(),
-                                    ownedVpn.state(RecoveryCatalog.class).holds())
+                                    ownedVpn.state(RecoveryCatalog.class).holds(),
+                                    ownedVpn.state(AgingReplays.class))
                             .describe(),
                     clock.instant());
         }

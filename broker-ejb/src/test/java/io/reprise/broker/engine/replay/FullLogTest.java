@@ -140,6 +140,58 @@ class FullLogTest extends ReplayFixture {
         assertThat(fallingBehind()).isEmpty();
     }
 
+    private void limitAge(Duration age) {
+        ReplayLogSettings settings =
+                broker.administration.replayLogView().orElseThrow().settings();
+        broker.administration.changeReplayLog(ReplayLogs.NAME, settings.with(Map.of("maxMsgAge", age.toSeconds())), -1);
+    }
+
+    private List<String> fallingBehindAfter(Duration time) {
+        broker.clock.advance(time);
+        broker.backgroundTasks.runAll();
+        return fallingBehind();
+    }
+
+    @Test
+    void aReplayNearTheAgeLimitRaisesTheAlarmInTimeToSaveIt() {
+        limitAge(Duration.ofMinutes(100));
+        start(BEGINNING);
+        broker.awaitIdle();
+
+        assertThat(fallingBehindAfter(Duration.ofMinutes(94))).isEmpty();
+        assertThat(fallingBehindAfter(Duration.ofMinutes(2))).containsExactly("queue 'q'");
+
+        limitAge(Duration.ofDays(1));
+        assertThat(fallingBehindAfter(Duration.ofMinutes(10))).isEmpty();
+        assertReplaysFrom(501);
+    }
+
+    @Test
+    void aReplayThatStartsNearTheAgeLimitGetsTimeToMoveAway() {
+        limitAge(Duration.ofMinutes(100));
+        broker.clock.advance(Duration.ofMinutes(96));
+        start(BEGINNING);
+        broker.awaitIdle();
+
+        assertThat(fallingBehindAfter(Duration.ofMinutes(1))).isEmpty();
+        assertThat(fallingBehindAfter(Duration.ofMinutes(2))).containsExactly("queue 'q'");
+    }
+
+    @Test
+    void aRecoveryNearTheAgeLimitRaisesTheAlarm() {
+        limitAge(Duration.ofMinutes(100));
+        consumeNew(10);
+        broker.replay()
+                .recoveries(ADMINISTRATOR)
+                .begin(new RecoveryRequest(SteadyState.POINT, EndpointNames.ofQueues("q"), RecoveryOptions.DEFAULT));
+
+        assertThat(fallingBehindAfter(Duration.ofMinutes(94))).isEmpty();
+        assertThat(fallingBehindAfter(Duration.ofMinutes(2)))
+                .singleElement()
+                .asString()
+                .startsWith("recovery 1");
+    }
+
     @Test
     void aReplayKeepsItsMessagesThroughAChangeOfSettingsAndARestart() {
         start(BEGINNING);

@@ -257,8 +257,8 @@ public enum AlarmCode {
     @SinceLevel(5)
     REPLAY_FALLING_BEHIND(
             "endpoint or recovery",
-            "A replay or recovery needs the oldest messages of a replay log that is over 95 % full. It fails if they are trimmed, at 100 %.",
-            "Raise the log's `maxSpoolUsage`, or let the replay run faster than the senders."),
+            "A replay or recovery needs the oldest messages of a replay log that is over 95 % full, or messages that have reached 95 % of its `maxMsgAge`. It fails if they are trimmed.",
+            "Raise the log's `maxSpoolUsage` or `maxMsgAge`, or let the replay run faster than the senders."),
     @SinceLevel(6)
     DESTINATION_SHORTENED(
             "activation",

@@ -108,6 +108,12 @@ public record LogCommands(Session session) {
                     .column("Recording", "ingressEnabled")
                     .column("Filtered", "topicFilterEnabled")
                     .describe(log, session.terminal());
+            if (!session.semp()
+                    .list("/alarms", "active==true,alarmName==replay-log-filling", 1)
+                    .isEmpty()) {
+                session.terminal()
+                        .line("The log is full, which is normal: its oldest messages are trimmed as new ones arrive.");
+            }
             if (log.getBoolean("topicFilterEnabled", false)
                     && filters.stream()
                             .allMatch(row ->

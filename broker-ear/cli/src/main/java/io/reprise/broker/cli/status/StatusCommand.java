@@ -152,6 +152,9 @@ public record StatusCommand(Session session) implements Callable<Integer> {
         VpnStatuses vpns = new VpnStatuses(Fields.rows(status, "vpns"));
         vpns.describe(terminal);
         for (JsonObject alarm : Fields.rows(status, "alarms")) {
+            if (Fields.text(alarm, "alarmName").equals("replay-log-filling")) {
+                continue; // A full log is normal, and 'log show' reports it.
+            }
             terminal.line("");
             new Table()
                     .column("Alarm", "alarmName")
