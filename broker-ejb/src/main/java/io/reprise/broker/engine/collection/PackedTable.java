@@ -65,6 +65,20 @@ public final class PackedTable {
         return number + 1 < blocks.size() ? row(blocks.get(number + 1), 0) : null;
     }
 
+    /** Returns the last row whose key is less than this one, or null. */
+    public long @Nullable [] lower(long... key) {
+        if (isEmpty()) {
+            return null;
+        }
+        int number = blockOf(key);
+        int found = search(blocks.get(number), key);
+        int index = found < 0 ? -found - 2 : found - 1;
+        if (index >= 0) {
+            return row(blocks.get(number), index);
+        }
+        return number > 0 ? row(blocks.get(number - 1), rows(number - 1) - 1) : null;
+    }
+
     /** Adds a row, or replaces the row with the same key. */
     public void put(long... row) {
         if (isEmpty()) {

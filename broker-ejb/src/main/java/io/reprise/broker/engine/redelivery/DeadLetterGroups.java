@@ -1,60 +1,72 @@
 package io.reprise.broker.engine.redelivery;
 
+import io.reprise.broker.engine.deliver.read.TimedSearch;
+import io.reprise.broker.model.management.DeadLetterCounts;
+import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.MessageView;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
-/** Groups the oldest messages of a dead message queue by cause. It reads no bodies. */
-final class DeadLetterGroups {
-    private static final int MAX_MESSAGES = 10_000;
-    private static final int PAGE_SIZE = 500;
-    private static final int MAX_TRACKED_GROUPS = 1_000;
-    private static final int MAX_GROUPS = 100;
+/** Counts and lists a queue's dead letters by cause and source, from its {@link DeadLetterIndex}. Not thread-safe. */
+record DeadLetterGroups(MessageListing listing, DeadLetterIndexes indexes) {
 
-    private DeadLetterGroups() {}
-
-    static List<DeadLetterGroup> of(MessageListing listing) {
-        Map<String, DeadLetterGroup> byId = new LinkedHashMap<>();
-        long after = 0;
-        for (int read = 0; read < MAX_MESSAGES; read += PAGE_SIZE) {
-            List<MessageView> page = listing.after(after, PAGE_SIZE);
-            page.forEach(message -> add(message, byId));
-            if (page.size() < PAGE_SIZE) {
-                break;
+    DeadLetterCounts largest(DeadLetterFilter filter, int maxGroups, long deadlineMillis) {
+        DeadLetterIndex index = index(filter, deadlineMillis);
+        DeadLetterTable.Summary summary = index.read(deadlineMillis, table -> table.summary(filter, maxGroups));
+        List<DeadLetterGroup> groups = new ArrayList<>();
+        long others = summary.messages();
+        for (DeadLetterTable.Group group : summary.largest()) {
+            // A retry that is running may just have taken the first message.
+            Optional<MessageView> sample = listing.sample(group.firstMsgId()).or(() -> newestSample(index, group));
+            if (sample.isPresent()) {
+                groups.add(new DeadLetterGroup(
+                        group.id(), group.messages(), group.firstTimeMillis(), group.lastTimeMillis(), sample));
+                others -= group.messages();
             }
-            after = page.get(PAGE_SIZE - 1).msgId();
         }
-        List<DeadLetterGroup> groups = new ArrayList<>(byId.values().stream()
-                .sorted(Comparator.comparingLong(DeadLetterGroup::messages).reversed())
-                .limit(MAX_GROUPS)
-                .toList());
-        long others = listing.count()
-                - groups.stream().mapToLong(DeadLetterGroup::messages).sum();
         if (others > 0) {
             groups.add(new DeadLetterGroup("", others, 0, 0, Optional.empty()));
         }
-        return groups;
+        return new DeadLetterCounts(groups, summary.groups() - summary.largest().size(), summary.uncounted());
     }
 
-    private static void add(MessageView message, Map<String, DeadLetterGroup> byId) {
-        String id = message.deadLetterGroupId();
-        if (id.isEmpty() || (byId.size() == MAX_TRACKED_GROUPS && !byId.containsKey(id))) {
-            return;
+    private Optional<MessageView> newestSample(DeadLetterIndex index, DeadLetterTable.Group group) {
+        return pages(index, new DeadLetterFilter("", group.id()), true).read(Long.MAX_VALUE, 1).stream()
+                .findFirst()
+                .flatMap(listing::sample);
+    }
+
+    DeadLetterTwins twins() {
+        return new DeadLetterTwins(listing, indexes.of(listing.endpoint().id()));
+    }
+
+    long count(DeadLetterFilter filter) {
+        return filter.equals(DeadLetterFilter.NONE)
+                ? listing.count()
+                : index(filter, DeadLetterIndex.NO_DEADLINE)
+                        .read(DeadLetterIndex.NO_DEADLINE, table -> table.size(filter));
+    }
+
+    /** Returns the pages of the matching ids, or empty if the messages could not all be counted before the deadline. */
+    Optional<TimedSearch.Batches<Long>> ids(DeadLetterFilter filter, boolean newestFirst, long deadlineMillis) {
+        if (filter.equals(DeadLetterFilter.NONE)) {
+            return Optional.of(listing.ids(newestFirst));
         }
-        long millis = message.deadLetter().orElseThrow().timeMillis();
-        byId.merge(
-                id,
-                new DeadLetterGroup(id, 1, millis, millis, Optional.of(message)),
-                (group, added) -> new DeadLetterGroup(
-                        id,
-                        group.messages() + 1,
-                        Math.min(group.firstTimeMillis(), millis),
-                        Math.max(group.lastTimeMillis(), millis),
-                        group.sample()));
+        DeadLetterIndex index = index(filter, deadlineMillis);
+        return index.read(deadlineMillis, DeadLetterTable::uncounted) > 0
+                ? Optional.empty()
+                : Optional.of(pages(index, filter, newestFirst));
+    }
+
+    private static TimedSearch.Batches<Long> pages(
+            DeadLetterIndex index, DeadLetterFilter filter, boolean newestFirst) {
+        return (fromMsgId, limit) ->
+                index.read(DeadLetterIndex.NO_DEADLINE, table -> table.ids(filter, fromMsgId, limit, newestFirst));
+    }
+
+    private DeadLetterIndex index(DeadLetterFilter filter, long deadlineMillis) {
+        return indexes.answering(listing.endpoint().id(), filter, deadlineMillis);
     }
 }

@@ -1,30 +1,63 @@
 package io.reprise.broker.engine.redelivery;
 
-import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.log.MessageSlot;
-import io.reprise.broker.engine.state.EndpointState;
-import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.delivery.DeadLetter;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Finds the dead letters that are the same published message from the same endpoint. It reads no bodies. */
-final class DeadLetterTwins {
+record DeadLetterTwins(MessageListing listing, DeadLetterIndex index) {
     private static final int MAX_MESSAGES = 100_000;
     private static final int MAX_CANDIDATES = 10_000;
     private static final int PAGE_SIZE = 1_000;
 
-    private DeadLetterTwins() {}
+    /** Like {@link #of}, for the oldest messages of the queue. */
+    Map<Long, Long> ofOldest() {
+        Map<Long, Long> twins = new HashMap<>();
+        int examined = 0;
+        long last = 0;
+        for (int read = 0; read < MAX_MESSAGES && examined < MAX_CANDIDATES; read += PAGE_SIZE) {
+            List<Long> page = listing.ids(false).read(last, PAGE_SIZE);
+            if (page.isEmpty()) {
+                break;
+            }
+            Set<Long> candidates = candidates(page);
+            twins.putAll(pair(candidates));
+            examined += candidates.size();
+            last = page.get(page.size() - 1);
+        }
+        return twins;
+    }
 
-    /** Returns the id of each such message's oldest twin. */
-    static Map<Long, Long> of(MessageListing listing) {
+    /** Returns the id of the oldest twin of each message that has one. */
+    Map<Long, Long> of(List<Long> msgIds) {
+        Map<Long, Long> twins = pair(candidates(msgIds));
+        twins.keySet().retainAll(Set.copyOf(msgIds));
+        return twins;
+    }
+
+    /** Returns, in id order, the given messages that share their original with others, and those others. */
+    private Set<Long> candidates(List<Long> msgIds) {
+        return index.readWithoutCounting(table -> {
+            Set<Long> candidates = new TreeSet<>();
+            for (long msgId : msgIds) {
+                List<Long> copies = candidates.contains(msgId) ? List.of() : table.copiesOf(msgId, MAX_CANDIDATES);
+                if (copies.size() > 1) {
+                    candidates.addAll(copies);
+                    candidates.add(msgId);
+                }
+            }
+            return candidates;
+        });
+    }
+
+    private Map<Long, Long> pair(Set<Long> candidates) {
         Map<List<Object>, Long> oldest = new HashMap<>();
         Map<Long, Long> twins = new HashMap<>();
-        for (long msgId : candidates(listing.core(), listing.endpoint().id())) {
+        for (long msgId : candidates) {
             MessageSlot slot = listing.core().reader().slot(msgId);
             DeadLetter death = slot == null ? null : slot.deadLetter();
             if (slot != null && death != null && listing.readableTopics().test(slot.topic())) {
@@ -36,37 +69,5 @@ final class DeadLetterTwins {
             }
         }
         return twins;
-    }
-
-    /** Returns the messages that share their original with another. Reads page by page, so that commits go on. */
-    private static Set<Long> candidates(VpnCore core, long queueId) {
-        Map<Long, Long> firstByRoot = new HashMap<>();
-        Set<Long> candidates = new LinkedHashSet<>();
-        long last = 0;
-        for (int read = 0; read < MAX_MESSAGES && candidates.size() < MAX_CANDIDATES; read += PAGE_SIZE) {
-            long from = last;
-            TreeMap<Long, Long> roots = core.callOnCommitter(state -> rootsAfter(state, queueId, from));
-            roots.forEach((msgId, root) -> {
-                Long first = root == 0 ? null : firstByRoot.putIfAbsent(root, msgId);
-                if (first != null) {
-                    candidates.addAll(List.of(first, msgId));
-                }
-            });
-            if (roots.size() < PAGE_SIZE) {
-                break;
-            }
-            last = roots.lastKey();
-        }
-        return candidates;
-    }
-
-    private static TreeMap<Long, Long> rootsAfter(VpnState state, long queueId, long afterMsgId) {
-        TreeMap<Long, Long> roots = new TreeMap<>();
-        EndpointState queue = state.endpoint(queueId);
-        if (queue != null) {
-            MessagePages.after(state, queueId, afterMsgId, PAGE_SIZE)
-                    .forEach(msgId -> roots.put(msgId, queue.note(msgId).rootMsgId()));
-        }
-        return roots;
     }
 }

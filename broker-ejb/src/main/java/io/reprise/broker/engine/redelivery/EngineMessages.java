@@ -15,15 +15,19 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ActionCounts;
 import io.reprise.broker.model.management.ActionOutcome;
+import io.reprise.broker.model.management.DeadLetterCounts;
+import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageMatches;
+import io.reprise.broker.model.management.MessageSelection;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.management.RetryResult;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.search.MessageSearch;
+import io.reprise.broker.model.search.SearchProgress;
 import io.reprise.broker.model.spi.MessagesSpi;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +41,8 @@ import org.jspecify.annotations.Nullable;
 /** Lists and manages an endpoint's messages. An instance stays valid when the VPN is reopened. Stateless and thread-safe. */
 public record EngineMessages(CallScope scope, EndpointKind kind, String name) implements MessagesSpi {
     private static final int PAGE_SIZE = 1_000;
+    private static final int MAX_GROUPS = 1_000;
+    private static final int MAX_GROUPS_WITHOUT_COUNTS = 100;
 
     @Override
     public List<MessageView> after(long msgId, int limit) {
@@ -57,7 +63,29 @@ public record EngineMessages(CallScope scope, EndpointKind kind, String name) im
 
     @Override
     public MessageMatches search(MessageSearch search) {
-        return withListing(listing -> listing.search(search));
+        return find(DeadLetterFilter.NONE, search, false);
+    }
+
+    @Override
+    public MessageMatches find(DeadLetterFilter filter, MessageSearch search, boolean newestFirst) {
+        long deadlineMillis = deadlineAfter(search.timeLimit());
+        return withGroups(groups -> groups.ids(filter, newestFirst, deadlineMillis)
+                .map(ids -> groups.listing().search(ids, until(deadlineMillis, search)))
+                .orElseGet(() -> new MessageMatches(List.of(), new SearchProgress(search.fromMsgId(), false, true))));
+    }
+
+    private long deadlineAfter(Duration timeLimit) {
+        return scope.core().clock().millis() + timeLimit.toMillis();
+    }
+
+    private MessageSearch until(long deadlineMillis, MessageSearch search) {
+        Duration left = Duration.ofMillis(deadlineMillis - scope.core().clock().millis());
+        return new MessageSearch(search.selector(), search.fromMsgId(), search.limit(), left);
+    }
+
+    @Override
+    public long countMatching(DeadLetterFilter filter) {
+        return withGroups(groups -> groups.count(filter));
     }
 
     @Override
@@ -67,8 +95,30 @@ public record EngineMessages(CallScope scope, EndpointKind kind, String name) im
 
     @Override
     public RetryResult retry(String selector) {
-        Selector compiled = compile(selector);
-        return asAdministrator(actions -> actions.retry(compiled));
+        return retrySelected(new MessageSelection(selector, "", Long.MAX_VALUE));
+    }
+
+    @Override
+    public RetryResult retrySelected(MessageSelection selection) {
+        Selector compiled = compile(selection.selector());
+        requireAdministrator();
+        return withActions(rangeOf(selection), actions -> actions.retry(compiled));
+    }
+
+    @Override
+    public ActionCounts deleteSelected(MessageSelection selection, Duration wait) {
+        Selector compiled = compile(selection.selector());
+        MessageAction delete = new MessageAction.Delete();
+        return withSingleActions(delete, rangeOf(selection), actions -> actions.actOnAll(compiled, delete, wait));
+    }
+
+    private ActionRange rangeOf(MessageSelection selection) {
+        if (selection.groupId().isEmpty()) {
+            return new ActionRange(null, selection.throughMsgId());
+        }
+        DeadLetterFilter group = new DeadLetterFilter("", requireGroupId(selection.groupId()));
+        return withGroups(groups -> new ActionRange(
+                groups.ids(group, false, DeadLetterIndex.NO_DEADLINE).orElseThrow(), selection.throughMsgId()));
     }
 
     @Override
@@ -84,42 +134,58 @@ public record EngineMessages(CallScope scope, EndpointKind kind, String name) im
 
     @Override
     public List<DeadLetterGroup> deadLetterGroups() {
-        return withListing(DeadLetterGroups::of);
+        return withGroups(groups ->
+                        groups.largest(DeadLetterFilter.NONE, MAX_GROUPS_WITHOUT_COUNTS, DeadLetterIndex.NO_DEADLINE))
+                .groups();
+    }
+
+    @Override
+    public DeadLetterCounts countDeadLetters(DeadLetterFilter filter, Duration timeLimit) {
+        return withGroups(groups -> groups.largest(filter, MAX_GROUPS, deadlineAfter(timeLimit)));
     }
 
     @Override
     public Map<Long, Long> deadLetterTwins() {
-        return withListing(DeadLetterTwins::of);
+        return withGroups(groups -> groups.twins().ofOldest());
+    }
+
+    @Override
+    public Map<Long, Long> twinsOf(List<Long> msgIds) {
+        return withGroups(groups -> groups.twins().of(msgIds));
     }
 
     @Override
     public RetryResult retryGroup(String groupId) {
+        return retrySelected(new MessageSelection("", requireGroupId(groupId), Long.MAX_VALUE));
+    }
+
+    private static String requireGroupId(String groupId) {
         if (!groupId.matches("\\p{XDigit}{12}")) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER, "groupId", "'" + groupId + "'", "the id of a group of dead letters");
         }
-        return asAdministrator(actions -> actions.retryGroup(groupId.toLowerCase(Locale.ROOT)));
+        return groupId.toLowerCase(Locale.ROOT);
     }
 
     @Override
     public ActionOutcome act(long msgId, MessageAction action, Duration wait) {
-        return withSingleActions(action, actions -> actions.act(msgId, action, wait));
+        return withSingleActions(action, ActionRange.ALL, actions -> actions.act(msgId, action, wait));
     }
 
     @Override
     public ActionCounts actOnAll(String selector, MessageAction action, Duration wait) {
         Selector compiled = compile(selector);
-        return withSingleActions(action, actions -> actions.actOnAll(compiled, action, wait));
+        return withSingleActions(action, ActionRange.ALL, actions -> actions.actOnAll(compiled, action, wait));
     }
 
-    private <T> T withSingleActions(MessageAction action, Function<SingleMessageActions, T> work) {
+    private <T> T withSingleActions(MessageAction action, ActionRange range, Function<SingleMessageActions, T> work) {
         if (!(action instanceof MessageAction.Delete)) {
             requireAdministrator();
         }
         VpnEpoch epoch = scope.epoch();
         EndpointDispatch dispatch = epoch.core().dispatchOf(scope.require(kind, name, Permission.CONSUME));
         return translatingReadFailures(
-                () -> work.apply(new SingleMessageActions(epoch.core(), dispatch, epoch.background())));
+                () -> work.apply(new SingleMessageActions(epoch.core(), dispatch, epoch.background(), range)));
     }
 
     @Override
@@ -204,11 +270,20 @@ public record EngineMessages(CallScope scope, EndpointKind kind, String name) im
                 epoch.core(), epoch.originBits(), endpoint, dispatch, scope.readableTopics(endpoint))));
     }
 
+    private <T> T withGroups(Function<DeadLetterGroups, T> work) {
+        return withListing(listing ->
+                work.apply(new DeadLetterGroups(listing, scope.epoch().state(DeadLetterIndexes.class))));
+    }
+
     private <T> T withActions(Function<MessageActions, T> work) {
+        return withActions(ActionRange.ALL, work);
+    }
+
+    private <T> T withActions(ActionRange range, Function<MessageActions, T> work) {
         VpnCore core = scope.core();
         EndpointConfig endpoint = scope.require(kind, name, Permission.CONSUME);
         EndpointDispatch dispatch = core.dispatchOf(endpoint);
-        return translatingReadFailures(() -> work.apply(new MessageActions(core, endpoint, dispatch)));
+        return translatingReadFailures(() -> work.apply(new MessageActions(core, endpoint, dispatch, range)));
     }
 
     private <T> T asAdministrator(Function<MessageActions, T> work) {

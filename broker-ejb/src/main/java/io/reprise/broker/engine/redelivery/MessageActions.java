@@ -14,12 +14,10 @@ import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.engine.state.BacklogAudit;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
-import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.RetryObstacle;
 import io.reprise.broker.model.management.RetryResult;
@@ -48,12 +46,18 @@ final class MessageActions {
     private final VpnCore core;
     private final EndpointConfig endpoint;
     private final EndpointDispatch dispatch;
+    private final ActionRange range;
     private final Map<Long, Integer> damagedSizes = new HashMap<>();
 
     MessageActions(VpnCore core, EndpointConfig endpoint, EndpointDispatch dispatch) {
+        this(core, endpoint, dispatch, ActionRange.ALL);
+    }
+
+    MessageActions(VpnCore core, EndpointConfig endpoint, EndpointDispatch dispatch, ActionRange range) {
         this.core = core;
         this.endpoint = endpoint;
         this.dispatch = dispatch;
+        this.range = range;
     }
 
     /** A selected message without its body, because a batch of 1,000 bodies could be large. See {@link DeadMessage}. */
@@ -81,21 +85,6 @@ final class MessageActions {
             counts.addBlocked(new RetryBlocker(RetryObstacle.DAMAGED, "its metadata cannot be read"));
         }
         return isDamaged;
-    }
-
-    RetryResult retryGroup(String groupId) {
-        RetryCounts counts = new RetryCounts();
-        forEachBatch(null, msgId -> isInGroup(msgId, groupId), batch -> retry(batch, counts));
-        return counts.result();
-    }
-
-    private boolean isInGroup(long msgId, String groupId) {
-        MessageSlot slot = core.reader().slot(msgId);
-        DeadLetter death = slot == null ? null : slot.deadLetter();
-        return slot != null
-                && death != null
-                && groupId.equals(DeadLetterGroup.idOf(
-                        death, Optional.ofNullable(dispatch.failures().of(slot, dispatch.attempts(msgId)))));
     }
 
     boolean retryOne(long msgId) {
@@ -171,15 +160,18 @@ final class MessageActions {
 
     /** Deletes the available messages that match, or all. Staged ones go first, so that none escapes through a concurrent release. */
     long purge(@Nullable Selector selector) {
+        if (range.group() != null) {
+            return delete(selector);
+        }
         EndpointConfig staging = core.directory().stagingQueues().of(endpoint);
         EndpointDispatch staged = staging == null ? null : core.dispatch().endpoint(staging.id());
-        long deleted = staged == null ? 0 : new MessageActions(core, staged.config(), staged).purge(selector);
+        long deleted = staged == null ? 0 : new MessageActions(core, staged.config(), staged, range).purge(selector);
         return deleted + (selector == null ? deleteAll() : delete(selector));
     }
 
     /** Reads no bodies. */
     private long deleteAll() {
-        long lastMsgId = core.callOnCommitter(VpnState::lastMsgId);
+        long lastMsgId = lastMsgId();
         long deleted = 0;
         while (true) {
             List<Long> reserved = dispatch.reservations().reserve(BATCH_SIZE, lastMsgId);
@@ -191,7 +183,7 @@ final class MessageActions {
         }
     }
 
-    private long delete(Selector selector) {
+    private long delete(@Nullable Selector selector) {
         long[] deleted = {0};
         forEachBatch(selector, batch -> {
             List<Long> reserved = batch.stream()
@@ -351,14 +343,11 @@ final class MessageActions {
 
     /** @param wanted tests a message before its body is read */
     private void forEachBatch(@Nullable Selector selector, Predicate<Long> wanted, Consumer<List<Candidate>> work) {
-        long lastMsgId = core.callOnCommitter(VpnState::lastMsgId);
+        long lastMsgId = lastMsgId();
         long from = 0;
         while (true) {
-            long after = from;
             List<Long> ids =
-                    core.callOnCommitter(state -> MessagePages.after(state, endpoint.id(), after, BATCH_SIZE)).stream()
-                            .filter(msgId -> msgId <= lastMsgId)
-                            .toList();
+                    idsAfter(from).stream().filter(msgId -> msgId <= lastMsgId).toList();
             if (ids.isEmpty()) {
                 return;
             }
@@ -369,6 +358,16 @@ final class MessageActions {
                     .toList());
             from = ids.get(ids.size() - 1);
         }
+    }
+
+    private long lastMsgId() {
+        return Math.min(range.throughMsgId(), core.callOnCommitter(VpnState::lastMsgId));
+    }
+
+    private List<Long> idsAfter(long msgId) {
+        return range.group() != null
+                ? range.group().read(msgId, BATCH_SIZE)
+                : core.callOnCommitter(state -> MessagePages.after(state, endpoint.id(), msgId, BATCH_SIZE));
     }
 
     /** Returns empty if the message is gone or does not match. A corrupt message matches no selector. */

@@ -5,9 +5,11 @@ import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.read.TimedSearch;
 import io.reprise.broker.engine.deliver.statistics.MessageStatus;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.log.Alias;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.MessageMatches;
 import io.reprise.broker.model.management.MessageState;
@@ -40,13 +42,21 @@ record MessageListing(
      * during the call are replaced by later ones.
      */
     List<MessageView> after(long msgId, int limit) {
+        return page(ids(false), msgId, limit);
+    }
+
+    TimedSearch.Batches<Long> ids(boolean newestFirst) {
+        return (fromMsgId, limit) -> core.callOnCommitter(state -> newestFirst
+                ? MessagePages.before(state, endpoint.id(), fromMsgId, limit)
+                : MessagePages.after(state, endpoint.id(), fromMsgId, limit));
+    }
+
+    private List<MessageView> page(TimedSearch.Batches<Long> source, long msgId, int limit) {
         List<MessageView> views = new ArrayList<>();
         long from = msgId;
         while (views.size() < limit) {
-            long afterMsgId = from;
             int remaining = limit - views.size();
-            List<Long> ids =
-                    core.callOnCommitter(state -> MessagePages.after(state, endpoint.id(), afterMsgId, remaining));
+            List<Long> ids = source.read(from, remaining);
             ids.forEach(id -> Optional.ofNullable(core.reader().slot(id))
                     .map(this::view)
                     .or(() -> damagedView(id))
@@ -60,11 +70,18 @@ record MessageListing(
         return views;
     }
 
-    MessageMatches search(MessageSearch request) {
+    /** Describes a dead letter with the failure that made it one. Empty if it is no longer stored, or the caller may not read it. */
+    Optional<MessageView> sample(long msgId) {
+        return Optional.ofNullable(core.reader().slot(msgId))
+                .filter(slot -> readableTopics.test(slot.topic()))
+                .map(slot -> view(slot, Optional.ofNullable(slot.alias()).map(Alias::failure)));
+    }
+
+    MessageMatches search(TimedSearch.Batches<Long> source, MessageSearch request) {
         TimedSearch search = new TimedSearch(request, core.reader(), core.clock());
         List<MessageView> found = new ArrayList<>();
         SearchProgress progress = search.run(
-                this::after,
+                (fromMsgId, limit) -> page(source, fromMsgId, limit),
                 MessageView::msgId,
                 view -> search.matches(
                         view.msgId(), view.deliveryCount(), view.deadLetter().orElse(null)),
@@ -104,6 +121,13 @@ record MessageListing(
     }
 
     private MessageView view(MessageSlot slot) {
+        return view(
+                slot,
+                Optional.ofNullable(dispatch.failures()
+                        .of(slot, dispatch.status(slot.msgId()).attempts())));
+    }
+
+    private MessageView view(MessageSlot slot, Optional<DeliveryFailure> failure) {
         MessageStatus status = dispatch.status(slot.msgId());
         return new MessageView(
                 slot.msgId(),
@@ -118,8 +142,9 @@ record MessageListing(
                 status.delayedUntilMillis(),
                 status.state() == MessageState.HELD ? heldReason(slot, status) : "",
                 Optional.ofNullable(slot.deadLetter()),
-                Optional.ofNullable(dispatch.failures().of(slot, status.attempts())),
-                dispatch.reservations().pendingAction(slot.msgId()));
+                failure,
+                dispatch.reservations().pendingAction(slot.msgId()),
+                Grouping.at(core.formatLevel()).idOf(slot));
     }
 
     private String heldReason(MessageSlot slot, MessageStatus status) {

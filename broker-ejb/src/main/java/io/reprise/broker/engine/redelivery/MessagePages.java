@@ -3,7 +3,9 @@ package io.reprise.broker.engine.redelivery;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Pages through an endpoint's ids, regardless of priority. Runs on the VPN's commit thread, between commits. */
 final class MessagePages {
@@ -11,17 +13,41 @@ final class MessagePages {
 
     /** Returns up to {@code limit} ids greater than {@code msgId}. A shorter page is the last. */
     static List<Long> after(VpnState state, long endpointId, long msgId, int limit) {
-        EndpointState endpoint = state.endpoint(endpointId);
+        return between(state.endpoint(endpointId), msgId, Long.MAX_VALUE, limit);
+    }
+
+    private static List<Long> between(@Nullable EndpointState endpoint, long afterMsgId, long throughMsgId, int limit) {
         List<Long> ids = new ArrayList<>();
         if (endpoint != null) {
             for (int lane : endpoint.laneNumbers()) {
                 int maxSize = ids.size() + limit;
-                endpoint.forEachInLane(lane, msgId + 1, id -> {
-                    ids.add(id);
-                    return ids.size() < maxSize;
-                });
+                endpoint.forEachInLane(
+                        lane, afterMsgId + 1, id -> id <= throughMsgId && ids.add(id) && ids.size() < maxSize);
             }
         }
         return ids.stream().sorted().limit(limit).toList();
+    }
+
+    /**
+     * Returns up to {@code limit} ids less than {@code msgId}, highest first. A shorter page is the last. A backlog can only be read upwards, so
+     * this reads a range below the id, which it doubles while the page has room, and halves if it holds more than a page.
+     */
+    static List<Long> before(VpnState state, long endpointId, long msgId, int limit) {
+        EndpointState endpoint = state.endpoint(endpointId);
+        List<Long> ids = new ArrayList<>();
+        long high = endpoint == null ? 0 : Math.min(msgId - 1, endpoint.lastMsgId());
+        long width = limit;
+        while (high > 0 && ids.size() < limit) {
+            long low = Math.max(0, high - width);
+            List<Long> found = between(endpoint, low, high, limit + 1);
+            if (found.size() > limit) {
+                width /= 2;
+            } else {
+                ids.addAll(found);
+                high = low;
+                width *= 2;
+            }
+        }
+        return ids.stream().sorted(Comparator.reverseOrder()).limit(limit).toList();
     }
 }

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Deletes, dead-letters or moves messages one by one, even while they are being redelivered. Not thread-safe. */
-record SingleMessageActions(VpnCore core, EndpointDispatch dispatch, Executor background) {
+record SingleMessageActions(VpnCore core, EndpointDispatch dispatch, Executor background, ActionRange range) {
     /** The most messages in flight that one bulk action takes. */
     private static final int MAX_IN_FLIGHT = 100;
 
@@ -146,6 +146,6 @@ record SingleMessageActions(VpnCore core, EndpointDispatch dispatch, Executor ba
     }
 
     private MessageActions bulk() {
-        return new MessageActions(core, dispatch.config(), dispatch);
+        return new MessageActions(core, dispatch.config(), dispatch, range);
     }
 }

@@ -12,6 +12,7 @@ import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.replay.ReplayFailure;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class EndpointState {
     private final StoredHorizons horizons = new StoredHorizons();
     private final SpoolTotals totals;
     private final RowMarker dirty;
+    private final List<WeakReference<LongConsumer>> removalWatchers = new ArrayList<>(0);
     private EndpointReplay replay = EndpointReplay.NONE;
     private long replaySkippedMessages;
     private UnconsumedCopies unconsumed = UnconsumedCopies.NONE;
@@ -331,6 +333,15 @@ public final class EndpointState {
         return backlogs.laneNumbers();
     }
 
+    /**
+     * Reports the id of each message that is removed, for as long as something else refers to the watcher. The whole backlogs that a replay
+     * sets aside or drops are not reported.
+     */
+    public void watchRemovals(LongConsumer watcher) {
+        removalWatchers.removeIf(each -> each.get() == null);
+        removalWatchers.add(new WeakReference<>(watcher));
+    }
+
     // ---- queries for starting a replay ----
 
     /** Returns the highest backlog generation so far. */
@@ -442,8 +453,18 @@ public final class EndpointState {
         markChanged();
         if (backlogs.roles().roleOf(generation) != Role.SET_ASIDE) {
             totals.addMessages(-1);
+            reportRemoval(msgId);
         }
         return true;
+    }
+
+    private void reportRemoval(long msgId) {
+        for (int i = 0; i < removalWatchers.size(); i++) {
+            LongConsumer watcher = removalWatchers.get(i).get();
+            if (watcher != null) {
+                watcher.accept(msgId);
+            }
+        }
     }
 
     /** Adds a signed number of bytes to a backlog's usage. */

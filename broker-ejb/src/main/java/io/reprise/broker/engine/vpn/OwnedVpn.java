@@ -31,6 +31,7 @@ import io.reprise.broker.engine.maintenance.Scrubber;
 import io.reprise.broker.engine.maintenance.SnapshotSweeper;
 import io.reprise.broker.engine.maintenance.UploadSweeper;
 import io.reprise.broker.engine.match.RoutingTable;
+import io.reprise.broker.engine.redelivery.DeadLetterIndexes;
 import io.reprise.broker.engine.redelivery.Settlements;
 import io.reprise.broker.engine.replay.AgingReplays;
 import io.reprise.broker.engine.replay.point.DeliveryPauses;
@@ -173,6 +174,7 @@ final class OwnedVpn implements VpnEpoch {
                         publishing,
                         new TemporaryEndpoints(core, leftOver),
                         new SubscriptionChanges(core),
+                        new DeadLetterIndexes(core),
                         new AgingReplays(core, recoveries.holds()))
                 .collect(Collectors.toUnmodifiableMap(Object::getClass, each -> each));
     }

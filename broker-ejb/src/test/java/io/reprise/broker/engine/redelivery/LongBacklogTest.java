@@ -14,14 +14,13 @@ import org.junit.jupiter.api.Test;
 class LongBacklogTest extends QueueFixture {
 
     @Test
-    void onlyTheOldestTenThousandDeadLettersAreGrouped() {
+    void allDeadLettersAreGrouped() {
         publishMany(10_007);
         messages("q").deadLetter("");
 
         List<DeadLetterGroup> groups = messages(DMQ).deadLetterGroups();
 
-        assertThat(groups).extracting(DeadLetterGroup::messages).containsExactly(10_000L, 7L);
-        assertThat(groups.get(1).id()).isEmpty();
+        assertThat(groups).extracting(DeadLetterGroup::messages).containsExactly(10_007L);
     }
 
     @Test

@@ -47,6 +47,7 @@ final class Simulation {
                 new ReplayRate(),
                 new ConsumedSelection(),
                 new MessageStates(),
+                new DeadLetterGroupCounts(),
                 new LiveStreams(),
                 new DirectMessages(),
                 new Conflation(),

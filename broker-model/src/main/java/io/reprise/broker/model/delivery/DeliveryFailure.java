@@ -1,7 +1,9 @@
 package io.reprise.broker.model.delivery;
 
+import io.reprise.broker.model.logging.StackFrames;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,9 +49,9 @@ public record DeliveryFailure(
                 ? causes.stream()
                 : Stream.concat(causes.stream().limit(MAX_CAUSES - 1), Stream.of(causes.get(causes.size() - 1)));
         int frameBytes = MAX_FRAME_BYTES / (1 + Math.min(causes.size(), MAX_CAUSES));
-        frames = firstLines(frames, frameBytes);
-        causes = kept.map(cause ->
-                        new Cause(cause.exceptionClass(), cause.message(), firstLines(cause.frames(), frameBytes)))
+        frames = StackFrames.shorten(frames, frameBytes);
+        causes = kept.map(cause -> new Cause(
+                        cause.exceptionClass(), cause.message(), StackFrames.shorten(cause.frames(), frameBytes)))
                 .toList();
     }
 
@@ -72,6 +74,21 @@ public record DeliveryFailure(
     /** Returns the innermost cause, or the exception itself if it has none. */
     public Cause rootCause() {
         return chain().get(causes.size());
+    }
+
+    /**
+     * Returns the application's frame that is closest to the root cause. If no frame is the application's, returns the root cause's top frame.
+     * Empty without a stack trace.
+     */
+    public String thrownAt() {
+        List<Cause> chain = chain();
+        for (int i = chain.size() - 1; i >= 0; i--) {
+            Optional<String> frame = StackFrames.applicationFrame(chain.get(i).frames());
+            if (frame.isPresent()) {
+                return frame.get();
+            }
+        }
+        return rootCause().frames().lines().findFirst().orElse("");
     }
 
     /** Returns the exception with its root cause, or a webhook's status with its answer, on one line. */
@@ -113,15 +130,6 @@ public record DeliveryFailure(
                                     + cause.frames().length());
         }
         return bytes;
-    }
-
-    private static String firstLines(String text, int maxBytes) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        int length = Math.min(bytes.length, maxBytes);
-        while (length > 0 && length < bytes.length && bytes[length] != '\n') {
-            length--;
-        }
-        return new String(bytes, 0, length, StandardCharsets.UTF_8);
     }
 
     /** The round trip through UTF-8 replaces unpaired surrogates, which cannot be stored. */

@@ -22,10 +22,21 @@ public record DeadLetterGroup(
             Pattern.compile("(?<!\\p{L})'[^']*+'|\"[^\"]*+\"|(?<![\\w-])(?=[\\w-]*\\d)[\\w-]++");
 
     /**
-     * Returns the id of a dead letter's group. It depends on the source endpoint, the reason, a webhook's status, the exception's class,
-     * and the root cause's class and message without its values.
+     * Returns the id of a dead letter's group. It depends on the source endpoint, the reason, the root cause's class, and
+     * {@linkplain DeliveryFailure#thrownAt where that was thrown}. Without a stack trace, it is the {@link #textIdOf}.
      */
     public static String idOf(DeadLetter death, Optional<DeliveryFailure> failure) {
+        String frame = failure.map(DeliveryFailure::thrownAt).orElse("");
+        return frame.isEmpty()
+                ? textIdOf(death, failure)
+                : hash(death, failure.orElseThrow().rootCause().exceptionClass() + "\n" + frame);
+    }
+
+    /**
+     * Returns the id by which releases up to 1.3 grouped, and which is accepted wherever a group's id is. It depends on the source endpoint,
+     * the reason, a webhook's status, the exception's class, and the root cause's class and message without its values.
+     */
+    public static String textIdOf(DeadLetter death, Optional<DeliveryFailure> failure) {
         String cause = failure.map(each -> String.join(
                         "\n",
                         Integer.toString(each.httpStatus()),
@@ -33,6 +44,10 @@ public record DeadLetterGroup(
                         each.rootCause().exceptionClass(),
                         VALUE.matcher(each.rootCause().message()).replaceAll("#")))
                 .orElse("");
+        return hash(death, cause);
+    }
+
+    private static String hash(DeadLetter death, String cause) {
         String key = String.join("\n", death.endpointName(), death.reason().text(), cause);
         return UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8))
                 .toString()

@@ -66,7 +66,7 @@ public interface EndpointMessages {
     void retryOne(long msgId);
 
     /**
-     * Groups the oldest 10,000 messages by cause, into at most 100 groups, largest first. A last group with an empty id counts all other
+     * Groups all messages by cause, into at most 100 groups, largest first. A last group with an empty id counts all other
      * messages, if there are any.
      */
     @Forwarded(QUERY)
@@ -98,7 +98,7 @@ public interface EndpointMessages {
         throw new UnsupportedOperationException("editAndRetry");
     }
 
-    /** Retries the dead letters of a {@link DeadLetterGroup}, including those beyond the oldest 10,000 messages. */
+    /** Retries the dead letters of a {@link DeadLetterGroup}. */
     @Forwarded(CHANGE)
     default RetryResult retryGroup(String groupId) {
         throw new UnsupportedOperationException("retryGroup");
@@ -126,6 +126,54 @@ public interface EndpointMessages {
     @Forwarded(CHANGE)
     default ActionCounts actOnAll(String selector, MessageAction action, Duration wait) {
         throw new UnsupportedOperationException("actOnAll");
+    }
+
+    /**
+     * Groups the matching dead letters by cause, into at most 1,000 groups. The broker reads each message's cause once. If the time limit ends
+     * that early, the result says so, and the next call continues.
+     */
+    @Forwarded(QUERY)
+    @SinceLevel(6)
+    default DeadLetterCounts countDeadLetters(DeadLetterFilter filter, Duration timeLimit) {
+        throw new UnsupportedOperationException("countDeadLetters");
+    }
+
+    /** Returns the exact number of matching messages, however long that takes. */
+    @Forwarded(QUERY)
+    @SinceLevel(6)
+    default long countMatching(DeadLetterFilter filter) {
+        throw new UnsupportedOperationException("countMatching");
+    }
+
+    /**
+     * Like {@link #search}, among the messages that match a filter, and in either order. While the causes of dead letters are still being
+     * read, a page can time out without examining a message.
+     */
+    @Forwarded(QUERY)
+    @SinceLevel(6)
+    default MessageMatches find(DeadLetterFilter filter, MessageSearch search, boolean newestFirst) {
+        throw new UnsupportedOperationException("find");
+    }
+
+    /** Like {@link #deadLetterTwins}, for some messages, whose twins may be anywhere on the queue. */
+    @Forwarded(QUERY)
+    @SinceLevel(6)
+    default Map<Long, Long> twinsOf(List<Long> msgIds) {
+        throw new UnsupportedOperationException("twinsOf");
+    }
+
+    /** Like {@link #retry}, for a selection. */
+    @Forwarded(CHANGE)
+    @SinceLevel(6)
+    default RetryResult retrySelected(MessageSelection selection) {
+        throw new UnsupportedOperationException("retrySelected");
+    }
+
+    /** Deletes a selection, as {@link #actOnAll} does. */
+    @Forwarded(CHANGE)
+    @SinceLevel(6)
+    default ActionCounts deleteSelected(MessageSelection selection, Duration wait) {
+        throw new UnsupportedOperationException("deleteSelected");
     }
 
     /** Removes the matching messages that are not in flight, and returns the number removed. */

@@ -2,10 +2,13 @@ package io.reprise.broker.model.spi;
 
 import io.reprise.broker.model.management.ActionCounts;
 import io.reprise.broker.model.management.ActionOutcome;
+import io.reprise.broker.model.management.DeadLetterCounts;
+import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageMatches;
+import io.reprise.broker.model.management.MessageSelection;
 import io.reprise.broker.model.management.RetryResult;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.search.MessageSearch;
@@ -39,4 +42,22 @@ public interface MessagesSpi extends EndpointMessages {
 
     @Override
     ActionCounts actOnAll(String selector, MessageAction action, Duration wait);
+
+    @Override
+    DeadLetterCounts countDeadLetters(DeadLetterFilter filter, Duration timeLimit);
+
+    @Override
+    long countMatching(DeadLetterFilter filter);
+
+    @Override
+    MessageMatches find(DeadLetterFilter filter, MessageSearch search, boolean newestFirst);
+
+    @Override
+    Map<Long, Long> twinsOf(List<Long> msgIds);
+
+    @Override
+    RetryResult retrySelected(MessageSelection selection);
+
+    @Override
+    ActionCounts deleteSelected(MessageSelection selection, Duration wait);
 }

@@ -71,7 +71,7 @@ public final class ExceptionChains {
 
     private static String framesOf(Throwable thrown) {
         try {
-            return StackFrames.format(thrown.getStackTrace(), MAX_FRAMES);
+            return StackFrames.formatWithApplication(thrown.getStackTrace(), MAX_FRAMES);
         } catch (RuntimeException broken) {
             return "";
         }

@@ -44,8 +44,9 @@ public final class ListQuery {
         Where whole = whereText == null || whereText.isEmpty()
                 ? Where.EVERYTHING
                 : Where.read(whereText, comparableColumns(all), problems);
-        this.where = whole.without(all.selectorFields().keySet());
-        this.listing = all.selecting(whole.asSelector(all.selectorFields(), problems));
+        Map<String, String> indexed = whole.exactValues(all.indexedFields());
+        this.where = whole.without(all.selectorFields().keySet()).without(indexed.keySet());
+        this.listing = all.narrowedTo(indexed).selecting(whole.asSelector(all.selectorFields(), problems));
         String selectText = parameters.get("select");
         this.select = selectText == null
                 ? Select.everything(listing.columns())
@@ -120,7 +121,7 @@ public final class ListQuery {
     /** Fills the page, and returns what it adds to the envelope's {@code meta}. */
     private Map<String, Object> list(List<Row> page) {
         boolean hasMore = collect(page);
-        Map<String, Object> meta = new LinkedHashMap<>();
+        Map<String, Object> meta = new LinkedHashMap<>(listing.meta());
         if (where.isEverything() || listing.countsMatching()) {
             meta.put("count", where.isEverything() ? listing.total() : countMatching());
         }

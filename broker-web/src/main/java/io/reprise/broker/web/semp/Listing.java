@@ -2,6 +2,7 @@ package io.reprise.broker.web.semp;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** A collection that is read in batches, in name order unless the implementation defines another. */
 public interface Listing {
@@ -20,6 +21,21 @@ public interface Listing {
     /** Returns the listing to read, given the selector that {@code where} makes of the {@link #selectorFields}; it may be empty. */
     default Listing selecting(String selector) {
         return this;
+    }
+
+    /** Returns the text attributes by whose exact value the listing can find rows, without reading the others. */
+    default Set<String> indexedFields() {
+        return Set.of();
+    }
+
+    /** Returns the listing of the rows that have these values of {@link #indexedFields}. There may be no values. */
+    default Listing narrowedTo(Map<String, String> values) {
+        return this;
+    }
+
+    /** Returns what the listing adds to the envelope's {@code meta}. */
+    default Map<String, Object> meta() {
+        return Map.of();
     }
 
     /** Adds the attributes that are too expensive to read for rows that are not returned. */

@@ -3,6 +3,7 @@ package io.reprise.broker.web.semp;
 import io.reprise.broker.web.request.Problems;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,6 +55,23 @@ final class Where {
         return new Where(comparisons.stream()
                 .filter(comparison -> !attributes.contains(comparison.attribute()))
                 .toList());
+    }
+
+    /** Returns the value of each of these attributes whose only comparison demands one non-empty text. */
+    Map<String, String> exactValues(Set<String> attributes) {
+        Map<String, String> values = new HashMap<>();
+        for (String attribute : attributes) {
+            List<Comparison> own = comparisons.stream()
+                    .filter(comparison -> comparison.attribute().equals(attribute))
+                    .toList();
+            if (own.size() == 1 && own.get(0).operator().equals("==")) {
+                Wildcard.of(own.get(0).operand())
+                        .literal()
+                        .filter(text -> !text.isEmpty())
+                        .ifPresent(text -> values.put(attribute, text));
+            }
+        }
+        return values;
     }
 
     /** Translates the comparisons of some attributes. {@code fields} has their names in a message selector. */

@@ -2,6 +2,7 @@ package io.reprise.broker.web.semp;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** A pattern in which {@code *} matches any characters, and a backslash escapes the next character. Immutable. */
@@ -29,6 +30,11 @@ final class Wildcard {
         }
         literals.add(literal.toString());
         return new Wildcard(literals);
+    }
+
+    /** Returns the only text that matches, or empty if the pattern has an asterisk. */
+    Optional<String> literal() {
+        return literals.size() == 1 ? Optional.of(literals.get(0)) : Optional.empty();
     }
 
     /** Returns the same pattern as a comparison in a message selector. */

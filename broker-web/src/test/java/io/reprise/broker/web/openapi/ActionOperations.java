@@ -195,11 +195,7 @@ final class ActionOperations {
     static Map<String, Schema<?>> schemas() {
         Map<String, Schema<?>> schemas = new LinkedHashMap<>();
         schemas.put("Nothing", Fields.of("An object without attributes.").schema());
-        schemas.put(
-                "Selection",
-                Fields.of("The messages to act on.")
-                        .text("selector", "A Jakarta Messaging selector. If omitted, all messages match.")
-                        .schema());
+        schemas.put("Selection", selection("The messages to act on. deadLetterMsgs takes only a selector."));
         putMessageActions(schemas);
         putRepair(schemas);
         schemas.put("EraseMsgs", eraseMsgs());
@@ -282,12 +278,7 @@ final class ActionOperations {
     }
 
     private static void putMessageActions(Map<String, Schema<?>> schemas) {
-        schemas.put(
-                "RetrySelection",
-                Fields.of("The dead letters to retry. Set at most one field; without one, all match.")
-                        .text("selector", "A Jakarta Messaging selector.")
-                        .text("groupId", "A group from deadLetterGroups.")
-                        .schema());
+        schemas.put("RetrySelection", selection("The dead letters to retry."));
         schemas.put(
                 "MoveMsg",
                 Fields.of("Where the message goes.")
@@ -317,6 +308,16 @@ final class ActionOperations {
                         .schema());
         schemas.put("DeletedMsgs", removedMessages("deletedMsgCount"));
         schemas.put("DeadLetteredMsgs", removedMessages("deadLetteredMsgCount"));
+    }
+
+    private static Schema<?> selection(String subject) {
+        return Fields.of(subject + " Set selector or groupId; without either, all match.")
+                .text("selector", "A Jakarta Messaging selector.")
+                .text("groupId", "A group from deadLetterGroups.")
+                .number(
+                        "throughMsgId",
+                        "The highest msgId to take, which spares the messages that arrived after a count.")
+                .schema();
     }
 
     private static Schema<?> removedMessages(String field) {
@@ -379,6 +380,10 @@ final class ActionOperations {
                 .number("removedNotLoggedMsgCount", "With dryRun: how many of these are not in the log.")
                 .number("discardedMsgCount", "With dryRun: how many of the removed ones would not be delivered at all.")
                 .number("keptMsgCount", "With dryRun: how many would stay on the endpoint.")
+                .flag("replacesReplay", "With dryRun: whether the start would cancel an unfinished replay.")
+                .number(
+                        "replacedMsgCount",
+                        "With dryRun: how many unconsumed messages of that replay would leave the endpoint, in addition to removedMsgCount.")
                 .number("missingMsgCount", "With dryRun: how many of the consumed messages are not in the log.")
                 .number(
                         "unrecordedBeforeTime",

@@ -39,10 +39,13 @@ final class Envelopes {
                 meta().number("count", "The current number of matching objects.")
                         .object("paging", "SempPaging")
                         .flag("timeLimitReached", "Whether a search stopped before it filled the page.")
+                        .number(
+                                "uncountedMsgCount",
+                                "Present while deadLetterGroups is incomplete: the messages still to be counted. Repeat the request.")
                         .add(
                                 "warnings",
                                 new ArraySchema().items(new StringSchema()),
-                                "Names a message that a search missed only by the type of a property.")
+                                "Says what the list lacks, such as a message that a search missed only by the type of a property.")
                         .schema());
         schemas.put(
                 "SempErrorDetail",

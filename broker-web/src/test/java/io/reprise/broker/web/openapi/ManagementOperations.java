@@ -238,6 +238,8 @@ final class ManagementOperations {
                                 Parameters.flag(false),
                                 "Adds headers, properties and a preview. Requires the admin or browse role.")))
                         .withLast(Parameters.forSearches())
+                        .withLast(List.of(Parameters.query(
+                                "order", Parameters.oneOf("asc", "asc", "desc"), "Sort order by message id.")))
                         .failsWith(ErrorCode.INVALID_SELECTOR)
                         .list("MonitorMsgVpn{Endpoint}Msg"),
                 Description.of(
@@ -356,7 +358,8 @@ final class ManagementOperations {
                         .list("MonitorMsgVpnAlarm"),
                 Description.of(
                                 "DeadLetterGroupResource.list",
-                                "Groups the oldest 10,000 dead letters on a queue by cause, largest group first.")
+                                "Groups the dead letters on a queue by cause, largest group first.")
+                        .withLast(List.of(Parameters.timeLimit()))
                         .except("topicEndpoints")
                         .list("MonitorMsgVpnQueueDeadLetterGroup"),
                 Description.of(

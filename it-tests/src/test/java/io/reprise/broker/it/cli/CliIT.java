@@ -121,6 +121,10 @@ class CliIT {
         assertThat(onCall.run("dead causes invoices").ok()).contains("Could not book; caused by java.sql.SQLException");
         onCall.run("dead retry invoices --cause 0123456789ab").failed(5);
         String cause = onCall.rows("dead causes invoices").get(0).getString("groupId");
+        assertThat(onCall.rows("dead list invoices --newest-first --cause " + cause))
+                .hasSize(1);
+        assertThat(onCall.run("dead delete invoices --cause " + cause).failed(2))
+                .contains("deletes 1 message");
         assertThat(onCall.run("dead retry invoices --cause " + cause).ok()).isEqualTo("Retried 1 message.\n");
 
         cli.run("queue create parked").ok();

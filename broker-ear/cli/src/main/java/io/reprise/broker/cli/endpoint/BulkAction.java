@@ -21,7 +21,7 @@ final class BulkAction {
         return selector == null ? Map.of() : Map.of("selector", selector);
     }
 
-    static JsonObject run(Session session, Endpoint endpoint, String action, Map<String, String> selection) {
+    static JsonObject run(Session session, Endpoint endpoint, String action, Map<String, ?> selection) {
         Semp semp = session.semp();
         long total = backlog(semp, endpoint);
         var result = CompletableFuture.supplyAsync(() -> semp.action(endpoint.path() + "/" + action, selection));

@@ -1,5 +1,6 @@
 package io.reprise.broker.cli.endpoint;
 
+import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Semp;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.terminal.CommandFailure;
@@ -11,6 +12,7 @@ import io.reprise.broker.cli.terminal.TextFile;
 import jakarta.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "dead", description = "See why messages failed, and retry them.")
+@Command(name = "dead", description = "See why messages failed, and retry or delete them.")
 public record DeadLetterCommands(Session session) {
     public static final String DEFAULT_QUEUE = "#DEAD_MSG_QUEUE";
 
@@ -45,6 +47,11 @@ public record DeadLetterCommands(Session session) {
         @Nullable
         String where() {
             return origin().map(DeadLetterCommands::failedOn).orElse(null);
+        }
+
+        String where(String cause) {
+            return origin().map(name -> failedOn(name) + ",").orElse("")
+                    + Semp.equalTo("deadLetterGroupId", cause.toLowerCase(Locale.ROOT));
         }
 
         String deadQueue(Semp semp) {
@@ -102,9 +109,17 @@ public record DeadLetterCommands(Session session) {
     }
 
     @Command(description = "List dead messages with the reason and the last exception.")
-    void list(@Mixin Source source, @Mixin MessageList messages) {
+    void list(
+            @Mixin Source source,
+            @Mixin MessageList messages,
+            @Option(names = "--cause", paramLabel = "CAUSE_ID", description = "List only this group of 'dead causes'.")
+                    @Nullable
+                    String cause) {
         session.print(
-                messages.read(session, Endpoint.queue(source.deadQueue(session.semp())), source.where()),
+                messages.read(
+                        session,
+                        Endpoint.queue(source.deadQueue(session.semp())),
+                        cause == null ? source.where() : source.where(cause)),
                 new Table()
                         .column("ID", "msgId")
                         .time("FAILED", "deathTime")
@@ -136,7 +151,24 @@ public record DeadLetterCommands(Session session) {
 
     private List<JsonObject> groups(Source source) {
         Semp semp = session.semp();
-        return semp.list(Semp.queue(source.deadQueue(semp)) + "/deadLetterGroups", source.where(), Long.MAX_VALUE);
+        String path = Semp.queue(source.deadQueue(semp)) + "/deadLetterGroups";
+        String where = source.where();
+        session.warn(awaitCount(path + "?count=1" + (where == null ? "" : "&where=" + BrokerHttp.encode(where))));
+        return semp.list(path, where, Long.MAX_VALUE);
+    }
+
+    /** Repeats the request until the broker has counted all messages, or gains on them no more, and returns the last answer. */
+    private JsonObject awaitCount(String request) {
+        long before = Long.MAX_VALUE;
+        while (true) {
+            JsonObject page = session.semp().monitorPage(request);
+            long uncounted = Fields.number(Fields.child(page, "meta"), "uncountedMsgCount");
+            if (uncounted == 0 || uncounted >= before) {
+                return page;
+            }
+            session.terminal().note("Counting: " + Fields.messages(uncounted) + " to go.");
+            before = uncounted;
+        }
     }
 
     @Command(description = "Return dead messages to their source queues. Exits with 1 if some could not be returned.")
@@ -161,7 +193,9 @@ public record DeadLetterCommands(Session session) {
                 session,
                 Endpoint.queue(deadQueue),
                 "retryMsgs",
-                cause == null ? BulkAction.selecting(selector) : group(source, cause));
+                cause == null
+                        ? BulkAction.selecting(selector)
+                        : countGroup(source, cause).bound(Map.of("groupId", cause)));
         session.print(result, "Retried " + Fields.messages(result, "retriedMsgCount") + ".");
         if (Fields.number(result, "stayedMsgCount") > 0) {
             throw ExitCode.FAILED.failure(Fields.messages(result, "stayedMsgCount") + " could not be retried: "
@@ -169,13 +203,31 @@ public record DeadLetterCommands(Session session) {
         }
     }
 
-    private Map<String, String> group(Source source, String id) {
-        if (groups(source).stream()
-                .noneMatch(group -> Fields.text(group, "groupId").equalsIgnoreCase(id))) {
+    @Command(description = "Delete the dead messages of one cause.")
+    void delete(
+            @Mixin Source source,
+            @Option(names = "--cause", required = true, paramLabel = "CAUSE_ID", description = "As in 'dead causes'.")
+                    String cause) {
+        Endpoint deadQueue = Endpoint.queue(source.deadQueue(session.semp()));
+        CountedMessages counted = countGroup(source, cause);
+        session.confirm("This deletes " + Fields.messages(counted.count()) + " from " + deadQueue.describe() + "."
+                + counted.caveat());
+        JsonObject result = BulkAction.run(session, deadQueue, "deleteMsgs", counted.bound(Map.of("groupId", cause)));
+        session.print(result, "Deleted " + Fields.messages(result, "deletedMsgCount") + ".");
+        long missed = counted.count() - Fields.number(result, "deletedMsgCount");
+        if (missed > 0) {
+            session.terminal().note("In flight or already gone: " + Fields.messages(missed) + ".");
+        }
+    }
+
+    private CountedMessages countGroup(Source source, String id) {
+        Semp semp = session.semp();
+        CountedMessages counted = CountedMessages.read(semp, Endpoint.queue(source.deadQueue(semp)), source.where(id));
+        if (counted.count() == 0) {
             throw ExitCode.NOT_FOUND.failure(
                     "No dead messages have the cause '" + id + "'. See " + session.mention("dead causes") + ".");
         }
-        return Map.of("groupId", id);
+        return counted;
     }
 
     @Command(description = "Replace a dead message with one that has a corrected body, and retry that.")

@@ -10,6 +10,7 @@ import io.reprise.broker.model.spi.BrokenPoints;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** What the commands for queues and for topic endpoints have in common. */
@@ -61,11 +62,16 @@ record EndpointActions(Session session, Endpoint endpoint) {
         }
         JsonObject state = session.semp().monitor(endpoint.path());
         long total = Endpoint.messagesIn(state);
+        CountedMessages counted = session.asks()
+                ? CountedMessages.of(session.semp(), state)
+                : new CountedMessages(total, OptionalLong.empty());
         boolean allListed = total == Fields.number(state, "spooledMsgCount");
         session.confirm(() -> "This deletes " + (allListed ? "" : "up to ")
                 + (selector == null ? "" : countMatches(selector, Fields.number(state, "stagedMsgCount")) + " of ")
-                + Fields.messages(total) + " from " + endpoint.describe() + ".");
-        JsonObject result = BulkAction.run(session, endpoint, "deleteMsgs", BulkAction.selecting(selector));
+                + Fields.messages(total) + " from " + endpoint.describe() + "."
+                + (session.asks() ? counted.caveat() : ""));
+        JsonObject result =
+                BulkAction.run(session, endpoint, "deleteMsgs", counted.bound(BulkAction.selecting(selector)));
         session.print(result, "Deleted " + Fields.messages(result, "deletedMsgCount") + ".");
         if (Fields.number(result, "pendingMsgCount") > 0) {
             session.terminal()

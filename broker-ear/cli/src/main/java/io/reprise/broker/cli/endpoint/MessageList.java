@@ -22,10 +22,14 @@ public final class MessageList {
             description = "List at most N messages. Default: 100.")
     private int count = 100;
 
+    @Option(names = "--newest-first", description = "Start with the newest message.")
+    private boolean newestFirst;
+
     List<JsonObject> read(Session session, Endpoint endpoint, @Nullable String where) {
         // Check the login first: fetch() retries if denied, and WildFly locks a user out after ten wrong passwords.
         session.semp().monitor(endpoint.path());
-        List<JsonObject> messages = fetch(session.semp(), endpoint.path() + "/msgs", where);
+        List<JsonObject> messages =
+                fetch(session.semp(), endpoint.path() + (newestFirst ? "/msgs?order=desc" : "/msgs"), where);
         if (messages.size() <= count) {
             return messages;
         }
@@ -36,7 +40,7 @@ public final class MessageList {
     /** Omits the content for a user who may see only the metadata. */
     private List<JsonObject> fetch(Semp semp, String path, @Nullable String where) {
         try {
-            return semp.list(path + "?content=true", where, count + 1L);
+            return semp.list(path + (newestFirst ? "&" : "?") + "content=true", where, count + 1L);
         } catch (CommandFailure failure) {
             if (failure.exitCode() != ExitCode.DENIED) {
                 throw failure;

@@ -1,16 +1,19 @@
 package io.reprise.broker.web.management.message;
 
 import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.web.broker.EngineResource;
-import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
-import io.reprise.broker.web.semp.Row;
+import io.reprise.broker.web.semp.ListQuery;
+import io.reprise.broker.web.semp.SearchTime;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
@@ -18,16 +21,22 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The dead letters on a queue, grouped by cause. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class DeadLetterGroupResource extends EngineResource {
     private static final AttributeTable<DeadLetterGroup> METADATA = metadata();
-    private static final AttributeTable<DeadLetterGroup> WITH_FAILURES =
-            FailureFields.addTo(metadata(), group -> group.sample().flatMap(MessageView::lastFailure));
+    private static final AttributeTable<DeadLetterGroup> WITH_FAILURES = FailureFields.addTo(
+                    metadata(), group -> group.sample().flatMap(MessageView::lastFailure))
+            .text(
+                    "thrownAt",
+                    group -> group.sample()
+                            .flatMap(MessageView::lastFailure)
+                            .map(DeliveryFailure::thrownAt)
+                            .orElse(""));
     public static final Columns COLUMNS = WITH_FAILURES.columns();
 
     @GET
@@ -35,19 +44,14 @@ public final class DeadLetterGroupResource extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam EndpointCall call) {
         AttributeTable<DeadLetterGroup> attributes = call.maySeePayloads() ? WITH_FAILURES : METADATA;
-        return RowListing.respond(
+        MessageSource source = new MessageSource(
+                redelivery.messages(call.managementCaller(), call.kind(), call.name()),
+                UpgradeSpi.of(broker()).level());
+        return ListQuery.respond(
                 call.semp(),
-                attributes.columns(),
-                () -> {
-                    EndpointActions.requireQueue(call);
-                    return call.messages(routing, redelivery).deadLetterGroups();
-                },
-                group -> new Row(position(group), attributes.read(group, call.vpn(), call.name()), Map.of()));
-    }
-
-    /** Rows are sorted by name: the largest group first, and the ungrouped messages last. */
-    private static String position(DeadLetterGroup group) {
-        return group.id().isEmpty() ? "others" : (Long.MAX_VALUE - group.messages()) + " " + group.id();
+                Set.of(SearchTime.PARAMETER),
+                (parameters, problems) -> new DeadLetterGroupListing(
+                        call, attributes, source, new SearchTime(parameters, problems), DeadLetterFilter.NONE));
     }
 
     private static AttributeTable<DeadLetterGroup> metadata() {

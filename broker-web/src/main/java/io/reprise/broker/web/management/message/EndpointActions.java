@@ -6,6 +6,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ActionCounts;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
+import io.reprise.broker.model.management.MessageSelection;
 import io.reprise.broker.model.management.RetryResult;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.web.broker.EngineResource;
@@ -43,6 +44,7 @@ public final class EndpointActions extends EngineResource {
 
     private static final String SELECTOR = "selector";
     private static final String GROUP = "groupId";
+    private static final String THROUGH = "throughMsgId";
     private static final String MESSAGE = "replicationGroupMsgId";
     private static final String SOURCE_QUEUE = "sourceQueueName";
 
@@ -51,13 +53,9 @@ public final class EndpointActions extends EngineResource {
     @Path(ENDPOINT + "/retryMsgs")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response retryMsgs(@BeanParam EndpointCall call, InputStream json) {
-        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(SELECTOR, GROUP));
-        fields.rejectBoth(SELECTOR, GROUP);
-        Optional<String> group = fields.text(GROUP, "the id of a group of dead letters");
-        String selector = readSelector(fields);
+        MessageSelection selection = readSelection(call, json);
         requireQueue(call);
-        EndpointMessages messages = call.messages(routing, redelivery);
-        RetryResult result = group.map(messages::retryGroup).orElseGet(() -> messages.retry(selector));
+        RetryResult result = retry(call.messages(routing, redelivery), selection);
         Map<String, Object> notRetried = new LinkedHashMap<>();
         result.stayed().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
@@ -73,12 +71,27 @@ public final class EndpointActions extends EngineResource {
                         notRetried));
     }
 
+    /** Prefers the operations that every format level has. */
+    private static RetryResult retry(EndpointMessages messages, MessageSelection selection) {
+        if (selection.throughMsgId() != Long.MAX_VALUE) {
+            return messages.retrySelected(selection);
+        }
+        return selection.groupId().isEmpty()
+                ? messages.retry(selection.selector())
+                : messages.retryGroup(selection.groupId());
+    }
+
     /** Deletes messages, except those in their first attempt, and returns their number. */
     @PUT
     @Path(ENDPOINT + "/deleteMsgs")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response deleteMsgs(@BeanParam EndpointCall call, InputStream json) {
-        return actOnAll(call, json, new MessageAction.Delete(), "deletedMsgCount");
+        MessageSelection selection = readSelection(call, json);
+        EndpointMessages messages = call.messages(routing, redelivery);
+        ActionCounts counts = selection.groupId().isEmpty() && selection.throughMsgId() == Long.MAX_VALUE
+                ? messages.actOnAll(selection.selector(), new MessageAction.Delete(), ATTEMPT_WAIT)
+                : messages.deleteSelected(selection, ATTEMPT_WAIT);
+        return respond(call, counts, "deletedMsgCount");
     }
 
     /** Dead-letters messages, except those in their first attempt, and returns their number. */
@@ -86,12 +99,13 @@ public final class EndpointActions extends EngineResource {
     @Path(ENDPOINT + "/deadLetterMsgs")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response deadLetterMsgs(@BeanParam EndpointCall call, InputStream json) {
-        return actOnAll(call, json, new MessageAction.DeadLetter(), "deadLetteredMsgCount");
+        String selector = readSelector(JsonFields.ofBody(call.semp().uri(), json, Set.of(SELECTOR)));
+        ActionCounts counts =
+                call.messages(routing, redelivery).actOnAll(selector, new MessageAction.DeadLetter(), ATTEMPT_WAIT);
+        return respond(call, counts, "deadLetteredMsgCount");
     }
 
-    private Response actOnAll(EndpointCall call, InputStream json, MessageAction action, String countName) {
-        String selector = readSelector(JsonFields.ofBody(call.semp().uri(), json, Set.of(SELECTOR)));
-        ActionCounts counts = call.messages(routing, redelivery).actOnAll(selector, action, ATTEMPT_WAIT);
+    private static Response respond(EndpointCall call, ActionCounts counts, String countName) {
         return SempResponses.done(call.semp(), Map.of(countName, counts.done(), "pendingMsgCount", counts.pending()));
     }
 
@@ -140,6 +154,15 @@ public final class EndpointActions extends EngineResource {
             throw new BrokerException(
                     ErrorCode.NOT_ALLOWED, call.description() + " has no dead messages to retry; allowed: a queue");
         }
+    }
+
+    private static MessageSelection readSelection(EndpointCall call, InputStream json) {
+        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(SELECTOR, GROUP, THROUGH));
+        fields.rejectBoth(SELECTOR, GROUP);
+        String group = fields.text(GROUP, "the id of a group of dead letters").orElse("");
+        long throughMsgId = fields.number(THROUGH, 0, Long.MAX_VALUE, "the msgId of the newest message to take")
+                .orElse(Long.MAX_VALUE);
+        return new MessageSelection(readSelector(fields), group, throughMsgId);
     }
 
     /** Returns "" for all messages. An empty selector is refused, because its sender probably did not mean all. */

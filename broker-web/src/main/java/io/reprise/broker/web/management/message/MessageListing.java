@@ -2,28 +2,35 @@ package io.reprise.broker.web.management.message;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.MessageMatches;
 import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.Listing;
 import io.reprise.broker.web.semp.Row;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The messages of an endpoint in id order. A row's name is its message id. {@code search} is null when one message is read. */
 public record MessageListing(
-        EndpointMessages messages,
+        MessageSource source,
         EndpointCall call,
         boolean withContent,
         @Nullable SearchQuery search,
-        Twins twins) implements Listing {
-    MessageListing(EndpointMessages messages, EndpointCall call, boolean withContent, @Nullable SearchQuery search) {
-        this(messages, call, withContent, search, new Twins(messages));
-    }
+        DeadLetterFilter filter,
+        boolean newestFirst)
+        implements Listing {
+    private static final String GROUP = "deadLetterGroupId";
+    /** The highest id that a cursor can hold. */
+    private static final long AFTER_NEWEST = 999_999_999_999_999_999L;
+    /** Unlike a search, a list fills its page however long that takes. */
+    private static final Duration UNLIMITED = Duration.ofDays(1);
 
     @Override
     public Columns columns() {
@@ -40,7 +47,8 @@ public record MessageListing(
     public Row loadDetails(Row row) {
 
         try {
-            return messages.content(parseMsgId(row.name()))
+            return source.messages()
+                    .content(parseMsgId(row.name()))
                     .map(message -> MessageContentFields.addTo(row, message, true))
                     .orElse(row);
         } catch (BrokerException unreadable) {
@@ -53,10 +61,34 @@ public record MessageListing(
 
     @Override
     public Batch readAfter(String afterName, int limit) {
-        long afterMsgId = afterName.isEmpty() ? 0 : parseMsgId(afterName);
-        List<MessageView> views = messages.after(afterMsgId, limit);
-        return Batch.of(
-                views.stream().map(view -> MessageRows.row(call, view, twins)).toList(), limit);
+        long fromMsgId = afterName.isEmpty() ? start() : parseMsgId(afterName);
+        List<MessageView> views = isPlain()
+                ? source.messages().after(fromMsgId, limit)
+                : find(new MessageSearch("", fromMsgId, limit, UNLIMITED)).messages();
+        return Batch.of(MessageRows.rows(call, views, source), limit);
+    }
+
+    private long start() {
+        return newestFirst ? AFTER_NEWEST : 0;
+    }
+
+    /** Whether the queries that every format level has are enough. */
+    private boolean isPlain() {
+        return !newestFirst && filter.equals(DeadLetterFilter.NONE);
+    }
+
+    private MessageMatches find(MessageSearch request) {
+        return isPlain() ? source.messages().search(request) : source.messages().find(filter, request, newestFirst);
+    }
+
+    @Override
+    public Set<String> indexedFields() {
+        return source.indexedFields(GROUP);
+    }
+
+    @Override
+    public Listing narrowedTo(Map<String, String> values) {
+        return new MessageListing(source, call, withContent, search, MessageSource.filter(values, GROUP), newestFirst);
     }
 
     @Override
@@ -67,19 +99,16 @@ public record MessageListing(
     @Override
     public Listing selecting(String selector) {
         SearchQuery query = Objects.requireNonNull(search).and(selector);
-        return query.applyTo(call, this, () -> 0, request -> {
-            MessageMatches matches = messages.search(request);
-            return new SearchQuery.Found(
-                    matches.messages().stream()
-                            .map(view -> MessageRows.row(call, view, twins))
-                            .toList(),
-                    matches.progress());
+        return query.applyTo(call, this, this::start, request -> {
+            MessageMatches matches = find(request);
+            return new SearchQuery.Found(MessageRows.rows(call, matches.messages(), source), matches.progress());
         });
     }
 
     @Override
     public int total() {
-        return (int) Math.min(messages.count(), Integer.MAX_VALUE);
+        long count = isPlain() ? source.messages().count() : source.messages().countMatching(filter);
+        return (int) Math.min(count, Integer.MAX_VALUE);
     }
 
     /**

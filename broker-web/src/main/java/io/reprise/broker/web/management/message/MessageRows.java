@@ -9,11 +9,13 @@ import io.reprise.broker.web.management.endpoint.EndpointCollection;
 import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.Row;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
 /** Converts messages to API rows. Times are Unix seconds. Exception details need permission to see payloads. */
 public final class MessageRows {
+    private static final String TWIN = "twinMsgId";
     private static final Function<EndpointCollection, AttributeTable<MessageView>> METADATA =
             EndpointCollection.precomputed(MessageRows::metadata);
     private static final Function<EndpointCollection, AttributeTable<MessageView>> WITH_FAILURES =
@@ -23,7 +25,7 @@ public final class MessageRows {
     private MessageRows() {}
 
     public static Columns columns(EndpointCollection collection, boolean showsPayloads) {
-        return attributes(collection, showsPayloads).columns().and(Twins.ATTRIBUTE, Long.class);
+        return attributes(collection, showsPayloads).columns().and(TWIN, Long.class);
     }
 
     private static AttributeTable<MessageView> attributes(EndpointCollection collection, boolean showsPayloads) {
@@ -61,10 +63,17 @@ public final class MessageRows {
         return message -> message.deadLetter().map(reader).orElse(ifNotDead);
     }
 
-    static Row row(EndpointCall call, MessageView message, Twins twins) {
+    static List<Row> rows(EndpointCall call, List<MessageView> messages, MessageSource source) {
+        Map<Long, Long> twins = source.twinsOf(messages);
+        return messages.stream()
+                .map(message -> row(call, message, twins.getOrDefault(message.msgId(), 0L)))
+                .toList();
+    }
+
+    private static Row row(EndpointCall call, MessageView message, long twinMsgId) {
         Map<String, Object> attributes =
                 attributes(call.collection(), call.maySeePayloads()).read(message, call.vpn(), call.name());
-        attributes.put(Twins.ATTRIBUTE, twins.of(message));
+        attributes.put(TWIN, twinMsgId);
         String name = Long.toString(message.msgId());
         String uri = call.semp()
                 .link("monitor", "msgVpns", call.vpn(), call.collection().segment(), call.name(), "msgs", name);

@@ -2,11 +2,14 @@ package io.reprise.broker.web.management.message;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.ActionOutcome;
+import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
@@ -53,13 +56,27 @@ public final class Messages extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam EndpointCall call) {
         return ListQuery.respond(
-                call.semp(), Set.of("content", SearchQuery.SELECTOR, SearchTime.PARAMETER), (parameters, problems) -> {
+                call.semp(),
+                Set.of("content", "order", SearchQuery.SELECTOR, SearchTime.PARAMETER),
+                (parameters, problems) -> {
                     boolean content = parameters.flag("content", problems);
                     if (content) {
                         Payloads.requireAccess(call);
                     }
+                    boolean newestFirst = parameters
+                            .oneOf("order", problems, "asc", "desc")
+                            .orElse("asc")
+                            .equals("desc");
+                    if (newestFirst) {
+                        UpgradeSpi.of(broker()).level().require(FormatLevel.SIX, "Listing the newest messages first");
+                    }
                     return new MessageListing(
-                            call.messages(routing, redelivery), call, content, SearchQuery.read(parameters, problems));
+                            source(call),
+                            call,
+                            content,
+                            SearchQuery.read(parameters, problems),
+                            DeadLetterFilter.NONE,
+                            newestFirst);
                 });
     }
 
@@ -68,10 +85,10 @@ public final class Messages extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam EndpointCall call, @PathParam("msgId") String msgId) {
         MessageListing listing =
-                new MessageListing(call.messages(routing, redelivery), call, call.maySeePayloads(), null);
+                new MessageListing(source(call), call, call.maySeePayloads(), null, DeadLetterFilter.NONE, false);
         ObjectQuery query = ObjectQuery.read(call.semp(), listing.columns());
-        MessageView message = require(call, listing.messages(), MessageListing.parseMsgId(msgId));
-        Row row = MessageRows.row(call, message, listing.twins());
+        MessageView message = require(call, listing.source().messages(), MessageListing.parseMsgId(msgId));
+        Row row = MessageRows.rows(call, List.of(message), listing.source()).get(0);
         return query.respond(listing.withContent() ? listing.loadDetails(row) : row)
                 .build();
     }
@@ -153,6 +170,11 @@ public final class Messages extends EngineResource {
                 ? List.of()
                 : List.of("The replay log does not record this correction, so a recovery cannot repeat it. "
                         + "Take a new backup once it has been processed.");
+    }
+
+    private MessageSource source(EndpointCall call) {
+        return new MessageSource(
+                call.messages(routing, redelivery), UpgradeSpi.of(broker()).level());
     }
 
     private static MessageView require(EndpointCall call, EndpointMessages messages, long msgId) {

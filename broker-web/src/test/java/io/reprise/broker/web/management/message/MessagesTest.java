@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.DeadLetterCounts;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.MessageView;
@@ -16,6 +17,7 @@ import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;
 import io.reprise.broker.web.TestResponse;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -229,6 +231,59 @@ class MessagesTest {
         assertThat(putAction("queues/q/msgs/1/move", "{}").text()).contains("queueName", "MISSING_PARAMETER");
         assertThat(putAction("queues/q/msgs/1/move", "{'queueName':'none'}").text())
                 .contains("'none' does not exist");
+    }
+
+    @Test
+    void aSourceBehindManyOlderDeadLettersIsCountedListedNewestFirstAndDeletedOnlyAsCounted() {
+        engine.createEndpoint(EndpointKind.QUEUE, "eu/mail,1");
+        engine.publish(Collections.nCopies(
+                        10_001, Message.to(TopicName.queueTopic("eu/mail,1")).build())
+                .toArray(Message[]::new));
+        server.vpn().messages(EndpointKind.QUEUE, "eu/mail,1").deadLetter("");
+        server.vpn().messages(EndpointKind.QUEUE, "q").deadLetter("size <= 11");
+
+        TestResponse groups = getDead("deadLetterGroups?where=deathEndpointName==q");
+        assertThat(groups.column("msgCount")).containsExactly("11");
+        TestResponse newest = getDead("msgs?where=deathEndpointName==q&order=desc&count=2");
+        assertThat(newest.column("topic")).containsExactly("t11", "t10");
+        assertThat(newest.meta().getInt("count")).isEqualTo(11);
+        assertThat(getDead("msgs?" + newest.nextPage()).column("topic")).containsExactly("t9", "t8");
+        assertThat(getDead("msgs?where=deathEndpointName==q,topic!=t2&order=desc&selector=size%3C4")
+                        .column("topic"))
+                .containsExactly("t3", "t1");
+        assertThat(getDead("msgs?where=deathEndpointName==eu/mail%5C,1").meta().getInt("count"))
+                .isEqualTo(10_001);
+        assertThat(getDead("deadLetterGroups?where=deathEndpointName==eu*").column("msgCount"))
+                .containsExactly("10001");
+        assertThat(server.spy().calls(EndpointMessages.class, "after")).isEmpty();
+
+        server.vpn().messages(EndpointKind.QUEUE, "q").deadLetter("");
+        String counted = "{'groupId':'%s','throughMsgId':%s}"
+                .formatted(
+                        groups.column("groupId").get(0), newest.column("msgId").get(0));
+        assertThat(putAction(DMQ_PATH + "/deleteMsgs", counted).data().getInt("deletedMsgCount"))
+                .isEqualTo(11);
+        assertThat(putAction(DMQ_PATH + "/retryMsgs", counted).data().getInt("retriedMsgCount"))
+                .isZero();
+        assertThat(putAction(DMQ_PATH + "/deleteMsgs", "{'groupId':''}").status())
+                .isEqualTo(400);
+        assertThat(getDead("deadLetterGroups").column("msgCount")).containsExactly("10001", "12");
+    }
+
+    @Test
+    void anIncompleteCountIsReportedEvenIfItHasNoRowYet() {
+        server.spy()
+                .intercept(
+                        EndpointMessages.class, "countDeadLetters", call -> new DeadLetterCounts(List.of(), 0, 4_000));
+
+        TestResponse groups = getDead("deadLetterGroups?where=deathEndpointName==q&timeLimit=1");
+
+        assertThat(groups.meta().getInt("uncountedMsgCount")).isEqualTo(4_000);
+        assertThat(groups.text()).contains("The count is incomplete");
+    }
+
+    private TestResponse getDead(String path) {
+        return server.as("admin").get("SEMP/v2/monitor/" + VPN + "/" + DMQ_PATH + "/" + path);
     }
 
     @Test

@@ -1,0 +1,81 @@
+package io.reprise.broker.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** What the commands make of answers that are partial, or that replace something. */
+class IncidentAnswersTest {
+    private static final String VPN = "msgVpns/default/";
+    private static final String MONITOR = "/reprise/SEMP/v2/monitor/" + VPN;
+
+    @RegisterExtension
+    final MockBroker broker = new MockBroker();
+
+    private void answerCounts(IntSupplier uncounted) {
+        broker.answer(MONITOR + "queues/d/deadLetterGroups", 200, request -> {
+            int left = uncounted.getAsInt();
+            return "{'data':[{'groupId':'a','msgCount':%d}],'meta':{'uncountedMsgCount':%d,'warnings':[%s]}}"
+                    .formatted(777 - left, left, left == 0 ? "" : "'Incomplete'")
+                    .replace('\'', '"');
+        });
+    }
+
+    @Test
+    void causesWaitForTheWholeCount() {
+        AtomicInteger left = new AtomicInteger(4);
+        answerCounts(() -> Math.max(0, left.decrementAndGet()));
+
+        assertThat(broker.run(0, "dead causes --dead-queue d")).contains("777").doesNotContain("Incomplete");
+    }
+
+    @Test
+    void causesWarnOfACountThatDoesNotAdvance() {
+        answerCounts(() -> 7);
+
+        assertThat(broker.run(0, "dead causes --dead-queue d")).contains("770", "Warning: Incomplete");
+    }
+
+    @Test
+    void aGroupIsDeletedOnlyUpToItsNewestCountedMessage() {
+        broker.answerSemp("monitor/nodes", "[{'formatLevel':6}]")
+                .answerSemp("monitor/" + VPN + "queues/d", "{}")
+                .answerSemp("monitor/" + VPN + "queues/d/msgs", "[{'msgId':91}],'meta':{'count':30}")
+                .answerSemp("action/" + VPN + "queues/d/deleteMsgs", "{'deletedMsgCount':30}");
+
+        assertThat(broker.run(2, "dead delete --dead-queue d --cause 0123456789ab"))
+                .contains("deletes 30 messages");
+        broker.run(0, "dead delete --dead-queue d --cause 0123456789ab --yes");
+
+        assertThat(broker.requests())
+                .filteredOn(request -> request.method().equals("PUT"))
+                .singleElement()
+                .satisfies(request -> assertThat(request.body()).contains("\"throughMsgId\":91", "0123456789ab"));
+    }
+
+    @Test
+    void aScriptThatReplacesAReplayIsWarnedAndSucceeds() {
+        broker.answerSemp("action/" + VPN + "queues/q/startReplay", "{'replacesReplay':true,'replacedMsgCount':5}");
+
+        assertThat(broker.run(0, "replay start q --selector customer=43"))
+                .contains("cancels the unfinished replay to q, and removes 5 messages");
+    }
+
+    @Test
+    void aFullReplayLogShowsWithTheLogAndInJsonOnly() {
+        String alarms = "[{'alarmName':'replay-log-filling'},{'alarmName':'replay-stalled'}]";
+        broker.answer("/reprise/health", 503, request -> "{\"checks\":[]}")
+                .answerSemp("monitor/about", "{}")
+                .answerSemp("monitor/nodes", "[]")
+                .answerSemp("monitor/alarms", alarms)
+                .answerSemp("monitor/" + VPN + "alarms", alarms)
+                .answerSemp("monitor/" + VPN + "replayLogs", "[{'replayLogName':'all'}]");
+
+        assertThat(broker.run(4, "status")).contains("replay-stalled").doesNotContain("replay-log-filling");
+        assertThat(broker.run(4, "status --json")).contains("replay-log-filling");
+        assertThat(broker.run(0, "log show")).contains("The log is full");
+    }
+}

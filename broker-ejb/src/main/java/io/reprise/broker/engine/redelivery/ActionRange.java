@@ -1,0 +1,14 @@
+package io.reprise.broker.engine.redelivery;
+
+import io.reprise.broker.engine.deliver.read.TimedSearch;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages among which a bulk action chooses.
+ *
+ * @param group the ids of a group of dead letters; null for all of the endpoint's messages
+ * @param throughMsgId the highest id to take
+ */
+record ActionRange(TimedSearch.@Nullable Batches<Long> group, long throughMsgId) {
+    static final ActionRange ALL = new ActionRange(null, Long.MAX_VALUE);
+}

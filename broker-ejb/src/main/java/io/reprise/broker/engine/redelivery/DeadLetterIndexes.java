@@ -1,0 +1,62 @@
+package io.reprise.broker.engine.redelivery;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.model.management.DeadLetterFilter;
+import io.reprise.broker.model.spi.memory.MemoryAccount;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/** The {@link DeadLetterIndex}es of a VPN. They are a cache: built on request, and dropped when unused or short of memory. Thread-safe. */
+public final class DeadLetterIndexes {
+    private static final Duration MAX_IDLE = Duration.ofHours(1);
+
+    private final VpnCore core;
+    private final Map<Key, DeadLetterIndex> indexes = new ConcurrentHashMap<>();
+    private final MemoryAccount memory;
+
+    private record Key(long queueId, Grouping grouping) {}
+
+    public DeadLetterIndexes(VpnCore core) {
+        this.core = core;
+        this.memory = core.openCache(reason -> dropIf(index -> true));
+    }
+
+    DeadLetterIndex of(long queueId) {
+        return of(queueId, Grouping.at(core.formatLevel()));
+    }
+
+    /** Returns the index that can answer for a filter. A group's id that is unknown under the current rule may follow the other one. */
+    DeadLetterIndex answering(long queueId, DeadLetterFilter filter, long deadlineMillis) {
+        DeadLetterIndex current = of(queueId);
+        boolean isUnknown = !filter.groupId().isEmpty()
+                && current.read(deadlineMillis, table -> table.uncounted() == 0 && table.size(filter) == 0);
+        return isUnknown ? of(queueId, Grouping.at(core.formatLevel()).other()) : current;
+    }
+
+    private DeadLetterIndex of(long queueId, Grouping grouping) {
+        return indexes.computeIfAbsent(
+                new Key(queueId, grouping),
+                key -> new DeadLetterIndex(core, queueId, grouping, () -> {
+                    charge();
+                    memory.shrinkCaches();
+                }));
+    }
+
+    void dropIdle() {
+        dropIf(index -> core.clock().millis() - index.usedMillis() > MAX_IDLE.toMillis());
+    }
+
+    /** A request that is using a dropped index finishes with it. */
+    private void dropIf(Predicate<DeadLetterIndex> unwanted) {
+        if (indexes.values().removeIf(unwanted)) {
+            charge();
+        }
+    }
+
+    private synchronized void charge() {
+        memory.set(
+                indexes.values().stream().mapToLong(DeadLetterIndex::sizeBytes).sum());
+    }
+}

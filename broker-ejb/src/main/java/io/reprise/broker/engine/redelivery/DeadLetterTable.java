@@ -1,0 +1,215 @@
+package io.reprise.broker.engine.redelivery;
+
+import io.reprise.broker.engine.collection.PackedMap;
+import io.reprise.broker.engine.collection.PackedTable;
+import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.management.DeadLetterFilter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages of one queue by group, source and original, without an object for each message or group. It holds no text of a failure.
+ *
+ * <p>A message is first {@linkplain #add added}, and later {@linkplain #count counted}, in id order, once its cause has been read. A dead letter
+ * then joins two <em>sets</em>: its group, which has a positive number, and its source, which has a negative one. Not thread-safe.
+ */
+final class DeadLetterTable {
+    private static final long NO_SET = 0;
+    private static final int ESTIMATED_ROW_BYTES = 32;
+    private static final Pattern GROUP_ID = Pattern.compile("[0-9a-f]{12}");
+
+    /** By message id: its original's id, its group's number, and its time of death. */
+    private final PackedTable messages = new PackedTable(1);
+    /** Pairs of an original's id and a message id. */
+    private final PackedTable copies = new PackedTable(2);
+    /** Pairs of a set's number and a message id. */
+    private final PackedTable members = new PackedTable(2);
+    /** A group's number, a time of death and a message id. A message keeps the time of its first death, so times are not in id order. */
+    private final PackedTable times = new PackedTable(3);
+    /** By a group's number: its id, and its source's number. */
+    private final PackedTable groups = new PackedTable(1);
+
+    private final PackedMap groupNumbers = new PackedMap();
+    private final Map<String, Long> sourceNumbers = new HashMap<>();
+    private final PackedMap setSizes = new PackedMap();
+    private long lastNumber;
+    private long countedThroughMsgId;
+    private long uncounted;
+
+    record Group(String id, long messages, long firstTimeMillis, long lastTimeMillis, long firstMsgId) {}
+
+    /** The largest of the groups that match a filter, and the totals of all that match. */
+    record Summary(List<Group> largest, long groups, long messages, long uncounted) {}
+
+    void add(long msgId, long rootMsgId) {
+        messages.put(msgId, rootMsgId, NO_SET, 0);
+        if (rootMsgId != 0) {
+            copies.put(rootMsgId, msgId);
+        }
+        uncounted++;
+    }
+
+    long uncounted() {
+        return uncounted;
+    }
+
+    /** There must be one. */
+    long nextUncounted() {
+        return Objects.requireNonNull(messages.higher(countedThroughMsgId))[0];
+    }
+
+    /** Counts the {@link #nextUncounted} message. {@code death} is null if it is not a dead letter, or cannot be read. */
+    void count(long msgId, @Nullable DeadLetter death, String groupId) {
+        countedThroughMsgId = msgId;
+        uncounted--;
+        if (death == null) {
+            return;
+        }
+        long source = sourceNumbers.computeIfAbsent(death.endpointName(), name -> -nextNumber());
+        long id = HexFormat.fromHexDigitsToLong(groupId);
+        long group = groupNumbers.getOrDefault(id, NO_SET);
+        if (group == NO_SET) {
+            group = nextNumber();
+            groupNumbers.put(id, group);
+            groups.put(group, id, source);
+        }
+        messages.put(msgId, rootOf(msgId), group, death.timeMillis());
+        times.put(group, death.timeMillis(), msgId);
+        join(group, msgId);
+        join(sourceOf(group), msgId);
+    }
+
+    void remove(long msgId) {
+        long[] row = messages.remove(msgId);
+        if (row == null) {
+            return;
+        }
+        copies.remove(row[1], msgId);
+        uncounted -= msgId > countedThroughMsgId ? 1 : 0;
+        long group = row[2];
+        if (group == NO_SET) {
+            return;
+        }
+        times.remove(group, row[3], msgId);
+        if (leave(sourceOf(group), msgId)) {
+            sourceNumbers.values().remove(sourceOf(group));
+        }
+        if (leave(group, msgId)) {
+            groupNumbers.remove(Objects.requireNonNull(groups.remove(group))[1]);
+        }
+    }
+
+    private long nextNumber() {
+        return ++lastNumber;
+    }
+
+    private void join(long set, long msgId) {
+        members.put(set, msgId);
+        setSizes.put(set, sizeOf(set) + 1);
+    }
+
+    /** Returns whether the set has become empty. */
+    private boolean leave(long set, long msgId) {
+        members.remove(set, msgId);
+        setSizes.put(set, sizeOf(set) - 1);
+        return sizeOf(set) == 0 && setSizes.remove(set);
+    }
+
+    long size(DeadLetterFilter filter) {
+        return filter.equals(DeadLetterFilter.NONE) ? messages.size() : sizeOf(setOf(filter));
+    }
+
+    /** Returns the next ids of a source or group, beyond {@code fromMsgId}. */
+    List<Long> ids(DeadLetterFilter filter, long fromMsgId, int limit, boolean newestFirst) {
+        return pairedWith(members, setOf(filter), fromMsgId, limit, newestFirst);
+    }
+
+    /** Returns the oldest messages that have the same original as this one, which may be among them. */
+    List<Long> copiesOf(long msgId, int limit) {
+        return pairedWith(copies, rootOf(msgId), 0, limit, false);
+    }
+
+    private static List<Long> pairedWith(PackedTable pairs, long key, long fromMsgId, int limit, boolean descending) {
+        List<Long> ids = new ArrayList<>();
+        long[] pair = {key, fromMsgId};
+        while (ids.size() < limit) {
+            pair = descending ? pairs.lower(pair) : pairs.higher(pair);
+            if (pair == null || pair[0] != key) {
+                break;
+            }
+            ids.add(pair[1]);
+        }
+        return ids;
+    }
+
+    Summary summary(DeadLetterFilter filter, int maxGroups) {
+        long set = setOf(filter);
+        Comparator<Long> smallestFirst =
+                Comparator.<Long>comparingLong(this::sizeOf).thenComparing(Comparator.reverseOrder());
+        PriorityQueue<Long> largest = new PriorityQueue<>(smallestFirst);
+        long[] matching = {0};
+        groups.forEach(row -> {
+            if (filter.equals(DeadLetterFilter.NONE) || row[0] == set || row[2] == set) {
+                if (++matching[0] <= maxGroups) {
+                    largest.add(row[0]);
+                } else if (sizeOf(row[0]) > sizeOf(largest.element())) {
+                    largest.remove();
+                    largest.add(row[0]);
+                }
+            }
+        });
+        return new Summary(
+                largest.stream()
+                        .sorted(smallestFirst.reversed())
+                        .map(this::describe)
+                        .toList(),
+                matching[0],
+                size(filter),
+                uncounted);
+    }
+
+    private Group describe(long group) {
+        return new Group(
+                HexFormat.of().toHexDigits(Objects.requireNonNull(groups.get(group))[1], 12),
+                sizeOf(group),
+                Objects.requireNonNull(times.higher(group, Long.MIN_VALUE, 0))[1],
+                Objects.requireNonNull(times.lower(group, Long.MAX_VALUE, 0))[1],
+                Objects.requireNonNull(members.higher(group, 0))[1]);
+    }
+
+    long estimatedBytes() {
+        return ESTIMATED_ROW_BYTES * ((long) messages.size() + groups.size());
+    }
+
+    private long setOf(DeadLetterFilter filter) {
+        long source = sourceNumbers.getOrDefault(filter.source(), NO_SET);
+        if (filter.groupId().isEmpty()) {
+            return source;
+        }
+        long group = GROUP_ID.matcher(filter.groupId()).matches()
+                ? groupNumbers.getOrDefault(HexFormat.fromHexDigitsToLong(filter.groupId()), NO_SET)
+                : NO_SET;
+        return group == NO_SET || filter.source().isEmpty() || sourceOf(group) == source ? group : NO_SET;
+    }
+
+    private long sizeOf(long set) {
+        return setSizes.getOrDefault(set, 0);
+    }
+
+    private long sourceOf(long group) {
+        return Objects.requireNonNull(groups.get(group))[2];
+    }
+
+    private long rootOf(long msgId) {
+        long[] row = messages.get(msgId);
+        return row == null ? 0 : row[1];
+    }
+}

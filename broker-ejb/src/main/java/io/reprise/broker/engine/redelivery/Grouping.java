@@ -1,0 +1,34 @@
+package io.reprise.broker.engine.redelivery;
+
+import io.reprise.broker.engine.log.Alias;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.management.DeadLetterGroup;
+import java.util.Optional;
+
+/** The rule that gives a dead letter its group. It uses the stored failure, so a message never changes its group while it is on a queue. */
+enum Grouping {
+    BY_FRAME,
+    /** The rule of releases up to 1.3, whose nodes compute a message's group themselves. */
+    BY_TEXT;
+
+    static Grouping at(FormatLevel level) {
+        return level.allows(FormatLevel.SIX) ? BY_FRAME : BY_TEXT;
+    }
+
+    Grouping other() {
+        return this == BY_FRAME ? BY_TEXT : BY_FRAME;
+    }
+
+    /** Returns an empty id if the message is not a dead letter. */
+    String idOf(MessageSlot slot) {
+        DeadLetter death = slot.deadLetter();
+        if (death == null) {
+            return "";
+        }
+        Optional<DeliveryFailure> failure = Optional.ofNullable(slot.alias()).map(Alias::failure);
+        return this == BY_FRAME ? DeadLetterGroup.idOf(death, failure) : DeadLetterGroup.textIdOf(death, failure);
+    }
+}
