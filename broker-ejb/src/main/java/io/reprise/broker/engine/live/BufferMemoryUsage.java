@@ -1,6 +1,8 @@
 package io.reprise.broker.engine.live;
 
 import io.reprise.broker.model.spi.memory.MemoryAccount;
+import java.util.Collection;
+import java.util.function.Predicate;
 
 /**
  * Counts one subscriber's buffered messages against the memory budget. Subscribers share a message's content. Guarded
@@ -34,6 +36,12 @@ final class BufferMemoryUsage {
             chargeReferences();
         }
         account.drop(update.content().charge(), taken);
+    }
+
+    /** Removes the unwanted updates from a collection, and stops counting them. */
+    void discardIf(Collection<Update> updates, Predicate<Update> unwanted) {
+        updates.stream().filter(unwanted).forEach(update -> remove(update, false));
+        updates.removeIf(unwanted);
     }
 
     void add(Selected message) {

@@ -4,7 +4,7 @@ import java.util.Collection;
 
 /**
  * Finds out, a page at a time, whether a returning subscriber has missed a message that was evicted from the {@link History}. That
- * message's topic is either among the {@link EmptiedHistories}, or has a later message in the history, so only what followed the
+ * message's topic is either among the {@link Subjects#emptied} ones, or has a later message in the history, so only what followed the
  * position is examined. The matching subjects are examined instead if they are few, or if the position is too old for the first list.
  *
  * <p>Evictions during the check are noticed by the subscriber's {@link HistoryScan}. Used only by the {@link LiveLoop}.

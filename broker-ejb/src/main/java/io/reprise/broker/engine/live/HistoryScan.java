@@ -19,7 +19,6 @@ final class HistoryScan implements Scan {
     private final Consumer<Selected> subscriber;
 
     private long positionMsgId;
-    private boolean hasManySubjects;
     private boolean hasGap;
     private boolean isComplete;
 
@@ -54,11 +53,6 @@ final class HistoryScan implements Scan {
         return hasGap;
     }
 
-    /** Returns the id through which all messages have been selected. */
-    long positionMsgId() {
-        return positionMsgId;
-    }
-
     void evicted(long msgId, boolean isNewest) {
         hasGap |= msgId > positionMsgId && msgId <= range.throughMsgId() && (isNewest || !range.newestOnly());
     }
@@ -73,8 +67,7 @@ final class HistoryScan implements Scan {
 
     /** Returns whether more may follow. */
     private boolean selectMore(long nowMillis) {
-        Collection<Subject> few = hasManySubjects ? null : search.findIfFew();
-        hasManySubjects = few == null;
+        Collection<Subject> few = search.findIfFew();
         return few == null ? filter(nowMillis) : merge(few, nowMillis);
     }
 

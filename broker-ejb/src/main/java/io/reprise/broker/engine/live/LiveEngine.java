@@ -17,6 +17,8 @@ import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.live.LiveSubscription;
+import io.reprise.broker.model.live.MirrorRequest;
+import io.reprise.broker.model.live.MirrorSubscription;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.KeyProperties;
@@ -214,6 +216,13 @@ public final class LiveEngine implements LiveFeed {
                     "one subject without wildcards");
         }
         LiveStream stream = new LiveStream(request, onReady, host, client, context.memory());
+        loop.submit(() -> state.subscribe(stream));
+        return stream;
+    }
+
+    public MirrorSubscription mirror(MirrorRequest request, Runnable onReady, ClientCounters client) {
+        requireServed();
+        MirrorStream stream = new MirrorStream(request, onReady, host, client, context.memory());
         loop.submit(() -> state.subscribe(stream));
         return stream;
     }

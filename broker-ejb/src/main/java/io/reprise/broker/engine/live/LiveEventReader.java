@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns a {@link LiveStream}'s buffered items into events for its subscriber, and reads any content that is not in
+ * Turns a {@link PolledStream}'s buffered items into events for its subscriber, and reads any content that is not in
  * memory. Safe to call from any thread. May block on the database.
  *
  * @param relocate receives the messages of a log entry in which a snapshot has moved
@@ -61,6 +61,21 @@ record LiveEventReader(
                     "the snapshot of '" + snapshot.subject().topic + "' was replaced before it was read", null);
         }
         return null;
+    }
+
+    /** Like the method above. The message's own position is its head, because later guaranteed messages have yet to be delivered. */
+    @Nullable
+    Received read(DirectRange.Found found, Supplier<List<Snapshot>> upcoming, LongSupplier discardedBefore) {
+        Received snapshot = read(found.snapshot(), upcoming);
+        if (snapshot == null) {
+            return null;
+        }
+        LiveMessage read = snapshot.message();
+        LiveMessage message =
+                new LiveMessage(read.message(), false, read.position(), read.position(), read.publishedMillis());
+        return found.type() == LiveMessageType.UPDATE
+                ? new Received(found.type(), message, discardedBefore.getAsLong(), OptionalLong.of(found.afterMsgId()))
+                : new Received(found.type(), message, 0, OptionalLong.empty());
     }
 
     /** Returns a retained message; null if it has expired or is deleted. Throws if it is unreadable. */

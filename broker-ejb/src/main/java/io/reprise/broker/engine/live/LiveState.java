@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.live;
 
+import static java.util.Objects.requireNonNull;
+
 import io.reprise.broker.engine.live.LiveStore.DirectSnapshot;
 import io.reprise.broker.engine.log.DelayedSlots;
 import io.reprise.broker.engine.log.Effect;
@@ -14,9 +16,13 @@ import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -38,6 +44,10 @@ final class LiveState {
     private final Subscriptions subscriptions;
 
     private final WriteBehind unwritten = new WriteBehind();
+
+    /** Tells the {@link Update#order}s of this state from those of all others. */
+    private final long sequenceId = UUID.randomUUID().getLeastSignificantBits();
+
     private long lastMsgId;
     private long lastOrder;
     private long idlePositionsMillis;
@@ -54,7 +64,7 @@ final class LiveState {
         this.clock = clock;
         this.idlePositionsMillis = clock.millis();
         this.signals = signals;
-        this.subjects = new Subjects(counters, pageSize);
+        this.subjects = new Subjects(counters, pageSize, this::reportDeletion);
         this.subscriptions = new Subscriptions(subjects);
     }
 
@@ -64,6 +74,10 @@ final class LiveState {
 
     long lastMsgId() {
         return lastMsgId;
+    }
+
+    long sequenceId() {
+        return sequenceId;
     }
 
     PublishPoint now() {
@@ -78,6 +92,14 @@ final class LiveState {
 
     void recovered(MessageSlot slot, boolean isSnapshot, boolean inHistory) {
         subjects.recovered(slot, isSnapshot, inHistory, currentLimits.get(), clock.millis());
+        if (isSnapshot) {
+            Subject subject = requireNonNull(subjects.find(slot.topic()));
+            subject.snapshotOrder = ++lastOrder;
+            if (slot.direct()) {
+                // Only the time of its write is known, so a subscriber that received it just before then gets it again.
+                subjects.snapshots().markDirect(subject, lastOrder, slot.msgId() - 1);
+            }
+        }
     }
 
     void recoveredThrough(long msgId) {
@@ -103,18 +125,25 @@ final class LiveState {
         try {
             LiveLimits limits = currentLimits.get();
             long now = clock.millis();
+            Set<Long> removed = removedSnapshots(head);
             for (MessageSlot slot : head.messages()) {
-                onCommitted(slot, entry, limits, now);
-            }
-            for (Effect effect : head.effects()) {
-                if (effect instanceof Effect.Removed removed && removesSnapshots(removed)) {
-                    for (long msgId : removed.msgIds()) {
-                        subjects.snapshotRemoved(msgId);
-                    }
+                boolean isSnapshot = DelayedSlots.isSnapshot(slot);
+                if (Subjects.isSequenced(slot)) {
+                    // A message that deletes a snapshot replaces it, and is removed in the same entry.
+                    onPublished(
+                            slot,
+                            Update.SnapshotChange.of(isSnapshot, removed.contains(slot.msgId())),
+                            entry,
+                            limits,
+                            now);
+                } else if (slot.direct() && isSnapshot) {
+                    onSnapshotStored(slot, limits);
                 }
             }
+            removed.forEach(subjects::snapshotRemoved);
         } catch (RuntimeException e) {
             subjects.invalidate(head.lastMsgId());
+            subjects.deleted().markUnknown(++lastOrder);
             endAll("the live event loop failed: " + e);
             throw e;
         } finally {
@@ -122,18 +151,22 @@ final class LiveState {
         }
     }
 
-    private void onCommitted(MessageSlot slot, LoopEvent.Entry entry, LiveLimits limits, long now) {
-        if (Subjects.isSequenced(slot)) {
-            onPublished(slot, entry, limits, now);
-        } else if (slot.direct() && DelayedSlots.isSnapshot(slot)) {
-            onSnapshotStored(slot, limits);
+    private static Set<Long> removedSnapshots(EntryHead head) {
+        Set<Long> msgIds = new LinkedHashSet<>();
+        for (Effect effect : head.effects()) {
+            if (effect instanceof Effect.Removed removed && removesSnapshots(removed)) {
+                Arrays.stream(removed.msgIds()).forEach(msgIds::add);
+            }
         }
+        return msgIds;
     }
 
-    private void onPublished(MessageSlot slot, LoopEvent.Entry entry, LiveLimits limits, long now) {
+    private void onPublished(
+            MessageSlot slot, Update.SnapshotChange change, LoopEvent.Entry entry, LiveLimits limits, long now) {
         Subject subject = subjects.find(slot.topic());
         EndpointIds receivers = receivers(slot.topic(), subject);
-        boolean isSnapshot = DelayedSlots.isSnapshot(slot);
+        boolean isSnapshot = change != Update.SnapshotChange.NONE;
+        long order = ++lastOrder;
         Content content = receivers.isEmpty() && !isSnapshot ? null : Content.committed(slot, entry.body());
         if (isSnapshot && subject != null) {
             unwritten.remove(subject);
@@ -144,6 +177,9 @@ final class LiveState {
             subjects.scans().evicted(slot.topic(), slot.msgId(), true);
         } else {
             subjects.committed(slot, isSnapshot, inMemory, limits, now);
+            if (isSnapshot) {
+                requireNonNull(subjects.find(slot.topic())).snapshotOrder = order;
+            }
         }
         lastMsgId = slot.msgId();
         if (Subjects.isEarly(slot, now)) {
@@ -153,7 +189,7 @@ final class LiveState {
             if (!content.isInMemory()) {
                 subjects.unread().add(slot.msgId(), now);
             }
-            Update update = new Update(++lastOrder, slot.topic(), content, slot.subject(), slot.msgId());
+            Update update = new Update(order, slot.topic(), content, slot.subject(), slot.msgId(), change);
             subscriptions.forEach(
                     receivers,
                     entry.isFarBehind() ? stream -> offerWhenBehind(stream, update) : stream -> offer(stream, update));
@@ -185,13 +221,17 @@ final class LiveState {
         Content content = Content.direct(message, head, receivedMillis, Expiry.of(arrivalMillis, message.ttlMillis()));
         EndpointIds receivers = receivers(topic, existingSubject);
         long order = ++lastOrder;
-        if (message.becomesSnapshot()) {
+        Update.SnapshotChange change = Update.SnapshotChange.of(message.becomesSnapshot(), message.deletesSnapshot());
+        if (change != Update.SnapshotChange.NONE) {
             Subject subject = subjects.putDirectSnapshot(topic, content, currentLimits.get(), receivedMillis);
             subjects.snapshots().markDirect(subject, order, lastMsgId);
             unwritten.add(subject, content, message, lastMsgId);
+            if (change == Update.SnapshotChange.DELETE) {
+                reportDeletion(subject);
+            }
         }
         if (!receivers.isEmpty()) {
-            Update update = new Update(order, topic, content, head, lastMsgId);
+            Update update = new Update(order, topic, content, head, lastMsgId, change);
             subscriptions.forEach(receivers, stream -> offer(stream, update));
         }
     }
@@ -201,7 +241,8 @@ final class LiveState {
         String topic = message.topic().text();
         Content content = Content.direct(
                 message, SubjectPosition.NONE, receivedMillis, Expiry.of(receivedMillis, message.ttlMillis()));
-        Update update = new Update(++lastOrder, topic, content, SubjectPosition.NONE, lastMsgId);
+        Update update =
+                new Update(++lastOrder, topic, content, SubjectPosition.NONE, lastMsgId, Update.SnapshotChange.NONE);
         subscriptions.forEach(receivers(topic, subjects.find(topic)), stream -> {
             if (stream.wantsRetransmissions()) {
                 offer(stream, update);
@@ -233,7 +274,7 @@ final class LiveState {
 
     // ---- subscribers ----
 
-    void subscribe(LiveStream stream) {
+    void subscribe(PolledStream<?> stream) {
         if (!stream.isAlive()) {
             return;
         }
@@ -249,7 +290,7 @@ final class LiveState {
         }
     }
 
-    private void begin(LiveStream stream) {
+    private void begin(PolledStream<?> stream) {
         evictExpired();
         subscriptions.add(stream);
         if (stream.begin()) {
@@ -285,14 +326,14 @@ final class LiveState {
     /** Tells the streams that have read everything that they are complete through the VPN's newest message. */
     void advanceIdlePositions() {
         for (Subscriber subscriber : subscriptions.all()) {
-            if (subscriber instanceof LiveStream stream && stream.advanceIfIdle(lastMsgId)) {
+            if (subscriber instanceof PolledStream<?> stream && stream.advanceIfIdle(now())) {
                 signals.accept(stream);
             }
         }
     }
 
     void eraseBuffered(Predicate<Content> erased) {
-        subscriptions.all().forEach(stream -> stream.erase(update -> erased.test(update.content())));
+        subscriptions.all().forEach(stream -> stream.erase(erased));
     }
 
     void unsubscribe(Subscriber stream) {
@@ -345,6 +386,20 @@ final class LiveState {
     }
 
     // ---- snapshots ----
+
+    private void reportDeletion(Subject subject) {
+        if (subject.isDeletionReported) {
+            return;
+        }
+        subject.isDeletionReported = true;
+        MirrorBuffer.Change deletion = new MirrorBuffer.Change(++lastOrder, subject.topic, null);
+        subjects.deleted().add(subject.topic, lastOrder);
+        subscriptions.forEach(receivers(subject.topic, subject), subscriber -> {
+            if (subscriber instanceof MirrorStream mirror && mirror.offer(deletion) == Subscriber.OfferResult.SIGNAL) {
+                signals.accept(mirror);
+            }
+        });
+    }
 
     /** Returns the retained messages (snapshots) of the topics after this one, in order. Expired ones are listed until they are swept. */
     List<SnapshotView> snapshots(String afterSubject, int limit) {

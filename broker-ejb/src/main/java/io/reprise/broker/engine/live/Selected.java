@@ -4,6 +4,7 @@ import io.reprise.broker.engine.deliver.read.ScatteredReader;
 import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.SubjectPosition;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,11 @@ sealed interface Selected {
                     subject.snapshotExpirationMillis,
                     subject.stored == null ? subject.content : null,
                     subject.head);
+        }
+
+        /** Returns whether it has a copy of its own that meets the condition. */
+        boolean holds(Predicate<Content> condition) {
+            return unwrittenContent != null && condition.test(unwrittenContent);
         }
 
         /** Returns the content if it is in memory, otherwise null. Safe to call from any thread. */

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.live.Expiry;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -27,7 +28,7 @@ final class SnapshotMemory {
 
     /** The stored snapshots whose content is in memory. */
     private final IdIndex<Subject> cached = new IdIndex<>();
-    /** The direct snapshots by {@link Subject#directOrder}. Their ids tell only when they were written. */
+    /** The direct snapshots by {@link Subject#snapshotOrder}. Their ids tell only when they were written. */
     private final IdIndex<Direct> direct = new IdIndex<>();
 
     /** Sorted by topic, for listing and wildcard searches. */
@@ -107,9 +108,39 @@ final class SnapshotMemory {
         return direct.after(order);
     }
 
+    /** Returns the order after which the direct snapshots are those that followed a stored message; {@code lastOrder} if none did. */
+    long orderBeforeDirectSince(long msgId, long lastOrder) {
+        long low = 0;
+        long high = lastOrder;
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            IdIndex.Item<Direct> next = direct.after(middle);
+            if (next != null && next.value().afterMsgId() < msgId) {
+                low = next.id();
+            } else {
+                high = middle;
+            }
+        }
+        return direct.after(low) == null ? lastOrder : low;
+    }
+
+    /** Returns the subjects whose snapshots follow an order, oldest first, or null if there are more than {@code limit}. */
+    @Nullable
+    List<Subject> changedAfter(long order, int limit) {
+        List<Subject> changed = new ArrayList<>();
+        for (Subject next = newest; next != null && next.snapshotOrder > order; next = next.olderSnapshot) {
+            if (changed.size() == limit) {
+                return null;
+            }
+            changed.add(next);
+        }
+        Collections.reverse(changed);
+        return changed;
+    }
+
     /** Records where a subject's new direct snapshot stands among the published messages. */
     void markDirect(Subject subject, long order, long afterMsgId) {
-        subject.directOrder = order;
+        subject.snapshotOrder = order;
         direct.put(order, new Direct(subject, afterMsgId));
     }
 
@@ -128,6 +159,7 @@ final class SnapshotMemory {
             byTopic.put(subject.topic, subject);
         }
         unlink(subject);
+        subject.isDeletionReported = false;
         subject.stored = stored;
         subject.snapshotMillis = receivedMillis;
         subject.snapshotExpirationMillis = expirationMillis;
@@ -256,8 +288,8 @@ final class SnapshotMemory {
             return;
         }
         count--;
-        direct.remove(subject.directOrder);
-        subject.directOrder = 0;
+        direct.remove(subject.snapshotOrder);
+        subject.snapshotOrder = 0;
         if (subject.snapshotExpirationMillis != 0) {
             byExpiration.remove(subject);
         }

@@ -4,10 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessageType;
+import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.topic.TopicName;
-import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,32 +18,40 @@ import org.jspecify.annotations.Nullable;
  *   <li>A stream <em>starts</em> at a message id. It gets the snapshots, recent messages or missed messages up to that id, and a status.
  *       Later messages wait in its buffer.
  *   <li>If the buffer overflows, the stream is <em>behind</em>. After the buffer, it reads the history until it reaches the newest message.
- *   <li>If a message that it needs has been evicted, it <em>resynchronises</em>: it starts again, with the snapshots that have changed.
+ *   <li>If a message that it needs has been evicted, it <em>resynchronises</em>: it starts again, with a pass over all snapshots. A slow
+ *       subscriber is behind again by then, so further passes send the snapshots that changed meanwhile. The status follows the last pass.
  * </ol>
  *
- * Used only under the lock of the {@link LiveLoop}.
+ * Used only under the lock of the {@link LiveLoop} and, except for {@link #close}, the stream's monitor.
  */
 final class StreamCursor {
-    private final LiveStream stream;
+    private final LiveRequest request;
+    private final StreamQueue queue;
+    private final Consumer<Selected> subscriber;
     private final LiveState state;
     private final Subjects subjects;
 
-    private long startMsgId;
+    private PublishPoint startPoint = PublishPoint.END;
     private boolean isResync;
+    private long previousPassSize;
+    private boolean hasLostSnapshot;
+    private @Nullable SubjectSearch search;
     private @Nullable GapCheck check;
     private @Nullable Scan first;
     private @Nullable HistoryScan behind;
 
-    StreamCursor(LiveStream stream, LiveState state) {
-        this.stream = stream;
+    StreamCursor(LiveRequest request, StreamQueue queue, Consumer<Selected> subscriber, LiveState state) {
+        this.request = request;
+        this.queue = queue;
+        this.subscriber = subscriber;
         this.state = state;
         this.subjects = state.subjects();
     }
 
     void start(LiveStart start) {
-        startMsgId = state.lastMsgId();
+        startPoint = state.now();
         if (start instanceof LiveStart.Nothing) {
-            stream.started(List.of(new LiveEvent.Begun(startMsgId)));
+            queue.started(startPoint);
         } else if (start instanceof LiveStart.AfterPosition after) {
             recover(after.position());
         } else if (start instanceof LiveStart.AfterMessage after) {
@@ -53,63 +62,87 @@ final class StreamCursor {
     }
 
     private void recover(SubjectPosition after) {
-        Subject subject = requireNonNull(subjects.find(stream.filters().get(0).pattern()));
+        Subject subject = requireNonNull(subjects.find(request.filters().get(0).pattern()));
         long missed = subject.head.seq() - after.seq();
         if (!subject.isHeadKnown
                 || subject.head.epoch() != after.epoch()
                 || missed < 0
                 || missed > subject.historySize()) {
-            resync(0);
+            resync();
         } else {
+            if (subject.hasDirectSnapshotSince(after)) {
+                queue.addMissed(subject.snapshotOrder - 1, subject.snapshotOrder);
+            }
             scanMissed(
-                    search(),
                     missed == 0
-                            ? startMsgId
+                            ? startPoint.msgId()
                             : requireNonNull(subject.history).msgId(subject.historySize() - (int) missed) - 1);
         }
     }
 
     private void recover(long afterMsgId) {
         // Temporary topics have no history, so missed messages on them cannot be detected.
-        if (afterMsgId > startMsgId
-                || stream.filters().stream().anyMatch(filter -> filter.text().startsWith(TopicName.RESERVED_PREFIX))) {
-            resync(0);
+        if (afterMsgId > startPoint.msgId()
+                || request.filters().stream().anyMatch(filter -> filter.text().startsWith(TopicName.RESERVED_PREFIX))) {
+            resync();
         } else {
-            SubjectSearch search = search();
-            check = new GapCheck(subjects, search, afterMsgId, startMsgId);
-            scanMissed(search, afterMsgId);
+            check = new GapCheck(subjects, search(), afterMsgId, startPoint.msgId());
+            queue.addMissed(
+                    subjects.snapshots().orderBeforeDirectSince(afterMsgId, startPoint.order()), startPoint.order());
+            scanMissed(afterMsgId);
         }
     }
 
-    private void scanMissed(SubjectSearch search, long afterMsgId) {
+    private void scanMissed(long afterMsgId) {
         first = new HistoryScan(
                 subjects,
-                search,
-                new HistoryScan.Range(LiveMessageType.RECOVERED, afterMsgId, startMsgId, false),
-                stream::add);
+                search(),
+                new HistoryScan.Range(LiveMessageType.RECOVERED, afterMsgId, startPoint.msgId(), false),
+                subscriber);
         selectPage();
     }
 
-    private void scanSubjects(int newest, long afterMsgId) {
-        first = new SubjectScan(subjects, search(), newest, afterMsgId, stream::add);
+    private void scanSubjects(int newest, long afterOrder) {
+        first = new SubjectScan(subjects, search(), newest, afterOrder, subscriber);
         selectPage();
     }
 
     private SubjectSearch search() {
-        return new SubjectSearch(subjects, stream.filters());
+        if (search == null) {
+            search = new SubjectSearch(subjects, request.filters());
+        }
+        return search;
     }
 
-    /** Starts again at the newest message, with the snapshots after an id. A returning subscriber gets all of them. */
-    void resync(long afterMsgId) {
-        close();
-        stream.restart();
-        startMsgId = state.lastMsgId();
+    /** Starts again at the newest message. Programs rebuild their table from what precedes the status, so that must be all snapshots. */
+    void resync() {
         isResync = true;
-        scanSubjects(0, afterMsgId);
+        previousPassSize = Long.MAX_VALUE;
+        beginPass(0);
     }
 
-    void resyncFromStart() {
-        resync(startMsgId);
+    private void beginPass(long afterOrder) {
+        close();
+        queue.restart();
+        startPoint = state.now();
+        hasLostSnapshot = false;
+        scanSubjects(0, afterOrder);
+    }
+
+    /** Notes that a selected snapshot was replaced and deleted before it was read. Its successor comes in another pass, or as an update. */
+    void snapshotLost() {
+        hasLostSnapshot = true;
+    }
+
+    /** A subscriber whose passes do not get shorter is slower than its subjects. It gets its status too. */
+    private void endPass(SubjectScan pass) {
+        if ((queue.isFarFromLive() || hasLostSnapshot) && pass.snapshotCount() < previousPassSize) {
+            previousPassSize = pass.snapshotCount();
+            beginPass(startPoint.order());
+        } else {
+            first = null;
+            queue.started(startPoint, new LiveEvent.Recovered(false));
+        }
     }
 
     /** Continues in the history, with a message for which the buffer had no room. */
@@ -118,16 +151,26 @@ final class StreamCursor {
         behind = new HistoryScan(
                 subjects,
                 search(),
-                new HistoryScan.Range(LiveMessageType.UPDATE, msgId - 1, Long.MAX_VALUE, stream.isConflated()),
-                stream::add);
+                new HistoryScan.Range(
+                        LiveMessageType.UPDATE,
+                        msgId - 1,
+                        Long.MAX_VALUE,
+                        !request.conflation().isZero()),
+                subscriber);
         subjects.scans().add(behind);
         if (!subjects.isInHistory(update.topic(), msgId)) {
             behind.evicted(msgId, true);
         }
     }
 
+    void selectPage(DirectRange range) {
+        range.selectPage(subjects, search());
+    }
+
     void selectPage() {
-        if (first != null && check != null) {
+        if (first instanceof SubjectScan pass && pass.isFinished()) {
+            endPass(pass);
+        } else if (first != null && check != null) {
             checkPage(check, first);
         } else if (first != null) {
             selectFirst(first);
@@ -139,7 +182,7 @@ final class StreamCursor {
     private void checkPage(GapCheck running, Scan missed) {
         running.checkPage();
         if (running.hasGap()) {
-            resync(0);
+            resync();
         } else if (running.isFinished()) {
             check = null;
             selectFirst(missed);
@@ -151,24 +194,24 @@ final class StreamCursor {
     private void selectFirst(Scan scan) {
         state.selectPage(scan);
         if (scan instanceof HistoryScan missed && missed.hasGap()) {
-            resync(0);
-        } else if (scan.isFinished()) {
+            resync();
+        } else if (scan.isFinished() && !isResync) {
             first = null;
-            LiveEvent begun = new LiveEvent.Begun(startMsgId);
-            stream.started(
-                    isResync || scan instanceof HistoryScan
-                            ? List.of(new LiveEvent.Recovered(!isResync), begun)
-                            : List.of(begun));
+            if (scan instanceof HistoryScan) {
+                queue.started(startPoint, new LiveEvent.Recovered(true));
+            } else {
+                queue.started(startPoint);
+            }
         }
     }
 
     private void catchUp(HistoryScan scan) {
         state.selectPage(scan);
         if (scan.hasGap()) {
-            resync(scan.positionMsgId());
+            resync();
         } else if (scan.isFinished()) {
             behind = null;
-            stream.caughtUp();
+            queue.setBehind(false);
         }
     }
 

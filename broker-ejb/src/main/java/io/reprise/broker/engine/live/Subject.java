@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.live;
 
+import static java.util.Objects.requireNonNull;
+
 import io.reprise.broker.engine.match.EndpointIds;
 import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.live.SubjectPosition;
@@ -37,8 +39,11 @@ final class Subject {
     /** Null if no snapshot is stored. */
     volatile @Nullable StoredSnapshot stored;
 
-    /** The {@link Update#order} of a direct snapshot that was published since the VPN opened; otherwise 0. */
-    long directOrder;
+    /** The {@link Update#order} of the snapshot; 0 if there is none. Stored snapshots are numbered when the VPN opens. */
+    long snapshotOrder;
+
+    /** Whether mirrors have been told that the last snapshot is gone. */
+    boolean isDeletionReported;
 
     long snapshotMillis;
 
@@ -67,6 +72,16 @@ final class Subject {
     boolean hasDirectSnapshot() {
         StoredSnapshot current = stored;
         return hasVisibleSnapshot() && (current == null || current.direct());
+    }
+
+    /** Returns whether the snapshot is a direct message that followed a position of the current epoch. */
+    boolean hasDirectSnapshotSince(SubjectPosition after) {
+        if (!hasDirectSnapshot()) {
+            return false;
+        }
+        StoredSnapshot current = stored;
+        SubjectPosition preceding = current == null ? requireNonNull(content).position() : current.position();
+        return after.seq() == 0 || (preceding.epoch() == after.epoch() && preceding.seq() >= after.seq());
     }
 
     boolean hasSnapshot() {

@@ -16,25 +16,31 @@ import org.jspecify.annotations.Nullable;
  * skips that subject later. The new price follows as an update. Used only by the {@link LiveLoop}.
  */
 final class SubjectScan implements Scan {
+    /** The VPN's changed snapshots are examined instead of the matching subjects, if they fill at most this many pages. */
+    private static final int FEW_CHANGES_PAGES = 8;
+
+    private final SnapshotMemory snapshots;
     private final SubjectSearch search;
     private final int pageSize;
     private final long startChangeNo;
     private final int newest;
-    private final long afterMsgId;
+    private final long afterOrder;
     private final Consumer<Selected> subscriber;
 
     private @Nullable String nextTopic = "";
+    private long snapshotCount;
 
     /**
      * @param newest the number of messages to take from each subject's history; 0 for its snapshot
-     * @param afterMsgId leaves out the snapshots that were stored up to this id
+     * @param afterOrder leaves out the snapshots up to this {@link Subject#snapshotOrder}
      */
-    SubjectScan(Subjects subjects, SubjectSearch search, int newest, long afterMsgId, Consumer<Selected> subscriber) {
+    SubjectScan(Subjects subjects, SubjectSearch search, int newest, long afterOrder, Consumer<Selected> subscriber) {
+        this.snapshots = subjects.snapshots();
         this.search = search;
         this.pageSize = subjects.pageSize();
         this.startChangeNo = subjects.scans().lastChangeNo();
         this.newest = newest;
-        this.afterMsgId = afterMsgId;
+        this.afterOrder = afterOrder;
         this.subscriber = subscriber;
     }
 
@@ -48,6 +54,10 @@ final class SubjectScan implements Scan {
         return nextTopic == null;
     }
 
+    long snapshotCount() {
+        return snapshotCount;
+    }
+
     /** Also safe to call from the only thread that selects pages. */
     boolean hasPassed(String topic) {
         return nextTopic == null || topic.compareTo(nextTopic) < 0;
@@ -55,6 +65,16 @@ final class SubjectScan implements Scan {
 
     @Override
     public void selectPage(LiveLimits limits, long nowMillis) {
+        List<Subject> changed = afterOrder > 0 && "".equals(nextTopic)
+                ? snapshots.changedAfter(afterOrder, FEW_CHANGES_PAGES * pageSize)
+                : null;
+        if (changed != null) {
+            changed.stream()
+                    .filter(subject -> search.matches(subject.topic))
+                    .forEach(subject -> select(subject, limits, nowMillis));
+            nextTopic = null;
+            return;
+        }
         SubjectSearch.Page page = search.page(requireNonNull(nextTopic), newest == 0);
         nextTopic = page.nextTopic();
         int selected = 0;
@@ -79,10 +99,9 @@ final class SubjectScan implements Scan {
             return 0;
         }
         int recent = subject.history == null ? 0 : selectRecent(subject.history, subject.head, nowMillis);
-        if (recent == 0
-                && (subject.stored == null || subject.snapshotMsgId() > afterMsgId)
-                && subject.servesSnapshot(limits, nowMillis)) {
+        if (recent == 0 && subject.snapshotOrder > afterOrder && subject.servesSnapshot(limits, nowMillis)) {
             subscriber.accept(Selected.Snapshot.of(subject));
+            snapshotCount++;
             return 1;
         }
         return recent;

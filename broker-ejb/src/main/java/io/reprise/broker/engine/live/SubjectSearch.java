@@ -19,6 +19,7 @@ final class SubjectSearch {
     private final List<String> exact = new ArrayList<>();
     private final List<WildcardSearch> wildcards = new ArrayList<>();
     private SubscriptionTrie matcher = SubscriptionTrie.EMPTY;
+    private boolean hasMany;
 
     /** @param nextTopic the start of the next page; null if this is the last one */
     record Page(Collection<Subject> subjects, @Nullable String nextTopic) {}
@@ -44,11 +45,15 @@ final class SubjectSearch {
         return !matcher.matchInclusions(topic).isEmpty();
     }
 
-    /** Returns all matching subjects if one page holds them, and otherwise null. */
+    /** Returns all matching subjects if one page holds them, and otherwise null from then on. */
     @Nullable
     Collection<Subject> findIfFew() {
+        if (hasMany) {
+            return null;
+        }
         Page first = page("", false);
-        return first.nextTopic() == null ? first.subjects() : null;
+        hasMany = first.nextTopic() != null;
+        return hasMany ? null : first.subjects();
     }
 
     /** Returns the page that starts at a topic. It can be empty although others follow. */

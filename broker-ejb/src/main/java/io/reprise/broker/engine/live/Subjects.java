@@ -6,6 +6,7 @@ import io.reprise.broker.model.live.SubjectPosition;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,14 +35,18 @@ final class Subjects {
 
     private final UnreadContent unread = new UnreadContent();
 
-    private final EmptiedHistories emptied = new EmptiedHistories();
+    private final RecentTopics emptied = new RecentTopics();
+    private final RecentTopics deleted = new RecentTopics();
+    private final Consumer<Subject> onDeleted;
     private final Scans scans = new Scans();
     private final int pageSize;
 
     /** The history has every message after this id. */
     private long evictedThroughMsgId;
 
-    Subjects(LiveCounters counters, int pageSize) {
+    /** @param onDeleted receives each subject whose snapshot is removed without a successor */
+    Subjects(LiveCounters counters, int pageSize, Consumer<Subject> onDeleted) {
+        this.onDeleted = onDeleted;
         this.pageSize = pageSize;
         history = new History(
                 counters,
@@ -76,7 +81,13 @@ final class Subjects {
         return scans;
     }
 
-    EmptiedHistories emptied() {
+    /** Returns the topics whose snapshot was removed, by {@link Update#order}. */
+    RecentTopics deleted() {
+        return deleted;
+    }
+
+    /** Returns the topics whose newest message has left the history, by its id. */
+    RecentTopics emptied() {
         return emptied;
     }
 
@@ -210,6 +221,11 @@ final class Subjects {
 
     void removeSnapshot(Subject subject) {
         snapshots.remove(subject);
+        afterRemoval(subject);
+    }
+
+    private void afterRemoval(Subject subject) {
+        onDeleted.accept(subject);
         removeIfUnused(subject);
     }
 
@@ -217,7 +233,7 @@ final class Subjects {
     boolean evictExpired(LiveLimits limits, long nowMillis) {
         boolean hasMore = history.evictExpired(limits, nowMillis);
         unread.evictExpired(nowMillis);
-        hasMore |= snapshots.expire(limits, nowMillis, this::removeIfUnused);
+        hasMore |= snapshots.expire(limits, nowMillis, this::afterRemoval);
         hasMore |= snapshots.enforceLimits(limits);
         return hasMore;
     }

@@ -4,7 +4,7 @@ import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** A receiver of messages from the {@link LiveLoop}: a {@link LiveStream} or a {@link Tap}. */
+/** A receiver of messages from the {@link LiveLoop}: a {@link PolledStream} or a {@link Tap}. */
 abstract class Subscriber {
     static final int NO_ID = -1;
 
@@ -38,7 +38,7 @@ abstract class Subscriber {
     abstract OfferResult offer(Update update);
 
     /** Removes erased messages from the buffer. They do not count as discarded. */
-    abstract void erase(Predicate<Update> erased);
+    abstract void erase(Predicate<Content> erased);
 
     /** Ends the subscription. Returns true if it was alive, in which case it must be signalled. */
     abstract boolean end(String reason);

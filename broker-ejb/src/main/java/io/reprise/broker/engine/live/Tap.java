@@ -118,8 +118,8 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     }
 
     @Override
-    synchronized void erase(Predicate<Update> erased) {
-        buffer.erase(erased);
+    synchronized void erase(Predicate<Content> erased) {
+        buffer.erase(update -> erased.test(update.content()));
     }
 
     private void releaseMemory() {

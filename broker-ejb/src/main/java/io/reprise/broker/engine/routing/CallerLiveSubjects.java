@@ -10,11 +10,17 @@ import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.LiveTap;
+import io.reprise.broker.model.live.MirrorRequest;
+import io.reprise.broker.model.live.MirrorSubscription;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.SpecialProperties;
 import io.reprise.broker.model.spi.LiveSpi;
+import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Applies a caller's access rules to its use of direct messages, retained messages and subscriptions without a queue,
@@ -24,18 +30,31 @@ record CallerLiveSubjects(CallScope scope, ClientCounters client) implements Liv
 
     @Override
     public LiveSubscription subscribe(LiveRequest request, Runnable onReady) {
-        Runnable check =
-                () -> request.filters().forEach(filter -> scope.access().requireSubscribe(scope.directory(), filter));
+        return open(
+                request.filters(),
+                () -> scope.epoch().live().subscribe(request, onReady, scope.statistics(request.clientName())),
+                LiveSubscription::close);
+    }
+
+    @Override
+    public MirrorSubscription mirror(MirrorRequest request, Runnable onReady) {
+        return open(
+                request.filters(),
+                () -> scope.epoch().live().mirror(request, onReady, scope.statistics(request.clientName())),
+                MirrorSubscription::close);
+    }
+
+    private <S> S open(List<TopicFilter> filters, Supplier<S> subscribe, Consumer<S> close) {
+        Runnable check = () -> filters.forEach(filter -> scope.access().requireSubscribe(scope.directory(), filter));
         check.run();
-        LiveSubscription subscription =
-                scope.epoch().live().subscribe(request, onReady, scope.statistics(request.clientName()));
+        S subscription = subscribe.get();
         try {
             if (subscription instanceof Revocable revocable) {
                 scope.watch(revocable, check);
             }
             return subscription;
         } catch (RuntimeException failure) {
-            subscription.close();
+            close.accept(subscription);
             throw failure;
         }
     }

@@ -6,6 +6,8 @@ import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.LiveTap;
+import io.reprise.broker.model.live.MirrorRequest;
+import io.reprise.broker.model.live.MirrorSubscription;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.LiveSpi;
 import io.reprise.broker.model.topic.TopicName;
@@ -26,6 +28,11 @@ record ObservedSubjects(LiveSubjects subjects, UnaryOperator<Message> shiftDeliv
     @Override
     public LiveSubscription subscribe(LiveRequest request, Runnable ready) {
         return subjects.subscribe(request, ready);
+    }
+
+    @Override
+    public MirrorSubscription mirror(MirrorRequest request, Runnable ready) {
+        return subjects.mirror(request, ready);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.engine.fixture.TableClient;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -13,6 +14,7 @@ import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
+import io.reprise.broker.model.live.MirrorRequest;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.EndpointNames;
@@ -27,8 +29,13 @@ import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.testing.SubscriberTable;
+import io.reprise.broker.model.testing.SubscriberTable.Rules;
+import io.reprise.broker.model.topic.TopicFilter;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -125,6 +132,22 @@ class ErasureHolesTest extends ErasureFixture {
         assertThat(log.status().usageBytes()).isZero();
         assertThat(broker.core().<Boolean>callOnCommitter(state -> state.keys().isErased(msgId)))
                 .isFalse();
+    }
+
+    @Test
+    void mirrorRemovesAnErasedSnapshot() {
+        publish(of(GONE, "t").retained(true));
+        TableClient mirror = TableClient.mirror(
+                new SubscriberTable(Rules.MIRROR),
+                (after, ready) -> broker.vpn
+                        .live()
+                        .mirror(MirrorRequest.of(List.of(TopicFilter.of("t")), after, Duration.ZERO, "c"), ready));
+        await().until(() -> mirror.drain().contains("SNAPSHOT t"));
+
+        erase(CUSTOMER);
+
+        await().until(() -> mirror.drain().contains("DELETED t"));
+        mirror.table.check(Map.of());
     }
 
     @Test

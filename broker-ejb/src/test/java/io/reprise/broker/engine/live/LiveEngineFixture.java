@@ -185,6 +185,10 @@ final class LiveEngineFixture implements LiveStore {
             if (message.retained()) {
                 replaceSnapshot(topic, slot, effects);
             }
+            if (message.deletesSnapshot()) {
+                snapshots.remove(topic);
+                effects.add(removed(slot, Removal.PURGED));
+            }
         }
         append(directory, effects, body.toByteArray(), passBodyToEngine);
     }

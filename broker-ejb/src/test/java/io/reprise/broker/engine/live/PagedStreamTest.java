@@ -48,7 +48,7 @@ class PagedStreamTest {
         private final String[] filters;
         private final List<Sent> matching = new ArrayList<>();
         private final Set<Long> history = new HashSet<>();
-        private final List<Long> snapshots = new ArrayList<>();
+        private final Map<String, Long> snapshots = new HashMap<>();
 
         private LiveSubscription subscription;
         private long positionMsgId = -1;
@@ -136,7 +136,11 @@ class PagedStreamTest {
 
         private void checkMessage(LiveEvent.Received received, long msgId) {
             if (received.type() == LiveMessageType.SNAPSHOT) {
-                snapshots.add(msgId);
+                Long earlier =
+                        snapshots.put(received.message().message().topic().text(), msgId);
+                assertThat(earlier == null || (positionMsgId >= 0 && earlier < msgId))
+                        .as("only a resynchronisation repeats a subject, with a newer snapshot")
+                        .isTrue();
                 return;
             }
             assertThat(received.type()).isEqualTo(hasBegun ? LiveMessageType.UPDATE : LiveMessageType.RECOVERED);
@@ -151,11 +155,10 @@ class PagedStreamTest {
                 assertThat(missed(msgId)).isEmpty();
             } else {
                 matching.stream()
-                        .filter(sent ->
-                                sent.retained() && sent.msgId() <= msgId && (!hasBegun || sent.msgId() > positionMsgId))
+                        .filter(sent -> sent.retained() && sent.msgId() <= msgId)
                         .forEach(sent -> expected.put(sent.topic(), sent.msgId()));
             }
-            assertThat(snapshots).containsExactlyInAnyOrderElementsOf(expected.values());
+            assertThat(snapshots).isEqualTo(expected);
             snapshots.clear();
             positionMsgId = msgId;
             hasBegun = true;

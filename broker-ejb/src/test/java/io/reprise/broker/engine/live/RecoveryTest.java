@@ -260,7 +260,7 @@ class RecoveryTest {
     void afterVeryManyOtherSubjectsHaveBeenForgottenOnlyTheIdlePositionRecovers(boolean retained, String oldStatus) {
         LiveSubscription quiet = fixture.subscribe(new LiveStart.Nothing(), "a/>");
         fixture.events(quiet);
-        long last = fixture.publish(IntStream.rangeClosed(0, EmptiedHistories.MAX_TOPICS)
+        long last = fixture.publish(IntStream.rangeClosed(0, RecentTopics.MAX_TOPICS)
                 .mapToObj(i -> LiveEngineFixture.message("other/" + i, "x", retained, DeliveryMode.PERSISTENT))
                 .toList());
         fixture.clock.advance(Duration.ofMinutes(4));

@@ -75,7 +75,9 @@ class SlowSubscriberTest {
         assertThat(subscription.endReason()).isEmpty();
         assertThat(statuses).contains("RESYNC with 3000");
         assertThat(shown).isEqualTo(published);
-        assertThat(fixture.statistics().snapshotsServed()).isLessThan(4_500);
+        assertThat(fixture.statistics().snapshotsServed())
+                .as("the first snapshots, and one resynchronisation")
+                .isLessThan(3_000 + 4_500);
     }
 
     @Test
@@ -221,7 +223,10 @@ class SlowSubscriberTest {
                 int value = valueOf(received.message());
                 Integer previous =
                         shown.put(received.message().message().topic().text(), value);
-                assertThat(previous == null || previous < value).isTrue();
+                assertThat(previous == null
+                                || previous < value
+                                || (previous == value && received.type() == LiveMessageType.SNAPSHOT))
+                        .isTrue();
                 updates += received.type() == LiveMessageType.UPDATE ? 1 : 0;
             } else {
                 statuses.add(LiveEngineFixture.describe(event) + " with " + shown.size());

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,9 @@ final class StreamModel {
     private int nextIndex;
     private long skipped;
 
+    /** The losses that an update has followed. Only an update can report them. */
+    private long skippedBeforeUpdate;
+
     /** The number of guaranteed messages received since the buffer was last empty. */
     private int bufferedCount;
 
@@ -54,9 +58,6 @@ final class StreamModel {
 
     /** Whether the status of a resynchronisation has come, which {@code Begun} must follow. */
     private boolean isResyncing;
-
-    /** Whether the stream has started again since its last update, so that dropped messages are not reported yet. */
-    private boolean hasRestarted;
 
     private long discarded;
     private final Map<String, Integer> lastOfSubject = new HashMap<>();
@@ -106,6 +107,9 @@ final class StreamModel {
     void onEvent(LiveEvent event) {
         if (event instanceof LiveEvent.Recovered status) {
             isResyncing = !status.complete() && mayRestart();
+            assertThat(isResyncing && !hasBegun && !maybeUnreadable && Objects.equals(mustBeInSync, true))
+                    .as("a needless resynchronisation")
+                    .isFalse();
             if (!isResyncing) {
                 checkRecovery(status.complete());
             }
@@ -127,7 +131,7 @@ final class StreamModel {
     /** Returns whether the stream has a reason to resynchronise. {@link PagedStreamTest} checks the snapshots that it then gets. */
     private boolean mayRestart() {
         if (!hasBegun) {
-            return maybeUnreadable
+            return (maybeUnreadable || publishedSince.stream().anyMatch(ModelMessage::guaranteed))
                     && (request.start() instanceof LiveStart.AfterMessage
                             || request.start() instanceof LiveStart.AfterPosition);
         }
@@ -144,7 +148,6 @@ final class StreamModel {
                 .removeIf(published -> published.guaranteed() && published.msgId() <= msgId);
         completeThroughMsgId = msgId;
         hasBegun = true;
-        hasRestarted = true;
         isResyncing = false;
     }
 
@@ -262,7 +265,7 @@ final class StreamModel {
         bufferedCount += published.guaranteed() ? 1 : 0;
         bufferedBytes += published.guaranteed() ? published.sizeBytes() : 0;
         discarded += received.discardedBefore();
-        hasRestarted = false;
+        skippedBeforeUpdate = skipped;
         assertThat(skipped <= discarded || isConflated())
                 .as("direct messages lost without a word")
                 .isTrue();
@@ -325,7 +328,7 @@ final class StreamModel {
                     .isFalse();
             skipped += undelivered.guaranteed() ? 0 : 1;
         }
-        assertThat(skipped == discarded || (hasRestarted && skipped > discarded) || isConflated())
+        assertThat((skippedBeforeUpdate <= discarded && discarded <= skipped) || isConflated())
                 .as("%d direct messages lost, %d told", skipped, discarded)
                 .isTrue();
     }

@@ -42,6 +42,9 @@ final class Ledger {
     /** The direct messages whose snapshot a crash may have lost. */
     final Set<ConfirmedMessage> unflushedAtCrash = new HashSet<>();
 
+    /** The retained messages that preceded a deletion of their snapshot. */
+    final Set<ConfirmedMessage> deletedSnapshots = new HashSet<>();
+
     /** The numbers of the messages that were sent again after they were stored. */
     final Set<Integer> resent = new HashSet<>();
 

@@ -8,6 +8,7 @@ import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ final class LiveSteps {
 
         @Override
         public void apply(World world) {
-            Optional.ofNullable(world.subscribers.remove(slot)).ifPresent(old -> old.subscription.close());
+            Optional.ofNullable(world.subscribers.remove(slot)).ifPresent(Subscriber::close);
             boolean allowed = !restricted || world.ledger.maySubscribe;
             try {
                 world.subscribers.put(slot, new Subscriber(world, this));
@@ -220,11 +221,36 @@ final class LiveSteps {
             if (subscriber == null) {
                 return;
             }
-            subscriber.subscription.close();
+            subscriber.close();
             if (subscriber.completeThroughMsgId < 0 || subscriber.isRevoked(world.ledger)) {
                 world.subscribers.remove(slot);
             } else {
                 subscriber.subscribe(world, new LiveStart.AfterMessage(subscriber.completeThroughMsgId));
+                subscriber.mirror.reconnect();
+            }
+        }
+    }
+
+    record DeleteSnapshot(int node, String subject) implements Step {
+        /** Adds a few among the last steps. */
+        static void insert(List<Step> steps, int amongLast, RandomChoices choices) {
+            for (int i = 0; i < 3; i++) {
+                steps.add(
+                        steps.size() - 1 - choices.below(amongLast),
+                        new DeleteSnapshot(choices.node(), choices.pick("d/0", "d/1")));
+            }
+        }
+
+        @Override
+        public void apply(World world) {
+            List<ConfirmedMessage> retained = world.ledger
+                    .published()
+                    .filter(sent ->
+                            sent.send().retained() && sent.send().topic().equals(subject))
+                    .toList();
+            if (!retained.isEmpty()) {
+                world.connect(node, false).live().deleteSnapshot(TopicName.of(subject));
+                world.ledger.deletedSnapshots.addAll(retained);
             }
         }
     }

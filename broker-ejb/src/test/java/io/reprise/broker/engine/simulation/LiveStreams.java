@@ -62,6 +62,7 @@ final class LiveStreams implements Invariant {
     }
 
     static void check(Ledger ledger, Subscriber subscriber, LiveEvent event) {
+        subscriber.table.accept(event);
         if (event instanceof LiveEvent.Received received) {
             int number = Send.numberOf(received.message().message());
             ConfirmedMessage sent = ledger.published(number).orElse(null);
@@ -134,7 +135,12 @@ final class LiveStreams implements Invariant {
             return;
         }
         switch (type) {
-            case SNAPSHOT -> subscriber.uncheckedSnapshots.add(sent);
+            case SNAPSHOT -> {
+                // A later pass of a resynchronisation replaces a snapshot.
+                subscriber.uncheckedSnapshots.removeIf(
+                        earlier -> earlier.send().topic().equals(sent.send().topic()));
+                subscriber.uncheckedSnapshots.add(sent);
+            }
             case HISTORICAL -> {}
             case UPDATE, RECOVERED -> checkOrder(ledger, subscriber, sent);
         }

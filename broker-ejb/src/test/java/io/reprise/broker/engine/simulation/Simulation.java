@@ -52,6 +52,7 @@ final class Simulation {
                 new DirectMessages(),
                 new Conflation(),
                 new Snapshots(),
+                new SubscriberTables(),
                 new TemporaryLifetimes(),
                 new MessageHistories(),
                 new DiskUsage(),

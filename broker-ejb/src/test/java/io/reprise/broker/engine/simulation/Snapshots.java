@@ -58,7 +58,8 @@ final class Snapshots implements Invariant {
                 ledger.unflushedAtCrash.containsAll(retained)
                         || retained.stream()
                                 .anyMatch(sent -> sent.isDelayed()
-                                        || (sent.mayBeExpired(ledger.nowMillis())
+                                        || ((sent.mayBeExpired(ledger.nowMillis())
+                                                        || ledger.deletedSnapshots.contains(sent))
                                                 && !isReplaced(ledger, retained.stream(), sent))),
                 "missing snapshot",
                 "none of %s",

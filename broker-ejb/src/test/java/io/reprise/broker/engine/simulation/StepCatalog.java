@@ -106,6 +106,7 @@ final class StepCatalog {
             steps.addAll(step instanceof Step.Series series ? series.steps() : List.of(step));
         }
         PageOutIndex.insert(steps, STEPS, new RandomChoices(seed * 0xD6E8FEB86659FD93L));
+        LiveSteps.DeleteSnapshot.insert(steps, STEPS, new RandomChoices(seed * 0xA0761D6478BD642FL));
         if (clustered) {
             // Once per trace, because it takes a second of real time.
             steps.addAll(SlotHandover.draw(choices));

@@ -1,8 +1,12 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.fixture.TableClient;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
+import io.reprise.broker.model.live.MirrorRequest;
+import io.reprise.broker.model.testing.SubscriberTable;
+import io.reprise.broker.model.testing.SubscriberTable.Rules;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,10 +77,26 @@ final class Subscriber {
 
     LiveSubscription subscription;
 
+    final SubscriberTable table = SubscriberTables.newTable(Rules.REBUILD_AT_RESYNC);
+
+    /** Has the same subjects, and pauses and reconnects with the subscription. */
+    final TableClient mirror;
+
     Subscriber(World world, LiveSteps.Subscribe request) {
         this.request = request;
         subscribe(world, request.start());
         skipToSubscription();
+        List<TopicFilter> filters = List.of(TopicFilter.ofDirectSubscriber(request.filter()));
+        mirror = TableClient.mirror(
+                SubscriberTables.newTable(Rules.MIRROR),
+                (after, ready) -> world.connect(request.node(), request.restricted())
+                        .live()
+                        .mirror(new MirrorRequest(filters, after, Duration.ZERO, 2, "mirror"), ready));
+    }
+
+    void close() {
+        subscription.close();
+        mirror.disconnect();
     }
 
     void subscribe(World world, LiveStart start) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * The last values that a live subscriber builds from its events, and the check that they equal the broker's snapshots once publishing has
@@ -30,10 +31,17 @@ public final class SubscriberTable {
     }
 
     private final Rules rules;
+    private final Function<LiveMessage, String> valueOf;
     private final Map<String, String> values = new HashMap<>();
     private final Map<String, String> snapshotsSinceStatus = new HashMap<>();
 
     public SubscriberTable(Rules rules) {
+        this(rules, SubscriberTable::valueOf);
+    }
+
+    /** For messages whose value is not their text. */
+    public SubscriberTable(Rules rules, Function<LiveMessage, String> valueOf) {
+        this.valueOf = valueOf;
         this.rules = rules;
     }
 
@@ -90,7 +98,7 @@ public final class SubscriberTable {
     }
 
     private void accept(String name, LiveMessage live) {
-        accept(name, live.message().topic().text(), valueOf(live));
+        accept(name, live.message().topic().text(), valueOf.apply(live));
     }
 
     public static String valueOf(LiveMessage live) {

@@ -226,7 +226,7 @@ class SubscribeTest {
     }
 
     @Test
-    void streamThatFallsBehindTheHistoryGetsTheChangedSnapshotsAndContinues() throws Exception {
+    void streamThatFallsBehindTheHistoryGetsAllSnapshotsAndContinues() throws Exception {
         subjects.publish("/unchanged", "old");
         server.spy().intercept(LiveSubjects.class, "subscribe", call -> {
             Object subscription = call.proceed();
@@ -241,6 +241,7 @@ class SubscribeTest {
                 assertThat(events.next().id()).isEqualTo(id(2 + i));
             }
             assertThat(events.next().data()).contains("SNAPSHOT", "u2500");
+            assertThat(events.next().data()).contains("SNAPSHOT", "/unchanged");
             assertThat(events.next()).isEqualTo(new Event("DATA_RESYNC", id(2_501), "{}"));
             subjects.publish("/a", "live");
             assertThat(events.next().data()).contains("UPDATE", "live");

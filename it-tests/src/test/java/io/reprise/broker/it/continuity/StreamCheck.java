@@ -115,7 +115,7 @@ final class StreamCheck {
                 long headSeq = message.containsKey("head_seq")
                         ? message.getJsonNumber("head_seq").longValue()
                         : seq;
-                require(previous == null || recovering || isLive && state.maySkip, "a second snapshot " + message);
+                require(previous == null || recovering || isLive, "a second snapshot " + message);
                 require(
                         previous == null || headEpoch > state.epoch || headEpoch == state.epoch && headSeq >= state.seq,
                         "back behind " + state.seq + ": " + message);

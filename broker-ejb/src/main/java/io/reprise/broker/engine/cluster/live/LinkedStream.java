@@ -5,41 +5,48 @@ import io.reprise.broker.engine.cluster.Queries;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.Expiry;
-import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessage;
-import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MemoryUse;
-import io.reprise.broker.model.spi.memory.MessageMemory;
 import java.time.InstantSource;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** A subscription without a queue, served by another node. It holds at most one batch; {@link #poll} blocks to fetch the next. */
-final class LinkedStream implements LiveSubscription {
+/**
+ * The events of a subscription without a queue, served by another node. It holds at most one batch; {@link #next} blocks to fetch another.
+ *
+ * @param <E> the events
+ * @param <P> their positions
+ */
+final class LinkedStream<E, P> {
     private static final System.Logger LOG = SafeLogger.of(LinkedStream.class);
 
     private final Link link;
     private final long id;
+    private final Class<? extends LiveCall.Fetched<E, P>> batchType;
     private final Runnable ready;
     private final Runnable release;
     private final InstantSource clock;
-    private final Queue<LiveEvent> fetched = new ConcurrentLinkedQueue<>();
+    private final Queue<E> fetched = new ConcurrentLinkedQueue<>();
     private final MemoryAccount memory;
     private final AtomicBoolean fetchDue = new AtomicBoolean();
     private volatile @Nullable BrokerException end;
     private volatile boolean closed;
-    private volatile @Nullable Long idlePosition;
+    private volatile @Nullable P idlePosition;
 
-    /** Discard counts that arrived on expired messages, to be reported with the next message. Used only by the polling thread. */
-    private long discarded;
-
-    LinkedStream(Link link, long id, Runnable ready, Runnable release, InstantSource clock) {
+    LinkedStream(
+            Link link,
+            long id,
+            Runnable ready,
+            Runnable release,
+            InstantSource clock,
+            Class<? extends LiveCall.Fetched<E, P>> batchType) {
+        this.batchType = batchType;
         this.clock = clock;
         this.link = link;
         this.id = id;
@@ -52,12 +59,6 @@ final class LinkedStream implements LiveSubscription {
         end(new BrokerException(ErrorCode.BACK_PRESSURE, "did not keep up: " + reason));
         close();
         signal();
-    }
-
-    private static long sizeBytes(LiveEvent event) {
-        return event instanceof LiveEvent.Received received
-                ? MessageMemory.bytes(received.message().message())
-                : 0;
     }
 
     private void closeAccountIfEnded() {
@@ -84,33 +85,19 @@ final class LinkedStream implements LiveSubscription {
         }
     }
 
-    @Override
-    public @Nullable LiveEvent poll() {
-        LiveEvent event = next();
-        while (event instanceof LiveEvent.Received received && isExpired(received.message())) {
-            discarded += received.discardedBefore();
-            event = next();
-        }
-        if (discarded > 0 && event instanceof LiveEvent.Received received) {
-            event = new LiveEvent.Received(
-                    received.type(), received.message(), received.discardedBefore() + discarded, received.covers());
-            discarded = 0;
-        }
-        return event;
-    }
-
     /** A message can expire after the owner has sent it. */
-    private boolean isExpired(LiveMessage message) {
+    boolean isExpired(LiveMessage message) {
         return Expiry.hasPassed(message.expirationMillis(), clock.millis());
     }
 
-    private @Nullable LiveEvent next() {
+    @Nullable
+    E next() {
         if (fetched.isEmpty() && !isEnded() && fetchDue.getAndSet(false)) {
             fetch();
         }
-        LiveEvent next = closed ? null : fetched.poll();
+        E next = closed ? null : fetched.poll();
         if (next != null) {
-            memory.release(sizeBytes(next));
+            memory.release(LiveCall.sizeBytes(next));
             closeAccountIfEnded();
         }
         return next;
@@ -118,9 +105,8 @@ final class LinkedStream implements LiveSubscription {
 
     private void fetch() {
         try {
-            LiveCall.Batch batch = call(new LiveCall.Fetch(id), LiveCall.Batch.class);
-            memory.add(
-                    batch.events().stream().mapToLong(LinkedStream::sizeBytes).sum());
+            LiveCall.Fetched<E, P> batch = call(new LiveCall.Fetch(id), batchType);
+            memory.add(batch.events().stream().mapToLong(LiveCall::sizeBytes).sum());
             fetched.addAll(batch.events());
             idlePosition = batch.idlePosition();
             if (batch.endReason() != null) {
@@ -165,25 +151,20 @@ final class LinkedStream implements LiveSubscription {
         }
     }
 
-    @Override
-    public OptionalLong idlePosition() {
-        Long position = idlePosition;
-        return position != null && fetched.isEmpty() && !closed ? OptionalLong.of(position) : OptionalLong.empty();
+    Optional<P> idlePosition() {
+        return Optional.ofNullable(idlePosition).filter(position -> fetched.isEmpty() && !closed);
     }
 
-    @Override
-    public boolean isEnded() {
+    boolean isEnded() {
         return closed || (end != null && fetched.isEmpty());
     }
 
-    @Override
-    public String endReason() {
+    String endReason() {
         BrokerException cause = end;
         return cause == null ? "" : String.valueOf(cause.getMessage());
     }
 
-    @Override
-    public void close() {
+    void close() {
         closed = true;
         fetched.clear();
         memory.close();

@@ -16,16 +16,17 @@ final class LinkedStreams implements LinkHandler {
     private final Link link;
     private final InstantSource clock;
     private final AtomicLong lastId = new AtomicLong();
-    private final Map<Long, LinkedStream> streams = new ConcurrentHashMap<>();
+    private final Map<Long, LinkedStream<?, ?>> streams = new ConcurrentHashMap<>();
 
     LinkedStreams(Link link, InstantSource clock) {
         this.clock = clock;
         this.link = link;
     }
 
-    LinkedStream open(Runnable ready, LongFunction<LiveCall> request) {
+    <E, P> LinkedStream<E, P> open(
+            Class<? extends LiveCall.Fetched<E, P>> batchType, Runnable ready, LongFunction<LiveCall> request) {
         long id = lastId.incrementAndGet();
-        LinkedStream stream = new LinkedStream(link, id, ready, () -> release(id), clock);
+        LinkedStream<E, P> stream = new LinkedStream<>(link, id, ready, () -> release(id), clock, batchType);
         // Registered first, because a signal can overtake the answer.
         streams.put(id, stream);
         try {

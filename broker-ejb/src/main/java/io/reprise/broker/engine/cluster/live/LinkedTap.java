@@ -13,10 +13,12 @@ import org.jspecify.annotations.Nullable;
  * one at a time, so that the owner holds back later messages until the last one is read.
  */
 final class LinkedTap implements LiveTap {
-    private final LinkedStream stream;
+    private final LinkedStream<LiveEvent, Long> stream;
+    private final LinkedSubscription messages;
     private long lastCursor;
 
-    LinkedTap(LinkedStream stream) {
+    LinkedTap(LinkedStream<LiveEvent, Long> stream) {
+        this.messages = new LinkedSubscription(stream);
         this.stream = stream;
     }
 
@@ -36,7 +38,7 @@ final class LinkedTap implements LiveTap {
 
     @Override
     public LiveEvent.@Nullable Received poll() {
-        if (stream.poll() instanceof LiveEvent.Received received) {
+        if (messages.poll() instanceof LiveEvent.Received received) {
             return received;
         }
         stream.throwIfEnded();

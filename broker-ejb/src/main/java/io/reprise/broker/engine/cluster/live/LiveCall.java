@@ -7,8 +7,12 @@ import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveRequest;
+import io.reprise.broker.model.live.MirrorEvent;
+import io.reprise.broker.model.live.MirrorPosition;
+import io.reprise.broker.model.live.MirrorRequest;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.spi.memory.MessageMemory;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
@@ -45,23 +49,53 @@ sealed interface LiveCall {
 
     record AdvanceCursor(long stream, long cursor, boolean discard) implements LiveCall {}
 
-    /**
-     * The answer to {@link Fetch}.
-     *
-     * @param full whether more events may be waiting, for which no signal will come
-     * @param endReason set if these are the subscription's last events
-     * @param idlePosition the subscription's idle position, if no more events are waiting
-     */
+    @SinceLevel(6)
+    record OpenMirror(long stream, Caller caller, MirrorRequest request) implements LiveCall {}
+
+    /** The answer to {@link Fetch}, with events of type {@code E} and positions of type {@code P}. */
+    interface Fetched<E, P> {
+        List<E> events();
+
+        /** Returns whether more events may be waiting, for which no signal will come. */
+        boolean full();
+
+        /** Returns null unless these are the subscription's last events. */
+        @Nullable
+        String endReason();
+
+        /** Returns the subscription's idle position, if no more events are waiting. */
+        @Nullable
+        P idlePosition();
+    }
+
+    @SinceLevel(6)
+    record MirrorBatch(
+            List<MirrorEvent> events,
+            boolean full,
+            @Nullable String endReason,
+            @Nullable MirrorPosition idlePosition) implements Fetched<MirrorEvent, MirrorPosition> {}
+
     record Batch(
             List<LiveEvent> events,
             boolean full,
             @Nullable String endReason,
 
             @SinceLevel(value = 5, optional = true) @Nullable
-            Long idlePosition) {}
+            Long idlePosition)
+            implements Fetched<LiveEvent, Long> {}
 
     /** The answer to {@link ChangeTap} and {@link AdvanceCursor}. */
     record CursorState(long throughMsgId, @Nullable LiveMessage snapshot, boolean finished) {}
+
+    /** Returns the heap of the message in an event of either kind of stream. */
+    static long sizeBytes(Object event) {
+        if (event instanceof MirrorEvent.Value value) {
+            return MessageMemory.bytes(value.message().message());
+        }
+        return event instanceof LiveEvent.Received received
+                ? MessageMemory.bytes(received.message().message())
+                : 0;
+    }
 
     default WireReader send(Link link) {
         return link.call(ServiceId.LIVE, CODEC.at(link.negotiatedLevel()).encode(this));

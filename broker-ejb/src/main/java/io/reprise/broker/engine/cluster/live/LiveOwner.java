@@ -68,9 +68,16 @@ final class LiveOwner implements LinkHandler {
 
     private byte[] answerForStream(LiveCall call) {
         if (call instanceof LiveCall.Fetch fetch) {
-            return ValueCodec.of(LiveCall.Batch.class)
-                    .at(link.formatLevel())
-                    .encode(stream(fetch.stream(), ServedStream.class).fetch());
+            LiveCall.Fetched<?, ?> batch =
+                    stream(fetch.stream(), ServedStream.class).fetch();
+            return ValueCodec.ofType(batch.getClass())
+                    .at(link.negotiatedLevel())
+                    .encode(batch);
+        }
+        if (call instanceof LiveCall.OpenMirror open) {
+            return add(
+                    open.stream(),
+                    ready -> new ServedStream.OfMirror(live(open.caller()).mirror(open.request(), ready)));
         }
         if (call instanceof LiveCall.Subscribe open) {
             return add(

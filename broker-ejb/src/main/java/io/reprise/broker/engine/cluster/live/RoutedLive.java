@@ -10,6 +10,8 @@ import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.LiveTap;
+import io.reprise.broker.model.live.MirrorRequest;
+import io.reprise.broker.model.live.MirrorSubscription;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -51,8 +53,17 @@ public record RoutedLive(
                 routes,
                 caller.vpnName(),
                 () -> local().subscribe(request, ready),
-                link -> link.handler(LinkedStreams.class)
-                        .open(ready, id -> new LiveCall.Subscribe(id, caller, request)));
+                link -> new LinkedSubscription(link.handler(LinkedStreams.class)
+                        .open(LiveCall.Batch.class, ready, id -> new LiveCall.Subscribe(id, caller, request))));
+    }
+
+    @Override
+    public MirrorSubscription mirror(MirrorRequest request, Runnable ready) {
+        return Queries.atOwner(
+                routes,
+                caller.vpnName(),
+                () -> local().mirror(request, ready),
+                link -> LinkedMirror.open(link, caller, request, ready));
     }
 
     @Override
@@ -62,7 +73,7 @@ public record RoutedLive(
                 caller.vpnName(),
                 () -> local().openTap(tapClient, ready),
                 link -> new LinkedTap(link.handler(LinkedStreams.class)
-                        .open(ready, id -> new LiveCall.OpenTap(id, caller, tapClient))));
+                        .open(LiveCall.Batch.class, ready, id -> new LiveCall.OpenTap(id, caller, tapClient))));
     }
 
     /** Waits for the owner's answer, which reports refusals, keeps the publisher's order and applies back pressure. */

@@ -4,13 +4,15 @@ import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.LiveTap;
-import io.reprise.broker.model.spi.memory.MessageMemory;
+import io.reprise.broker.model.live.MirrorEvent;
+import io.reprise.broker.model.live.MirrorSubscription;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A subscription without a queue that the VPN's owner holds for another node, which sends one request for it at a time. */
@@ -18,36 +20,47 @@ abstract class ServedStream {
     private static final int BATCH_EVENTS = 256;
     private static final int BATCH_BYTES = 256 * 1024;
 
-    abstract @Nullable LiveEvent poll();
+    abstract LiveCall.Fetched<?, ?> fetch();
 
     /** Does not block. */
     abstract void close();
 
-    /** Returns null until the last event has been polled. A best-effort subscription (tap) reports its end by throwing instead. */
-    @Nullable
-    String endReason() {
-        return null;
-    }
-
-    @Nullable
-    Long idlePosition() {
-        return null;
-    }
-
-    final synchronized LiveCall.Batch fetch() {
-        List<LiveEvent> events = new ArrayList<>();
+    /** Polls a batch into the list, and returns whether it is full. */
+    final synchronized <E> boolean fill(List<E> events, Supplier<@Nullable E> poll) {
         long bytes = 0;
         while (events.size() < BATCH_EVENTS && bytes < BATCH_BYTES) {
-            LiveEvent event = poll();
+            E event = poll.get();
             if (event == null) {
-                return new LiveCall.Batch(events, false, endReason(), idlePosition());
+                return false;
             }
             events.add(event);
-            if (event instanceof LiveEvent.Received received) {
-                bytes += MessageMemory.bytes(received.message().message());
-            }
+            bytes += LiveCall.sizeBytes(event);
         }
-        return new LiveCall.Batch(events, true, null, null);
+        return true;
+    }
+
+    static final class OfMirror extends ServedStream {
+        private final MirrorSubscription mirror;
+
+        OfMirror(MirrorSubscription mirror) {
+            this.mirror = mirror;
+        }
+
+        @Override
+        LiveCall.MirrorBatch fetch() {
+            List<MirrorEvent> events = new ArrayList<>();
+            if (fill(events, mirror::poll)) {
+                return new LiveCall.MirrorBatch(events, true, null, null);
+            }
+            String endReason = mirror.isEnded() ? mirror.endReason() : null;
+            return new LiveCall.MirrorBatch(
+                    events, false, endReason, mirror.idlePosition().orElse(null));
+        }
+
+        @Override
+        void close() {
+            mirror.close();
+        }
     }
 
     static final class OfSubscription extends ServedStream {
@@ -58,22 +71,14 @@ abstract class ServedStream {
         }
 
         @Override
-        @Nullable
-        LiveEvent poll() {
-            return subscription.poll();
-        }
-
-        @Override
-        @Nullable
-        String endReason() {
-            return subscription.isEnded() ? subscription.endReason() : null;
-        }
-
-        @Override
-        @Nullable
-        Long idlePosition() {
-            OptionalLong position = subscription.idlePosition();
-            return position.isPresent() ? position.getAsLong() : null;
+        LiveCall.Batch fetch() {
+            List<LiveEvent> events = new ArrayList<>();
+            if (fill(events, subscription::poll)) {
+                return new LiveCall.Batch(events, true, null, null);
+            }
+            String endReason = subscription.isEnded() ? subscription.endReason() : null;
+            OptionalLong idle = subscription.idlePosition();
+            return new LiveCall.Batch(events, false, endReason, idle.isPresent() ? idle.getAsLong() : null);
         }
 
         @Override
@@ -111,10 +116,12 @@ abstract class ServedStream {
             return new LiveCall.CursorState(cursor.throughMsgId(), snapshot, cursor.isFinished());
         }
 
+        /** A tap reports its end by throwing. */
         @Override
-        @Nullable
-        LiveEvent poll() {
-            return tap.poll();
+        LiveCall.Batch fetch() {
+            List<LiveEvent> events = new ArrayList<>();
+            boolean full = fill(events, tap::poll);
+            return new LiveCall.Batch(events, full, null, null);
         }
 
         @Override

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.fixture.OverLink;
 import io.reprise.broker.engine.fixture.SteadyState;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.live.LiveEvent;
+import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
@@ -46,8 +47,9 @@ class SteadyStateSubscriberTest {
 
             for (long round = 1; !shown.equals(prices); round++) {
                 assertThat(round)
-                        .as("rounds, each of which gains 400 messages")
-                        .isLessThanOrEqualTo(subjects / 400 + 5);
+                        .as(
+                                "rounds for the first snapshots, and for a resynchronisation that gains 400 messages in each")
+                        .isLessThanOrEqualTo(subjects / 500 + subjects / 400 + 5);
                 steady.sendLive(20);
                 change(steady, random.ints(0, subjects).distinct().limit(100).toArray(), round);
                 for (int i = 0; i < 500 && !shown.equals(prices); i++) {
@@ -72,7 +74,10 @@ class SteadyStateSubscriberTest {
         if (event instanceof LiveEvent.Received received) {
             Message message = received.message().message();
             Long previous = shown.put(message.topic().text(), SteadyState.numberOf(message));
-            assertThat(previous == null || previous < SteadyState.numberOf(message))
+            assertThat(previous == null
+                            || previous < SteadyState.numberOf(message)
+                            || (previous == SteadyState.numberOf(message)
+                                    && received.type() == LiveMessageType.SNAPSHOT))
                     .isTrue();
         }
     }
