@@ -28,7 +28,7 @@ import io.netty.handler.codec.mqtt.MqttSubAckPayload;
 import io.netty.handler.codec.mqtt.MqttUnsubAckMessage;
 import io.netty.handler.codec.mqtt.MqttUnsubAckPayload;
 import io.reprise.broker.model.build.BuildInfo;
-import io.reprise.broker.ra.jms.message.VendorProperty;
+import io.reprise.broker.model.message.VendorProperty;
 import io.reprise.broker.ra.wire.WireSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@ package io.reprise.broker.ra.amqp.message;
 
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.VendorProperty;
 import io.reprise.broker.ra.jms.message.ReceivedProperties;
-import io.reprise.broker.ra.jms.message.VendorProperty;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;

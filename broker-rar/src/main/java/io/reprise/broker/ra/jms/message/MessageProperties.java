@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.jms.message;
 
+import io.reprise.broker.model.message.VendorProperty;
 import jakarta.jms.MessageFormatException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -5,8 +5,8 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
-import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.message.SpecialProperties;
+import io.reprise.broker.model.message.VendorProperty;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Map;
 import org.apache.qpid.jms.JmsDestination;
@@ -55,16 +55,8 @@ public final class OutboundMessages {
     }
 
     private static void apply(MessageBuilder builder, MessageProperties properties) {
-        if (DeliveryMode.DIRECT.name().equals(explicitMode(properties))) {
-            builder.deliveryMode(DeliveryMode.DIRECT);
-        }
-        if (properties.get(VendorProperty.CONTENT_TYPE.propertyName()) instanceof String contentType) {
-            builder.contentType(contentType);
-        }
-        builder.dmqEligible(SpecialProperties.isDmqEligible(properties.get(SpecialProperties.PRESERVE_UNDELIVERED)))
-                .retained(Boolean.parseBoolean(String.valueOf(properties.get(VendorProperty.RETAINED.propertyName()))))
-                .closure((String) properties.get(VendorProperty.CLOSURE.propertyName()))
-                .publisher(stamp(properties));
+        VendorProperty.setFields(builder, properties::getExplicit, properties::get);
+        builder.dmqEligible(SpecialProperties.isDmqEligible(properties.get(SpecialProperties.PRESERVE_UNDELIVERED)));
         NonStandardProperties.store(properties.toStore(), builder);
     }
 
@@ -85,31 +77,11 @@ public final class OutboundMessages {
 
     /** Returns whether the message sets the delivery mode property, which overrides the connection's default. */
     public static boolean hasExplicitMode(JmsMessage message) {
-        return explicitMode(((MessageFacade) message.getFacade()).properties()) != null;
-    }
-
-    private static @Nullable Object explicitMode(MessageProperties properties) {
-        return properties.getExplicit(VendorProperty.DELIVERY_MODE.propertyName());
+        MessageProperties properties = ((MessageFacade) message.getFacade()).properties();
+        return properties.getExplicit(VendorProperty.DELIVERY_MODE.propertyName()) != null;
     }
 
     private static long scheduledTimeMillis(MessageProperties properties) {
         return SpecialProperties.scheduledTimeMillis(properties.getExplicit(SpecialProperties.SCHEDULED_DELIVERY));
-    }
-
-    private static @Nullable PublisherStamp stamp(MessageProperties properties) {
-        Object id = properties.getExplicit(VendorProperty.PUBLISHER_ID.propertyName());
-        Object sequence = properties.getExplicit(VendorProperty.PUBLISHER_SEQUENCE.propertyName());
-        if (id == null && sequence == null) {
-            return null;
-        }
-        if (id == null || sequence == null) {
-            throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER,
-                    "properties " + VendorProperty.PUBLISHER_ID.propertyName() + " and "
-                            + VendorProperty.PUBLISHER_SEQUENCE.propertyName(),
-                    id + " and " + sequence,
-                    "both or none");
-        }
-        return new PublisherStamp((String) id, Long.parseLong(sequence.toString()));
     }
 }

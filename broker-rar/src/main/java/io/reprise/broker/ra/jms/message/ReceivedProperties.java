@@ -7,6 +7,7 @@ import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.SpecialProperties;
+import io.reprise.broker.model.message.VendorProperty;
 import io.reprise.broker.model.spi.artemis.OriginProperties;
 import io.reprise.broker.ra.live.LiveDelivery;
 import java.util.Set;

@@ -2,13 +2,14 @@ package io.reprise.broker.ra.jms.message;
 
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.MessageText;
+import io.reprise.broker.model.message.VendorProperty;
 import org.apache.qpid.jms.message.facade.JmsTextMessageFacade;
 import org.jspecify.annotations.Nullable;
 
 /** The body of a TextMessage. It is decoded on first read and encoded when the message is sent. */
 final class TextBody extends MessageFacade implements JmsTextMessageFacade {
     /** Marks a text message whose text is null. Its stored body is the same as that of an empty text. */
-    static final String NULL_CONTENT_TYPE = "application/vnd.reprise.no-text";
+    static final String NULL_CONTENT_TYPE = VendorProperty.NULL_TEXT_CONTENT_TYPE;
 
     private byte @Nullable [] stored;
     private @Nullable String text;

@@ -1,11 +1,7 @@
-package io.reprise.broker.ra.jms.message;
+package io.reprise.broker.model.message;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.message.DeliveryMode;
-import io.reprise.broker.model.message.KeyProperties;
-import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.message.PublisherStamp;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +43,9 @@ public enum VendorProperty {
     /** {@code DATA_SYNC} if a reconnecting subscriber got all missed messages, otherwise {@code DATA_RESYNC}. Only on the next message. */
     RECOVERY("JMS_Reprise_Recovery", String.class, true, message -> null);
 
+    /** The content type of a text message whose text is null. Applications do not see it. */
+    public static final String NULL_TEXT_CONTENT_TYPE = "application/vnd.reprise.no-text";
+
     /** The prefix of all vendor properties. An unknown property with this prefix is rejected. */
     private static final String PREFIX = "JMS_Reprise_";
 
@@ -67,16 +66,15 @@ public enum VendorProperty {
     }
 
     /** Returns whether a received message includes this property in its property names. */
-    boolean isListed() {
+    public boolean isListed() {
         return listed;
     }
 
-    @Nullable
-    Object valueIn(Message message) {
+    public @Nullable Object valueIn(Message message) {
         return reader.apply(message);
     }
 
-    static @Nullable VendorProperty find(String name) {
+    public static @Nullable VendorProperty find(String name) {
         if (!name.startsWith(PREFIX)) {
             return null;
         }
@@ -89,12 +87,12 @@ public enum VendorProperty {
     }
 
     /** Returns whether the name has the vendor prefix and is not a message key, which is stored as an ordinary property. */
-    static boolean isReserved(String name) {
+    public static boolean isReserved(String name) {
         return name.startsWith(PREFIX) && !KeyProperties.VENDOR_NAMES.contains(name);
     }
 
     /** Rejects an unknown name that has the vendor prefix, and an invalid value of a known property. */
-    static void check(String name, Object value) {
+    public static void check(String name, Object value) {
         if (!isReserved(name)) {
             return;
         }
@@ -104,6 +102,50 @@ public enum VendorProperty {
                     ErrorCode.NOT_SUPPORTED, "property " + name, value, "a supported property name");
         }
         property.checkValue(value);
+    }
+
+    /** Returns whether {@link #setFields} reads this property. The broker sets the others. */
+    public boolean isSetBySender() {
+        return switch (this) {
+            case DELIVERY_MODE, RETAINED, CLOSURE, CONTENT_TYPE, PUBLISHER_ID, PUBLISHER_SEQUENCE -> true;
+            default -> false;
+        };
+    }
+
+    /**
+     * Sets the fields that a sender's {@linkplain #check checked} properties stand for.
+     *
+     * @param explicit the properties that the sender has set, by name
+     * @param all also those that a forwarded message was received with
+     */
+    public static void setFields(
+            MessageBuilder builder,
+            Function<String, @Nullable Object> explicit,
+            Function<String, @Nullable Object> all) {
+        if (DeliveryMode.DIRECT.name().equals(explicit.apply(DELIVERY_MODE.propertyName))) {
+            builder.deliveryMode(DeliveryMode.DIRECT);
+        }
+        if (all.apply(CONTENT_TYPE.propertyName) instanceof String contentType) {
+            builder.contentType(contentType);
+        }
+        builder.retained(Boolean.parseBoolean(String.valueOf(all.apply(RETAINED.propertyName))))
+                .closure((String) all.apply(CLOSURE.propertyName))
+                .publisher(publisher(
+                        explicit.apply(PUBLISHER_ID.propertyName), explicit.apply(PUBLISHER_SEQUENCE.propertyName)));
+    }
+
+    private static @Nullable PublisherStamp publisher(@Nullable Object id, @Nullable Object sequence) {
+        if (id == null && sequence == null) {
+            return null;
+        }
+        if (id == null || sequence == null) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER,
+                    "properties " + PUBLISHER_ID.propertyName + " and " + PUBLISHER_SEQUENCE.propertyName,
+                    id + " and " + sequence,
+                    "both or none");
+        }
+        return new PublisherStamp((String) id, Long.parseLong(sequence.toString()));
     }
 
     private void checkValue(Object value) {
@@ -153,7 +195,7 @@ public enum VendorProperty {
     }
 
     private static @Nullable Object contentType(Message message) {
-        return TextBody.NULL_CONTENT_TYPE.equals(message.contentType()) ? null : message.contentType();
+        return NULL_TEXT_CONTENT_TYPE.equals(message.contentType()) ? null : message.contentType();
     }
 
     private static @Nullable Object stamp(Message message, Function<PublisherStamp, Object> getter) {
