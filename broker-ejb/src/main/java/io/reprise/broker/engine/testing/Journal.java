@@ -46,6 +46,7 @@ final class Journal {
 
     private static final class Progress {
         final EndpointConfig endpoint;
+        final boolean deadLetter;
         int attempts;
         Outcome outcome = Outcome.QUEUED;
 
@@ -55,12 +56,13 @@ final class Journal {
         @Nullable
         DeliveryFailure failure;
 
-        Progress(EndpointConfig endpoint) {
+        Progress(EndpointConfig endpoint, boolean deadLetter) {
             this.endpoint = endpoint;
+            this.deadLetter = deadLetter;
         }
 
         Arrival view() {
-            return new Arrival(endpoint.kind(), endpoint.name(), attempts, outcome, reason, failure);
+            return new Arrival(endpoint.kind(), endpoint.name(), deadLetter, attempts, outcome, reason, failure);
         }
     }
 
@@ -106,7 +108,11 @@ final class Journal {
                 deadLettered(alias);
             }
             for (Placement placement : slot.placements()) {
-                arrived(slot.rootMsgId(), new Position(placement.endpointId(), slot.msgId()), directory);
+                arrived(
+                        slot.rootMsgId(),
+                        new Position(placement.endpointId(), slot.msgId()),
+                        alias != null && alias.dead(),
+                        directory);
             }
         }
         head.effects().forEach(effect -> apply(effect, directory));
@@ -136,11 +142,11 @@ final class Journal {
         return seen;
     }
 
-    private void arrived(long rootMsgId, Position position, EndpointDirectory directory) {
+    private void arrived(long rootMsgId, Position position, boolean deadLetter, EndpointDirectory directory) {
         Seen seen = byMsgId.get(rootMsgId);
         EndpointConfig endpoint = directory.byId(position.endpointId());
         if (seen != null && endpoint != null) {
-            Progress progress = new Progress(endpoint);
+            Progress progress = new Progress(endpoint, deadLetter);
             seen.arrivals().add(progress);
             records++;
             Progress replayedOver = queued.put(position, progress);
@@ -181,7 +187,7 @@ final class Journal {
             }
         } else if (effect instanceof Effect.ReplayFed fed) {
             for (long msgId : fed.msgIds()) {
-                arrived(msgId, new Position(fed.endpointId(), msgId), directory);
+                arrived(msgId, new Position(fed.endpointId(), msgId), false, directory);
             }
         } else if (effect instanceof Effect.EndpointDeleted deleted) {
             queued.keySet().stream()

@@ -16,6 +16,7 @@ import java.util.Map;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /** Runs outside the server, as a remote client of the application. */
@@ -86,5 +87,16 @@ class ShopClientIT {
         String text = failure.getMessage();
         System.out.println(text);
         assertTrue(text.contains("NumberFormatException") && text.contains("has the condition"), text);
+    }
+
+    /** Arquillian injects nothing into a nested class, but the kit does. */
+    @Nested
+    class Prices {
+        @Test
+        void keepsTheLastPrice(TestBroker broker) {
+            broker.publish("prices/tea", "3.20", Map.of("JMS_Reprise_Retained", true));
+
+            assertEquals("3.20", broker.snapshot("prices/tea").orElseThrow());
+        }
     }
 }

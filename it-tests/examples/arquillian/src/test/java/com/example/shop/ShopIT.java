@@ -16,8 +16,11 @@ import jakarta.jms.JMSContext;
 import java.time.Duration;
 import java.util.Optional;
 import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs inside the server, where the application's beans can be injected. */
 @RepriseArquillianTest(definitions = "shop.json")
@@ -54,6 +57,17 @@ class ShopIT {
         order.wasAttempted(2);
         broker.advance(HOUR);
         order.wasAttempted(3).wasDeadLettered(DeathReason.REDELIVERY).wasDeadLettered(NumberFormatException.class);
+        assertThrows(AssertionError.class, () -> order.within(Duration.ZERO).wasDeadLettered(ArithmeticException.class));
+    }
+
+    /** In the server, Arquillian would run each value three times. */
+    @ParameterizedTest
+    @ValueSource(strings = {"11", "12", "13"})
+    @RunAsClient
+    void shipsEachOrder(String order) {
+        broker.sendToQueue("orders", order);
+
+        broker.assertThatMessage().withBody("shipped " + order).wasPublishedTo("shipments");
     }
 
     @Test

@@ -33,6 +33,11 @@ abstract class KitFixture {
         orders = context.createQueue("orders");
     }
 
+    /** Begins an assertion that does not wait. */
+    MessageAssert now() {
+        return broker.assertThatMessage().within(Duration.ZERO);
+    }
+
     /** Receives the next order in a transaction of its own, and leaves that open. */
     JMSContext receiveInTransaction(String expected) {
         JMSContext transacted = factory.createContext(JMSContext.SESSION_TRANSACTED);

@@ -15,10 +15,6 @@ import org.junit.jupiter.api.Test;
 
 class MessageAssertTest extends KitFixture {
 
-    private MessageAssert now() {
-        return broker.assertThatMessage().within(Duration.ZERO);
-    }
-
     @Test
     void deadLetteredMessageIsNeitherConsumedNorGone() {
         broker.sendToQueue("orders", "1");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The example project's {@code BillingIT} uses the same database from a server. */
 class TestDatabaseTest {
-    private static final ApplicationSchema SCHEMA = new ApplicationSchema();
+    private static final ApplicationSchema SCHEMA = ApplicationSchema.create();
 
     @TempDir
     private Path folder;
@@ -44,7 +44,11 @@ class TestDatabaseTest {
 
     @Test
     void eachClassStartsWithAnEmptySchema() throws IOException {
-        create("CREATE TABLE earlier (id INT)").beginTest();
+        create("""
+                CREATE TABLE customer (id INT PRIMARY KEY, latest INT);
+                CREATE TABLE invoice (id INT PRIMARY KEY, customer INT REFERENCES customer (id));
+                ALTER TABLE customer ADD FOREIGN KEY (latest) REFERENCES invoice (id);
+                """).beginTest();
 
         assertThat(create("\n").column("SHOW TABLES")).isEmpty();
     }

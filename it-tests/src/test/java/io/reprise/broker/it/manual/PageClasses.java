@@ -42,6 +42,7 @@ public final class PageClasses {
             import javax.sql.DataSource;
             import org.jboss.arquillian.container.test.api.*;
             import org.jboss.shrinkwrap.api.ShrinkWrap;
+            import org.jboss.shrinkwrap.api.asset.EmptyAsset;
             import org.jboss.shrinkwrap.api.spec.WebArchive;
             import org.junit.jupiter.api.Test;
             """;

@@ -25,7 +25,7 @@ class ExampleProjectsIT {
     private static final Path EXAMPLES = Path.of("examples").toAbsolutePath();
 
     /** Reaches the JVMs that Galleon and the examples start themselves. */
-    private static final Map<String, String> FASTER_STARTS =
+    static final Map<String, String> FASTER_STARTS =
             Map.of("JAVA_TOOL_OPTIONS", System.getProperty("test.server.jit.args", ""));
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

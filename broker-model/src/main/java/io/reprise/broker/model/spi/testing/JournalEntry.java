@@ -27,6 +27,7 @@ public record JournalEntry(long msgId, Message message, boolean published, List<
     /**
      * What became of a message on one endpoint.
      *
+     * @param deadLetter whether it came there as a dead letter
      * @param attempts the deliveries that have ended, whether they failed or succeeded
      * @param reason null unless it was dead-lettered
      * @param failure the consumer's last exception, if it was dead-lettered with one
@@ -34,6 +35,7 @@ public record JournalEntry(long msgId, Message message, boolean published, List<
     public record Arrival(
             EndpointKind kind,
             String endpointName,
+            boolean deadLetter,
             int attempts,
             Outcome outcome,
             @Nullable DeathReason reason,

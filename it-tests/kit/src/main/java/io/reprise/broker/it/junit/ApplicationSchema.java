@@ -13,13 +13,10 @@ import java.sql.Statement;
 import java.util.List;
 
 /** The schema for the application's tables and the one for their copies, on the broker's database server. */
-final class ApplicationSchema {
-    private final String name = SharedDatabase.newSchema();
-    private final String copies = SharedDatabase.newSchema();
-    private final BrokerDatabase access = BrokerDatabase.embedded(name);
-
-    String copies() {
-        return copies;
+record ApplicationSchema(String name, String copies, BrokerDatabase access) {
+    static ApplicationSchema create() {
+        String name = SharedDatabase.newSchema();
+        return new ApplicationSchema(name, SharedDatabase.newSchema(), BrokerDatabase.embedded(name));
     }
 
     /** It is non-XA, so that senders share their transactions too. */
@@ -35,9 +32,10 @@ final class ApplicationSchema {
     /** Drops everything in the schema, and runs the scripts in order. */
     TestDatabase recreate(TestFiles files, List<String> scripts) {
         for (String schema : List.of(name, copies)) {
+            // CREATE OR REPLACE DATABASE fails if one table refers to another.
             run(
                     "Emptying the application's schema",
-                    "CREATE OR REPLACE DATABASE " + RowCopy.quote(schema) + " CHARACTER SET utf8mb4");
+                    "DROP DATABASE %1$s; CREATE DATABASE %1$s CHARACTER SET utf8mb4".formatted(RowCopy.quote(schema)));
         }
         scripts.forEach(script -> run(script, text(script, files.read(script))));
         return new TestDatabase(() -> connect(""), copies);

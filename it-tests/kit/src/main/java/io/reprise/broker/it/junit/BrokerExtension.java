@@ -167,6 +167,10 @@ abstract class BrokerExtension<A extends Annotation>
     public void afterAll(ExtensionContext context) throws Exception {
         if (context.getRequiredTestClass() == outermostClass) {
             connections.endClass();
+            if (injectable.containsKey(TestDatabase.class)) {
+                // Removes the class's datasource, so that a kept server is left as it was.
+                environment().databases().prepare(null);
+            }
         }
     }
 

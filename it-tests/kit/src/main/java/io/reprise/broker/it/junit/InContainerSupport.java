@@ -51,7 +51,7 @@ public class InContainerSupport implements LoadableExtension {
                     .addClasses(RepriseArquillianTest.class, Injected.class, TestBroker.class, MessageAssert.class)
                     .addClasses(BrokerExtension.class, TestEnvironment.class, TestFiles.class, OpenConnections.class)
                     .addClasses(SharedDataSource.class, TestDatabase.class, RowCopy.class)
-                    .addClasses(RestorableDatabase.class)
+                    .addClasses(RestorableDatabase.class, AssertionChain.class)
                     .addClass(DeathReason.class);
         }
     }

@@ -1,5 +1,8 @@
 package io.reprise.broker.it.junit;
 
+import io.reprise.broker.it.junit.AssertionChain.Match;
+import io.reprise.broker.it.junit.AssertionChain.Step;
+import io.reprise.broker.it.junit.AssertionChain.Subject;
 import io.reprise.broker.it.junit.driver.BrokerDriver;
 import io.reprise.broker.it.junit.driver.MessageFilter;
 import io.reprise.broker.it.junit.driver.MessageFilter.Field;
@@ -8,26 +11,33 @@ import io.reprise.broker.it.junit.driver.ObservedMessage.Arrival;
 import io.reprise.broker.it.junit.driver.Polling;
 import io.reprise.broker.model.delivery.DeathReason;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Assertions on the committed messages of the current test. The {@code with…} methods and {@link #on} narrow the messages, and the
  * others wait until one of those meets them. A failure shows the messages' histories and the conditions of their endpoints. Immutable.
  *
+ * <p>A chain of assertions must hold for one and the same message: each considers only the messages that meet those before it.
+ *
  * <p>An assertion on a number returns as soon as that number is seen. To rule out later messages, call {@link
  * TestBroker#assertNothingLeft()} first.
  */
 public final class MessageAssert {
+    private static final IntPredicate SOME = count -> count > 0;
+
     private final BrokerDriver driver;
     private final MessageFilter filter;
     private final Duration timeout;
+    private final AssertionChain chain;
 
-    MessageAssert(BrokerDriver driver, MessageFilter filter, Duration timeout) {
+    MessageAssert(BrokerDriver driver, MessageFilter filter, Duration timeout, AssertionChain chain) {
         this.driver = driver;
         this.filter = filter;
         this.timeout = timeout;
+        this.chain = chain;
     }
 
     /** Selects a text body, or a bytes body with that text in UTF-8. */
@@ -55,79 +65,88 @@ public final class MessageAssert {
 
     /** Replaces the {@linkplain TestBroker#DEFAULT_TIMEOUT default timeout}, which is real time. */
     public MessageAssert within(Duration newTimeout) {
-        return new MessageAssert(driver, filter, newTimeout);
+        return new MessageAssert(driver, filter, newTimeout, chain);
     }
 
     private MessageAssert narrow(Field field, String name, Object value) {
-        return new MessageAssert(driver, filter.and(field, name, value), timeout);
+        return new MessageAssert(driver, filter.and(field, name, value), timeout, chain);
     }
 
     /** Waits for a publication to a topic that matches the filter. The topic needs no subscriber. */
     public MessageAssert wasPublishedTo(String topicFilter) {
-        return await(filter.and(Field.TOPIC, "", topicFilter), "to be published", messages -> !messages.isEmpty());
+        return await(publication(topicFilter, "to be published"), SOME);
     }
 
     public MessageAssert wasPublishedTo(String topicFilter, int times) {
-        return await(
-                filter.and(Field.TOPIC, "", topicFilter),
-                "to be published " + times(times),
-                messages -> messages.size() == times);
+        return await(publication(topicFilter, "to be published " + times(times)), count -> count == times);
     }
 
     /** Waits until a message is on an endpoint, whether it is ready, delayed or in flight. */
     public MessageAssert isQueued() {
-        return awaitArrival("to be queued", Arrival::queued);
+        return awaitOutcome("to be queued", Arrival::queued);
     }
 
     /** Waits until a consumer has acknowledged a message. */
     public MessageAssert wasConsumed() {
-        return awaitArrival("to be consumed", Arrival::consumed);
+        return awaitOutcome("to be consumed", Arrival::consumed);
     }
 
     /** Waits for this number of acknowledgements among all the selected messages. */
     public MessageAssert wasConsumed(int times) {
         return await(
-                filter,
-                "to be consumed " + times(times),
-                messages -> arrivals(messages).filter(Arrival::consumed).count() == times);
+                new Step(Subject.OUTCOME, filter, "to be consumed " + times(times), Arrival::consumed),
+                count -> count == times);
     }
 
-    /** Waits until this number of deliveries of a message have ended on one endpoint, including a successful one. */
+    /**
+     * Waits until this number of deliveries of a message have ended on one endpoint, including a successful one. Next to an outcome such
+     * as {@link #wasConsumed()}, that is the endpoint of the outcome. Otherwise a dead message queue counts only if {@link #on} names it.
+     */
     public MessageAssert wasAttempted(int times) {
-        return awaitArrival("to be attempted " + times(times), arrival -> arrival.attempts() == times);
+        boolean endpointIsChosen =
+                chain.hasOutcome() || filter.endpoints().findAny().isPresent();
+        Predicate<Arrival> condition =
+                arrival -> arrival.attempts() == times && (endpointIsChosen || !arrival.deadLetter());
+        return await(new Step(Subject.ATTEMPTS, filter, "to be attempted " + times(times), condition), SOME);
     }
 
     /** Waits until a message has moved to a dead message queue for this reason. */
     public MessageAssert wasDeadLettered(DeathReason reason) {
-        return awaitArrival("to be dead-lettered for " + reason.text(), arrival -> arrival.reason() == reason);
+        return awaitOutcome("to be dead-lettered for " + reason.text(), arrival -> arrival.reason() == reason);
     }
 
     /** Waits until a message is dead-lettered, and its bean's last exception or one of that exception's causes has exactly this class. */
     public MessageAssert wasDeadLettered(Class<? extends Throwable> cause) {
-        return awaitArrival(
+        return awaitOutcome(
                 "to be dead-lettered because of " + cause.getName(),
                 arrival -> arrival.exceptionClasses().contains(cause.getName()));
     }
 
-    /** Returns the bodies of the selected messages in the order of their publication, without waiting. */
+    /** Returns the bodies of the selected messages in the order of their publication, without waiting. Assertions do not narrow them. */
     public List<String> bodies() {
         return driver.find(filter).stream().map(ObservedMessage::body).toList();
     }
 
-    private MessageAssert awaitArrival(String expectation, Predicate<Arrival> condition) {
-        return await(filter, expectation, messages -> arrivals(messages).anyMatch(condition));
+    private MessageAssert awaitOutcome(String expectation, Predicate<Arrival> condition) {
+        return await(new Step(Subject.OUTCOME, filter, expectation, condition), SOME);
     }
 
-    private MessageAssert await(MessageFilter wanted, String expectation, Predicate<List<ObservedMessage>> condition) {
-        if (!Polling.until(timeout, () -> condition.test(driver.find(wanted)))) {
-            throw new AssertionError("Expected " + wanted + " " + expectation + " within " + timeout.toMillis()
-                    + " ms.\n" + driver.explain(wanted));
+    private Step publication(String topicFilter, String expectation) {
+        return new Step(Subject.PUBLICATION, filter.and(Field.TOPIC, "", topicFilter), expectation, arrival -> true);
+    }
+
+    private MessageAssert await(Step step, IntPredicate count) {
+        List<Match> matches = new ArrayList<>();
+        boolean passed = Polling.until(timeout, () -> {
+            matches.clear();
+            matches.addAll(chain.matches(driver, step));
+            return count.test(matches.size());
+        });
+        if (!passed) {
+            throw new AssertionError("Expected " + step.filter() + " " + chain.describe(step) + " within "
+                    + timeout.toMillis() + " ms.\n" + driver.explain(step.filter()));
         }
-        return this;
-    }
-
-    private static Stream<Arrival> arrivals(List<ObservedMessage> messages) {
-        return messages.stream().flatMap(message -> message.arrivals().stream());
+        return new MessageAssert(driver, filter, timeout, chain.then(step, matches));
     }
 
     private static String times(int count) {

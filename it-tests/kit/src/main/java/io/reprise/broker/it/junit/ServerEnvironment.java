@@ -5,6 +5,7 @@ import io.reprise.broker.it.junit.driver.BrokerDriver;
 import io.reprise.broker.it.junit.driver.DriverCall;
 import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.server.ServerConfiguration;
+import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.server.ServerSettings;
 import io.reprise.broker.it.server.WildFlyHome;
 import io.reprise.broker.it.server.WildFlyServer;
@@ -24,7 +25,7 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
-/** Starts the WildFly of this JVM with the broker, and points Arquillian at it. */
+/** Starts the WildFly of this JVM with the broker, or takes a {@link KeptServer}, and points Arquillian at it. */
 final class ServerEnvironment {
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
     private static final String CONTAINER = "reprise";
@@ -39,63 +40,91 @@ final class ServerEnvironment {
 
     static TestEnvironment startForArquillian() {
         InContainerSupport.requireNoOtherServer();
-        return start(server -> {
-            SharedDatabase.beforeStop(server::kill);
-            pointArquillianAt(server);
-        });
+        ServerAccess server = KeeperSettings.isKeepingRequested()
+                ? KeptServer.claim().orElseGet(ServerEnvironment::bootUntilExit)
+                : bootUntilExit();
+        pointArquillianAt(server);
+        return connect(server);
+    }
+
+    /** Starts a server that ends with this JVM, and then leaves only its log. */
+    static ServerAccess bootUntilExit() {
+        ServerFolders folders = ServerFolders.OF_PROJECT;
+        folders.deleteOld();
+        return boot(
+                newUser(),
+                server -> SharedDatabase.beforeStop(() -> {
+                    server.kill();
+                    ServerFolders.reduceToLog(folders.own());
+                }));
+    }
+
+    private static ApplicationUser newUser() {
+        return ApplicationUser.withGeneratedPassword(
+                "suite", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
     }
 
     /** @param booted is called before the broker is deployed, and must see to the server's end */
     static TestEnvironment start(Consumer<WildFlyServer> booted) {
-        return start(
-                ApplicationUser.withGeneratedPassword(
-                        "suite", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client"),
-                booted);
+        return start(newUser(), booted);
     }
 
     static TestEnvironment start(ApplicationUser user, Consumer<WildFlyServer> booted) {
-        WildFlyHome home = WildFlyHome.fromBuild();
+        return connect(boot(user, booted));
+    }
+
+    private static ServerAccess boot(ApplicationUser user, Consumer<WildFlyServer> booted) {
+        ServerSettings defaults = ServerSettings.in(ServerFolders.OF_PROJECT.own());
         Path ear = BrokerEar.file();
         TestFiles files = TestFiles.ofThisJvm();
 
         String secret = UUID.randomUUID().toString();
-        ApplicationSchema schema = new ApplicationSchema();
-        WildFlyServer server = WildFlyServer.create(settings(schema)
+        ApplicationSchema schema = ApplicationSchema.create();
+        WildFlyServer server = WildFlyServer.create(settings(defaults, schema)
                 .withUser(user)
                 .withProperty(DriverCall.SECRET, secret)
                 .withProperty(TestFiles.PROPERTY, files.searchPath()));
         server.start();
         booted.accept(server);
-        DataSourceSharing sharing = new DataSourceSharing(server.management(), System.getProperty(JAVA_OPTIONS, ""));
+        ServerAccess access = new ServerAccess(
+                defaults.baseDirectory(), server.httpUri().getPort(), server.managementPort(), user, secret, schema);
+        DataSourceSharing sharing = sharing(server.management());
         sharing.shareWithSenders();
         server.management().deploy(ear);
-        RepriseClient client = new RepriseClient(server.httpUri(), user.name(), user.password());
-        client.awaitReady(READY_TIMEOUT);
+        access.client().awaitReady(READY_TIMEOUT);
         server.management().deploy(agent());
-        int port = server.httpUri().getPort();
+        sharing.revert();
+        return access;
+    }
+
+    private static DataSourceSharing sharing(ServerManagement server) {
+        return new DataSourceSharing(server, System.getProperty(JAVA_OPTIONS, ""));
+    }
+
+    private static TestEnvironment connect(ServerAccess server) {
+        TestFiles files = TestFiles.ofThisJvm();
+        DataSourceSharing sharing = sharing(ServerManagement.connect(server.managementPort()));
         return new TestEnvironment(
-                DriverCall.remoteDriver(port, secret),
+                server.driver(),
                 files,
-                TestEnvironment.once(() -> RemoteFactory.create(home, port, user)),
-                Map.of(RepriseClient.class, client),
+                TestEnvironment.once(
+                        () -> RemoteFactory.create(WildFlyHome.fromBuild(), server.httpPort(), server.user())),
+                Map.of(RepriseClient.class, server.client()),
                 wanted -> {
                     sharing.revert();
                     if (wanted == null) {
                         return null;
                     }
                     sharing.shareAs(wanted.name().strip());
-                    return schema.recreate(files, List.of(wanted.sql()));
+                    return server.schema().recreate(files, List.of(wanted.sql()));
                 });
     }
 
-    private static ServerSettings settings(ApplicationSchema schema) {
+    private static ServerSettings settings(ServerSettings defaults, ApplicationSchema schema) {
         BrokerDatabase database = BrokerDatabase.embedded(SharedDatabase.newSchema());
-        Path folder =
-                Path.of("target", "reprise-server-" + ProcessHandle.current().pid());
         String javaOptions = "-Xms512m -Xmx1g -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "
                 + TestControl.JVM_OPTION + " " + System.getProperty(JAVA_OPTIONS, "");
-        return ServerSettings.in(folder)
-                .withConfiguration(ServerConfiguration.replacingArtemis()
+        return defaults.withConfiguration(ServerConfiguration.replacingArtemis()
                         .withAllSubsystems()
                         .with(schema.datasource()))
                 .withProperty(TestDatabase.COPIES_PROPERTY, schema.copies())
@@ -116,7 +145,7 @@ final class ServerEnvironment {
     }
 
     /** Arquillian reads these properties when it starts, right after this. They select a container of their own. */
-    private static void pointArquillianAt(WildFlyServer server) {
+    private static void pointArquillianAt(ServerAccess server) {
         Map.of(
                         "jbossHome",
                         WildFlyHome.fromBuild().folder().toString(),

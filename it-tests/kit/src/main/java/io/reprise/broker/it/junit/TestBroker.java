@@ -66,6 +66,7 @@ public final class TestBroker {
         publish(topic, text, Map.of());
     }
 
+    /** Properties such as {@code JMS_Reprise_Retained} have the same effect as from a Jakarta Messaging sender. */
     public void publish(String topic, String text, Map<String, ?> properties) {
         driver.publish(topic, text, checked(properties));
     }
@@ -231,7 +232,7 @@ public final class TestBroker {
 
     /** Begins an assertion on the messages of this test. */
     public MessageAssert assertThatMessage() {
-        return new MessageAssert(driver, MessageFilter.ANY, DEFAULT_TIMEOUT);
+        return new MessageAssert(driver, MessageFilter.ANY, DEFAULT_TIMEOUT, AssertionChain.EMPTY);
     }
 
     /** Waits until no endpoint has a message. Dead letters, delayed messages and prepared transactions count as left. */

@@ -21,10 +21,13 @@ record TestFiles(String searchPath) {
 
     private static final int MAX_BYTES = 32_000_000;
 
+    /** Surefire may hide the real class path in the manifest of a jar. */
+    static String classPath() {
+        return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+    }
+
     static TestFiles ofThisJvm() {
-        // Surefire may hide the real class path in the manifest of a jar.
-        String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-        return new TestFiles(Stream.concat(folders(classPath), Stream.of(Path.of("")))
+        return new TestFiles(Stream.concat(folders(classPath()), Stream.of(Path.of("")))
                 .map(folder -> folder.toAbsolutePath().toString())
                 .collect(Collectors.joining(File.pathSeparator)));
     }

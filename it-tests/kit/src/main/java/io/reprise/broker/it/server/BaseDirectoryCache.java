@@ -48,7 +48,9 @@ public final class BaseDirectoryCache {
     }
 
     private Path getOrCreate() throws IOException {
-        Path folder = Objects.requireNonNull(home.folder().getParent())
+        Path beside = Objects.requireNonNull(home.folder().getParent());
+        // An installed WildFly may be in a folder such as /opt.
+        Path folder = (Files.isWritable(beside) ? beside : Path.of("target").toAbsolutePath())
                 .resolve("configured-" + fingerprint().substring(0, 16));
         Files.createDirectories(Objects.requireNonNull(folder.getParent()));
         synchronized (BaseDirectoryCache.class) {
@@ -103,10 +105,11 @@ public final class BaseDirectoryCache {
                 .strip();
     }
 
-    private String fingerprint() {
+    private String fingerprint() throws IOException {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             digest.update(home.folder().toString().getBytes(StandardCharsets.UTF_8));
+            digest.update(Files.readAllBytes(home.fullProfile()));
             return HexFormat.of().formatHex(digest.digest(script.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException(impossible);

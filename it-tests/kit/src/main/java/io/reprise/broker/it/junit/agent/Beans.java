@@ -34,6 +34,14 @@ record Beans(Activations activations) {
                 .collect(Collectors.toSet());
     }
 
+    /** Names each bean that receives nothing, with the reason. */
+    List<String> problems() {
+        return activations.list().stream()
+                .filter(bean -> bean.state() != ActivationState.RUNNING)
+                .map(bean -> "The bean " + bean.name() + " is not consuming: " + bean.reason())
+                .toList();
+    }
+
     /** Reconnects those of the beans that have paused or lost their endpoint. */
     void reconnectStopped(Set<String> names) {
         Set<String> running = running();

@@ -128,7 +128,7 @@ final class CleanStart {
             restart.run();
             if (!Polling.until(TIMEOUT, () -> deleteMessages(caller))) {
                 throw new IllegalStateException("The previous test left messages that cannot be deleted:\n"
-                        + new Diagnosis(broker, control).explainBacklogs(vpnName));
+                        + new Diagnosis(broker, control, beans).explainBacklogs(vpnName));
             }
         }
         deleteSnapshots(vpnName);

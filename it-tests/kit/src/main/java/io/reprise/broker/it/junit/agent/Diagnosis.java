@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Writes what a failed assertion shows: the histories of messages and the conditions of their endpoints. */
-record Diagnosis(BrokerSpi broker, TestControl control) {
+/** Writes what a failed assertion shows: the histories of messages, the conditions of their endpoints and the faults of beans. */
+record Diagnosis(BrokerSpi broker, TestControl control, Beans beans) {
     private static final int MAX_MESSAGES = 5;
     private static final int MAX_ENDPOINTS = 20;
     private static final int MAX_BODY_CHARACTERS = 200;
@@ -29,7 +29,7 @@ record Diagnosis(BrokerSpi broker, TestControl control) {
         List<JournalEntry> all = control.journal(Broker.DEFAULT_VPN);
         List<JournalEntry> matching = Matching.select(all, filter.anywhere());
         List<JournalEntry> shown = matching.isEmpty() ? all : matching;
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(beans.problems());
         if (matching.isEmpty()) {
             lines.add(all.isEmpty() ? "The test has no messages." : "No message has that content. The others are:");
         }
@@ -47,7 +47,7 @@ record Diagnosis(BrokerSpi broker, TestControl control) {
 
     String explainBacklogs(String vpnName) {
         TestControl.Backlogs backlogs = control.backlogs(vpnName);
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(beans.problems());
         backlogs.endpoints().stream()
                 .limit(MAX_ENDPOINTS)
                 .forEach(backlog -> lines.add(condition(vpnName, backlog.kind(), backlog.name())));

@@ -15,6 +15,8 @@ import io.reprise.broker.model.json.MessageDocument;
 import io.reprise.broker.model.json.MessageLine;
 import io.reprise.broker.model.json.MessageLineReader;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageBuilder;
+import io.reprise.broker.model.message.VendorProperty;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.DeliveryPause;
 import io.reprise.broker.model.replay.EndpointNames;
@@ -42,18 +44,23 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out a test's calls on a broker in this JVM, which must be in test mode. Thread-safe. */
 public final class EngineDriver implements BrokerDriver {
     static final Caller KIT = Caller.management(Broker.DEFAULT_VPN);
 
+    private final String instanceId = UUID.randomUUID().toString();
     private final BrokerSpi broker;
     private final TestControl control;
+    private final Beans beans;
     private final Restart restart;
     private final CleanStart cleanStart;
     private final Diagnosis diagnosis;
@@ -61,10 +68,21 @@ public final class EngineDriver implements BrokerDriver {
     public EngineDriver(BrokerSpi broker) {
         this.broker = broker;
         this.control = TestControl.of(broker);
-        Beans beans = new Beans(broker.shared(Activations.class, Activations::new));
+        this.beans = new Beans(broker.shared(Activations.class, Activations::new));
         this.restart = new Restart(broker, control, beans);
-        this.diagnosis = new Diagnosis(broker, control);
+        this.diagnosis = new Diagnosis(broker, control, beans);
         this.cleanStart = new CleanStart(broker, control, beans, restart);
+    }
+
+    @Override
+    public String instanceId() {
+        return instanceId;
+    }
+
+    @Override
+    public void beginRun() {
+        cleanStart.beginClass();
+        ExampleDatabase.empty();
     }
 
     @Override
@@ -136,11 +154,28 @@ public final class EngineDriver implements BrokerDriver {
 
     @Override
     public void send(String queue, String text, Map<String, Object> properties) {
-        send(textMessage(TopicName.queueTopic(queue), text, properties));
+        Message message = textMessage(TopicName.queueTopic(queue), text, properties);
+        try {
+            send(message);
+        } catch (BrokerException refused) {
+            // The queue may be missing because the bean that would create it is invalid.
+            throw new IllegalStateException(
+                    (refused.getMessage() + "\n" + String.join("\n", beans.problems())).strip(), refused);
+        }
     }
 
+    /** The properties that only the broker sets stay ordinary ones, so that a test can imitate a dead letter or a replay. */
     private static Message textMessage(TopicName topic, String text, Map<String, Object> properties) {
-        return stamped(Message.to(topic).properties(properties).text(text).build());
+        properties.forEach(VendorProperty::check);
+        Map<String, Object> ordinary = new LinkedHashMap<>(properties);
+        Stream.of(VendorProperty.values())
+                .filter(VendorProperty::isSetBySender)
+                .forEach(field -> ordinary.remove(field.propertyName()));
+        MessageBuilder builder = Message.to(topic).properties(ordinary).text(text);
+        VendorProperty.setFields(builder, properties::get, properties::get);
+        return builder.messageId("ID:" + UUID.randomUUID())
+                .senderTimestampMillis(System.currentTimeMillis())
+                .build();
     }
 
     private void send(Message message) {

@@ -6,6 +6,7 @@ import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageText;
+import io.reprise.broker.model.message.VendorProperty;
 import io.reprise.broker.model.spi.testing.JournalEntry;
 import io.reprise.broker.model.spi.testing.JournalEntry.Arrival;
 import io.reprise.broker.model.spi.testing.JournalEntry.Outcome;
@@ -30,18 +31,31 @@ final class Matching {
     private static Stream<JournalEntry> apply(MessageFilter.Condition condition, Stream<JournalEntry> entries) {
         String text = condition.value().toString();
         return switch (condition.field()) {
-            case BODY -> entries.filter(entry -> text(entry.message()).equals(text));
+            case BODY ->
+                entries.filter(entry ->
+                        hasText(entry.message()) && text(entry.message()).equals(text));
             case BODY_PART -> entries.filter(entry -> text(entry.message()).contains(text));
             case CORRELATION_ID ->
                 entries.filter(entry -> text.equals(entry.message().correlationId()));
-            case PROPERTY ->
-                entries.filter(entry ->
-                        isSame(condition.value(), entry.message().properties().get(condition.name())));
+            case PROPERTY -> entries.filter(entry -> hasProperty(entry.message(), condition.name(), condition.value()));
             case TOPIC -> entries.filter(publishedTo(TopicFilter.of(text)));
             case ENDPOINT ->
                 entries.map(entry -> onlyOn(text, entry))
                         .filter(entry -> !entry.arrivals().isEmpty());
         };
+    }
+
+    private static boolean hasProperty(Message message, String name, Object expected) {
+        VendorProperty vendor = VendorProperty.find(name);
+        if (vendor == null || !vendor.isSetBySender()) {
+            return isSame(expected, message.properties().get(name));
+        }
+        Object field = switch (vendor) {
+            case DELIVERY_MODE -> message.deliveryMode().name();
+            case RETAINED -> message.retained();
+            default -> vendor.valueIn(message);
+        };
+        return field != null && field.toString().equals(expected.toString());
     }
 
     /** A number is the same in every width. */
@@ -64,15 +78,30 @@ final class Matching {
 
     /** Returns a text or bytes body as UTF-8. Other kinds, and a streamed body, give an empty text. */
     static String text(Message message) {
-        boolean readable = message.bodyKind() == BodyKind.TEXT || message.bodyKind() == BodyKind.BYTES;
-        return readable && message.largeBody() == null ? MessageText.decode(message.body()) : "";
+        return hasText(message) ? MessageText.decode(message.body()) : "";
+    }
+
+    private static boolean hasText(Message message) {
+        return (message.bodyKind() == BodyKind.TEXT || message.bodyKind() == BodyKind.BYTES)
+                && message.largeBody() == null;
+    }
+
+    /** A direct message's publication has no number, so its content links it to its stored copy. */
+    private static String identity(JournalEntry entry) {
+        Message message = entry.message();
+        return entry.msgId() != 0 && entry.published()
+                ? Long.toString(entry.msgId())
+                : message.messageId() + " " + message.topic() + " "
+                        + text(message).hashCode();
     }
 
     static ObservedMessage observed(JournalEntry entry) {
         return new ObservedMessage(
+                identity(entry),
                 text(entry.message()),
                 entry.arrivals().stream()
                         .map(arrival -> new ObservedMessage.Arrival(
+                                arrival.deadLetter(),
                                 arrival.attempts(),
                                 arrival.outcome() == Outcome.QUEUED,
                                 arrival.outcome() == Outcome.CONSUMED,

@@ -8,6 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /** What a test can ask of its broker. Arguments and results are serializable, and methods are not overloaded. */
 public interface BrokerDriver {
+    /** Returns a random id that changes when the server restarts or reloads. */
+    String instanceId();
+
+    /** Removes what an earlier run has left in the broker and the default datasource of a kept server. */
+    void beginRun();
+
     /** Empties the broker, and restores the configuration with which it started. */
     void beginClass();
 

@@ -5,17 +5,24 @@ import java.io.Serializable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A message that matched a filter, and what became of it on each endpoint. */
-public record ObservedMessage(String body, List<Arrival> arrivals) implements Serializable {
+/**
+ * A message that matched a filter, and what became of it on each endpoint.
+ *
+ * @param identity the same in each observation of this message
+ */
+public record ObservedMessage(String identity, String body, List<Arrival> arrivals) implements Serializable {
 
     /**
+     * @param deadLetter whether the message came to this endpoint as a dead letter
      * @param reason null unless the message was dead-lettered
      * @param exceptionClasses the last exception of a dead-lettered message, and its causes
      */
     public record Arrival(
+            boolean deadLetter,
             int attempts,
             boolean queued,
             boolean consumed,
             @Nullable DeathReason reason,
-            List<String> exceptionClasses) implements Serializable {}
+            List<String> exceptionClasses)
+            implements Serializable {}
 }
