@@ -170,6 +170,58 @@
 
   <profiles>
     <profile>
+      <!-- "mvn -Pdev" starts the server, and redeploys after each edit. wildfly:dev runs no packaging scripts, so wildfly:package builds its server -->
+      <id>dev</id>
+      <build>
+        <defaultGoal>clean wildfly:package wildfly:dev</defaultGoal>
+        <!-- Keeps this server out of the image. wildfly:dev also turns shop.war into a folder, which package cannot replace -->
+        <directory>${project.basedir}/target/dev</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.wildfly.plugins</groupId>
+            <artifactId>wildfly-maven-plugin</artifactId>
+            <configuration>
+              <skipDeployment>true</skipDeployment>
+              <debugHost>127.0.0.1</debugHost>
+              <startup-timeout>300</startup-timeout>
+              <env>
+                <JBOSS_TX_NODE_ID>dev</JBOSS_TX_NODE_ID>
+              </env>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- wildfly:dev bypasses standalone.sh, which would add this user. The goal package ignores add-user -->
+      <id>dev-administrator</id>
+      <activation>
+        <property>
+          <name>env.REPRISE_ADMIN_PASSWORD</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.wildfly.plugins</groupId>
+            <artifactId>wildfly-maven-plugin</artifactId>
+            <configuration>
+              <add-user>
+                <users>
+                  <user>
+                    <username>admin</username>
+                    <password>${env.REPRISE_ADMIN_PASSWORD}</password>
+                    <groups>reprise-admin,reprise-client</groups>
+                    <applicationUser>true</applicationUser>
+                  </user>
+                </users>
+              </add-user>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>cluster</id>
       <properties>
         <reprise.layer>reprise-cluster</reprise.layer>
