@@ -21,9 +21,14 @@ public final class TcpSwitch implements AutoCloseable {
     private boolean cut;
 
     public TcpSwitch(int targetPort) {
+        this(0, targetPort);
+    }
+
+    /** Listens on a given port, such as that of a switch that was closed to refuse connections for a while. */
+    public TcpSwitch(int port, int targetPort) {
         this.targetPort = targetPort;
         try {
-            listener = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
+            listener = new ServerSocket(port, 200, InetAddress.getLoopbackAddress());
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

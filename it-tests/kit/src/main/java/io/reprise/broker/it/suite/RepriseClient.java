@@ -42,7 +42,8 @@ public final class RepriseClient {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final URI root;
-    private final String authorization;
+    private final String user;
+    private final String password;
     private final String vpn;
 
     /**
@@ -53,22 +54,36 @@ public final class RepriseClient {
      * @param password the user's password
      */
     public RepriseClient(URI server, String user, String password) {
-        this(
-                "default",
-                server.resolve("/reprise/"),
-                "Basic "
-                        + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8)));
+        this("default", server.resolve("/reprise/"), user, password);
     }
 
-    private RepriseClient(String vpn, URI root, String authorization) {
+    private RepriseClient(String vpn, URI root, String user, String password) {
         this.root = root;
-        this.authorization = authorization;
+        this.user = user;
+        this.password = password;
         this.vpn = vpn;
+    }
+
+    /** Returns {@code http://host:port}. With {@link #user} and {@link #password}, it lets a test connect a client of its own. */
+    public URI server() {
+        return URI.create(root.getScheme() + "://" + root.getRawAuthority());
+    }
+
+    public String user() {
+        return user;
+    }
+
+    public String password() {
+        return password;
+    }
+
+    private String authorization() {
+        return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns a client for another VPN, with the same broker and user. */
     public RepriseClient ofVpn(String name) {
-        return new RepriseClient(urlEncode(name), root, authorization);
+        return new RepriseClient(urlEncode(name), root, user, password);
     }
 
     /** Creates a VPN, which is active when this returns. */
@@ -441,7 +456,7 @@ public final class RepriseClient {
     private HttpResponse<String> exchange(String method, String path, BodyPublisher body, String type) {
         HttpRequest request = HttpRequest.newBuilder(root.resolve(path))
                 .timeout(REQUEST_TIMEOUT)
-                .header("Authorization", authorization)
+                .header("Authorization", authorization())
                 .header("Content-Type", type)
                 .method(method, body)
                 .build();
