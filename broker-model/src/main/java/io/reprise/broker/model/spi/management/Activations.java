@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
@@ -75,9 +76,8 @@ public final class Activations {
                 stack);
     }
 
-    /** @throws BrokerException {@code NOT_FOUND} */
-    public ActivationView view(String name) {
-        return required(name).view(name);
+    public Optional<ActivationView> find(String name) {
+        return Optional.ofNullable(byName.get(name)).map(activation -> activation.view(name));
     }
 
     /**

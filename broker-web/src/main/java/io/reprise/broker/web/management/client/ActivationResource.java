@@ -101,13 +101,13 @@ public final class ActivationResource extends EngineResource {
         return broker.shared(Activations.class, Activations::new);
     }
 
+    /** Another team's bean looks like a missing one. */
     private static ActivationView requireActivation(Activations activations, String vpn, String name) {
-        ActivationView view = activations.view(name);
-        if (!view.vpnName().equals(vpn)) {
-            throw new BrokerException(
-                    ErrorCode.NOT_FOUND, "activation '" + name + "' does not exist in VPN '" + vpn + "'");
-        }
-        return view;
+        return activations
+                .find(name)
+                .filter(view -> view.vpnName().equals(vpn))
+                .orElseThrow(() -> new BrokerException(
+                        ErrorCode.NOT_FOUND, "activation '" + name + "' does not exist in VPN '" + vpn + "'"));
     }
 
     private static Row row(VpnCall call, ActivationView view) {

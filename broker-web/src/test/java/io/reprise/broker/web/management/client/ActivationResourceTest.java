@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.model.spi.management.Activations;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ActivationResourceTest {
     private static final String MONITOR = "SEMP/v2/monitor/msgVpns/default/activations";
@@ -71,6 +74,22 @@ class ActivationResourceTest {
         assertThat(monitor.status()).isEqualTo(403);
         assertThat(server.as("monitor").get(MONITOR + "?where=state!=RUNNING").column("activationName"))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "/pause", "/resume", "/stop"})
+    void aBeanOfAnotherVpnLooksLikeAnUnknownOne(String action) {
+        String name = "shop.ElsewhereBean%233";
+        Supplier<TestResponse> request = () -> action.isEmpty()
+                ? server.as("operator").get(MONITOR + "/" + name)
+                : server.as("operator").json("PUT", ACTION + name + action, "{}");
+
+        TestResponse foreign = request.get();
+        server.broker().shared(Activations.class, Activations::new).unregister("shop.ElsewhereBean#3");
+        TestResponse unknown = request.get();
+
+        assertThat(foreign.status()).isEqualTo(unknown.status());
+        assertThat(foreign.text()).isEqualTo(unknown.text());
     }
 
     @Test
