@@ -1,7 +1,9 @@
 package io.reprise.broker.engine.redelivery;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.deliver.EngineConnection;
 import io.reprise.broker.engine.fixture.ScriptedBean;
 import io.reprise.broker.engine.fixture.SteadyState;
 import io.reprise.broker.engine.vpn.TestVpn;
@@ -13,6 +15,8 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
@@ -85,6 +89,27 @@ class RetryShareTest {
         }
 
         assertThat(seen).hasToString("ruuuruuu");
+    }
+
+    @Test
+    void messagesThatARemoteClientTookAheadAndReturnedDoNotUseUpTheShare() {
+        createQueue("plain", Map.of());
+        failAtOnce(20);
+        publish("good", 9);
+        ConsumerSession remote = new EngineConnection().openSession(broker.bindFlow("q"));
+
+        StringBuilder processed = new StringBuilder();
+        for (int i = 0; i < 8; i++) {
+            List<Delivery> buffer = Stream.generate(() -> requireNonNull(remote.take(Duration.ZERO)))
+                    .limit(4)
+                    .toList();
+            processed.append(buffer.get(0).redelivered() ? 'r' : 'u');
+            broker.acknowledge(buffer.get(0));
+            buffer.subList(1, 4).forEach(unseen -> remote.apply(unseen, DeliveryAction.RELEASE));
+            broker.awaitCommitter();
+        }
+
+        assertThat(processed).hasToString("ruuuruuu");
     }
 
     @Test
