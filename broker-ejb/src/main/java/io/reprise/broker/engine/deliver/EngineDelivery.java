@@ -247,6 +247,11 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
         return ending() == DeliveryEnding.REJECTED;
     }
 
+    /** Whether a bean has rejected the message. Only beans announce that; the rejection of another consumer lapses if the move fails [ADR 22]. */
+    boolean isRejectedByBean() {
+        return reportedEnding.equals(Optional.of(DeliveryEnding.REJECTED)) && !replayScope.isSerial();
+    }
+
     private DeliveryEnding ending() {
         if (rejected) {
             return DeliveryEnding.REJECTED;

@@ -153,7 +153,9 @@ final class MessageStateTable {
         if (attempts.remove(msgId)) {
             oftenFailed.remove(msgId);
         }
-        takeRejection(msgId);
+        if (isRejected(msgId)) {
+            rejected.remove(msgId);
+        }
         expirations.remove(msgId);
         remoteHistory.forget(msgId);
         soloAttempts.forget(msgId);
@@ -213,13 +215,13 @@ final class MessageStateTable {
         }
     }
 
-    /** The rollback of a prepared transaction cannot dead-letter a message, so the next session that takes it does. */
+    /** Remembers a bean's rejection. If the delivery's end does not dead-letter the message, the next session that takes it does, or holds it. */
     void rejectAtNextClaim(long msgId) {
         rejected.put(msgId, 0);
     }
 
-    boolean takeRejection(long msgId) {
-        return !rejected.isEmpty() && rejected.remove(msgId);
+    boolean isRejected(long msgId) {
+        return !rejected.isEmpty() && rejected.containsKey(msgId);
     }
 
     /** Returns the oldest message that has failed as often as a standard queue would allow. */
@@ -515,7 +517,9 @@ final class MessageStateTable {
         long msgId = slot.msgId();
         Long dueMillis = undeliverable.restore(msgId);
         if (dueMillis != null) {
-            undeliverable.dead(reason).add(slot, attempts(msgId), dueMillis);
+            // No delivery limit is high enough to give a rejected message another attempt.
+            int used = reason == DeathReason.REJECTED ? Integer.MAX_VALUE : attempts(msgId);
+            undeliverable.dead(reason).add(slot, used, dueMillis);
             unblock(msgId);
         }
         assert transitions.check(msgId, deliveryState(msgId));

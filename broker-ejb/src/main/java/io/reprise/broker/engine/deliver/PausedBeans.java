@@ -82,7 +82,9 @@ final class PausedBeans {
     /** Decides what a failed delivery costs. A second call does nothing, and a rejection says nothing about an outage. */
     void judge(EngineDelivery delivery) {
         OutageRule rule = delivery.session().flow().outageRule();
-        if (rule != null && !delivery.endsInRejection()) {
+        if (delivery.isRejectedByBean()) {
+            keepRejection(delivery);
+        } else if (rule != null && !delivery.endsInRejection()) {
             monitor.change(() -> {
                 if (!delivery.isJudged() && monitor.messages().claims().deliveryOf(delivery.msgId()) == delivery) {
                     delivery.verdict(rule.judge(delivery));
@@ -96,16 +98,19 @@ final class PausedBeans {
         }
     }
 
+    private void keepRejection(EngineDelivery delivery) {
+        synchronized (monitor) {
+            if (monitor.messages().claims().deliveryOf(delivery.msgId()) == delivery) {
+                monitor.messages().rejectAtNextClaim(delivery.msgId());
+                delivery.verdict(FailureVerdict.COUNTED_WITHOUT_DELAY);
+            }
+        }
+    }
+
     FailureVerdict judgeRollback(AckRef ack) {
         EngineDelivery delivery;
         synchronized (monitor) {
             delivery = monitor.isCurrent(ack) ? monitor.messages().claims().deliveryOf(ack.msgId()) : null;
-            if (delivery != null
-                    && delivery.endsInRejection()
-                    && !delivery.replayScope().isSerial()) {
-                monitor.messages().rejectAtNextClaim(ack.msgId());
-                return FailureVerdict.COUNTED_WITHOUT_DELAY;
-            }
         }
         if (delivery == null) {
             return FailureVerdict.COUNTED;

@@ -268,7 +268,7 @@ final class SessionDispatcher {
                     suspect || monitor.messages().remoteHistory().isSuspect(msgId),
                     monitor.messages().remoteHistory().strikes(msgId),
                     monitor.messages().remoteHistory().annotations().of(msgId),
-                    monitor.messages().takeRejection(msgId));
+                    monitor.messages().isRejected(msgId));
         }
     }
 

@@ -185,9 +185,11 @@ public final class ConditionCheck {
                 failing.msgId());
     }
 
+    /** A message without a counted attempt fails with an outage exception, which {@code rejectExceptions} cannot overrule. */
     private String remedy(EndpointHealth failing) {
         return failing.condition() == EndpointCondition.BLOCKED
                         && trouble.hasBean()
+                        && endpoint.attempts(failing.msgId()) > 0
                         && !endpoint.redo().isSerial()
                 ? " To dead-letter such messages at once, name the exception in the bean's rejectExceptions."
                 : "";

@@ -44,13 +44,13 @@ final class DeadLetterOperation extends Operation {
     }
 
     /**
-     * Withholds exhausted or expired messages, which a consumer would only find and refuse again. The others are offered again.
+     * Withholds exhausted, rejected or expired messages, which a consumer would only find and refuse again. The others are offered again.
      */
     private void holdOrRestoreUnmoved() {
         boolean holds = switch (reason) {
-            case REDELIVERY, CONSUMER_LOST -> true;
+            case REDELIVERY, CONSUMER_LOST, REJECTED -> true;
             case TTL -> source.config().settings().respectTtlEnabled();
-            case OVERFLOW, ADMIN, REJECTED -> false;
+            case OVERFLOW, ADMIN -> false;
         };
         if (holds) {
             deadLetters.hold(source, unmoved, reason);

@@ -175,6 +175,9 @@ final class ConsumerSteps {
 
     static void settle(Client client, List<OpenDelivery> deliveries, Outcome outcome) {
         for (OpenDelivery held : deliveries) {
+            if (outcome == Outcome.REJECT && client instanceof BatchingClient && !held.isVoid()) {
+                held.announceRejection();
+            }
             client.settle(held.delivery, outcome).await().orThrow();
             switch (outcome) {
                 case ACCEPT -> held.acknowledged();

@@ -93,6 +93,9 @@ final class ExpectedCopy {
     /** The step in which a consumer last rejected it. */
     int rejectedStep = -1;
 
+    /** A bean's rejection outlasts its step, but not a restart or a replay. */
+    int rejectedByBeanStep = -1;
+
     /** The step in which the broker became obliged to dead-letter the message. */
     int deadLetterDueStep = -1;
 
@@ -247,6 +250,7 @@ final class ExpectedCopy {
                 && (isExpired()
                         || endpoint.policy().isExhausted(maxAttempts)
                         || rejectedStep == endpoint.ledger.step()
+                        || rejectedByBeanStep >= 0
                         || isListedAs(MessageState.HELD));
     }
 

@@ -3,6 +3,8 @@ package io.reprise.broker.engine.simulation;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.RedeliveryPolicy;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.consumer.DeliveryEnding;
+import io.reprise.broker.model.spi.consumer.ExplainableDelivery;
 import java.util.List;
 
 /**
@@ -39,6 +41,7 @@ final class OpenDelivery {
         this.delivery = delivery;
         this.step = copy.endpoint.ledger.step();
         this.recoveryTick = copy.recovery == null ? 0 : copy.recovery.beganTick();
+        Violation.check(copy.rejectedByBeanStep != step, "rejected message delivered again", "%s", copy);
     }
 
     /** Whether a replay or another acknowledgement has voided this delivery. */
@@ -125,12 +128,21 @@ final class OpenDelivery {
         }
     }
 
+    /** Does what a bean does before it rejects. The message is then held if it cannot be dead-lettered. */
+    void announceRejection() {
+        ((ExplainableDelivery) delivery).recordEnding(DeliveryEnding.REJECTED);
+        copy.rejectedByBeanStep = copy.endpoint.ledger.step();
+    }
+
     void rejected() {
         copy.rejectedStep = copy.endpoint.ledger.step();
         expectDeadLetterIf(!isVoid());
         copy.endpoint.mayHaveSuspectMessages |= batched; // it returns as a suspect if it cannot be dead-lettered
         batched = false;
         failed();
+        if (copy.rejectedByBeanStep == copy.rejectedStep) {
+            copy.waitUntil(nowMillis());
+        }
     }
 
     /** Records that the consumer was lost. The attempt may or may not count. */

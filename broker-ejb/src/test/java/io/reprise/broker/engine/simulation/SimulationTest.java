@@ -76,6 +76,22 @@ class SimulationTest {
         assertKeepsGuarantees(Trace.of(0, Trace.Mode.SINGLE, steps));
     }
 
+    /** The random traces rarely reject a message while its dead message queue is disabled. */
+    @Test
+    void messageThatABeanRejectsIsHeldUntilItCanBeDeadLettered() {
+        List<Step> steps = List.of(
+                new EndpointSteps.Create("a", EndpointSteps.Type.EXCLUSIVE, "t/>"),
+                new EndpointSteps.Configure(Ledger.DEAD, Map.of("ingressEnabled", false)),
+                new SendSteps.Publish(0, false, List.of(send(1))),
+                new ConsumerSteps.Bind(0, "a", Client.Kind.BATCHING, Selection.ALL, 5, 0, false),
+                new ConsumerSteps.Settle(0, 0, Outcome.REJECT),
+                new SendSteps.Publish(0, false, List.of(send(2))),
+                new EndpointSteps.Configure(Ledger.DEAD, Map.of("ingressEnabled", true)),
+                new FinalDrain());
+
+        assertKeepsGuarantees(Trace.of(0, Trace.Mode.SINGLE, steps));
+    }
+
     /** Trimming the first message would be enough for the quota, but the rest of its commit goes with it. */
     @Test
     void fullLogOvertakesAReplayByAWholeCommit() {

@@ -21,7 +21,7 @@ public final class UndeliverableMessages {
     private final Set<Long> inSlots = new HashSet<>(0);
     /** Corrupt messages, which are kept but not delivered [LOG.md L11]. */
     private final Set<Long> corrupt = new HashSet<>();
-    /** Messages that have expired or reached their delivery limit, and could not be dead-lettered. */
+    /** Messages that have expired, were rejected or have reached their delivery limit, and could not be dead-lettered. */
     private final HeldDeadMessages expired = new HeldDeadMessages();
 
     private final HeldDeadMessages exhausted = new HeldDeadMessages();
@@ -108,8 +108,8 @@ public final class UndeliverableMessages {
     public HeldDeadMessages dead(DeathReason reason) {
         return switch (reason) {
             case TTL -> expired;
-            case REDELIVERY, CONSUMER_LOST -> exhausted;
-            case OVERFLOW, ADMIN, REJECTED -> throw new IllegalArgumentException("No message is held for " + reason);
+            case REDELIVERY, CONSUMER_LOST, REJECTED -> exhausted;
+            case OVERFLOW, ADMIN -> throw new IllegalArgumentException("No message is held for " + reason);
         };
     }
 
