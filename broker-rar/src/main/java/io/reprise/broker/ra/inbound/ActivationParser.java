@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.inbound;
 
 import static io.reprise.broker.ra.inbound.ActivationProperty.*;
+import static io.reprise.broker.ra.inbound.ActivationProperty.CONSUMER_MAX_RATE;
 import static io.reprise.broker.ra.inbound.ActivationProperty.FAILURE_PAUSE_INTERVAL;
 import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_MESSAGES_PER_TRANSACTION;
 import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_REDELIVERY;
@@ -274,6 +275,7 @@ final class ActivationParser {
                 rawProperties.oneOf(ACKNOWLEDGE_MODE, DUPS_OK).orElse(false),
                 rawProperties.number(
                         MAX_SESSION, 1, MAX_SESSIONS, Math.min(defaultSessions, BEANS_PER_PROCESSOR * processors)),
+                rawProperties.number(CONSUMER_MAX_RATE, Integer.MIN_VALUE, Integer.MAX_VALUE, -1),
                 rawProperties.number(MAX_MESSAGES_PER_TRANSACTION, 1, MAX_BATCH_MESSAGES, 1),
                 rawProperties
                         .duration(TRANSACTION_TIMEOUT, Duration.ofSeconds(1))

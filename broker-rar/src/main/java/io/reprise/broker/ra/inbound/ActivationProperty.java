@@ -62,6 +62,11 @@ public enum ActivationProperty {
             "How many messages are delivered in parallel.",
             "maxSessions",
             "endpointPoolMaxSize"),
+    CONSUMER_MAX_RATE(
+            "consumerMaxRate",
+            "messages per second; -1 or 0 means no limit",
+            "-1",
+            "The [highest rate](../jakarta-messaging.md#limiting-a-beans-rate) of each session, as on Artemis."),
     SETUP_ATTEMPTS(
             "setupAttempts",
             "-1 or more; -1 means no limit",

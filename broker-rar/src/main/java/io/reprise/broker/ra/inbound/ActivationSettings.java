@@ -72,7 +72,8 @@ public record ActivationSettings(
     String describe() {
         return "acknowledgeMode=" + (delivery.dupsOk() ? "Dups-ok-acknowledge" : "Auto-acknowledge")
                 + ", maxSession=" + delivery.maxSession()
-                + ", transactionTimeout=" + delivery.transactionTimeout()
+                + ", consumerMaxRate=" + delivery.maxRatePerSecond() + ", transactionTimeout="
+                + delivery.transactionTimeout()
                 + ", maxMessagesPerTransaction=" + delivery.maxMessagesPerTransaction()
                 + ", stopTimeout=" + delivery.stopTimeout()
                 + ", setupAttempts=" + setup.attempts()
@@ -163,6 +164,7 @@ public record ActivationSettings(
      *
      * @param dupsOk whether deliveries without a transaction are acknowledged in batches
      * @param maxSession the number of parallel sessions, at least 1
+     * @param maxRatePerSecond the messages of each session; 0 or less for no limit
      * @param transactionTimeout zero for the server's default
      * @param stopTimeout how long a stop waits for running deliveries
      * @param sharedDataSource the activation property's value, which may be {@code none}
@@ -170,6 +172,7 @@ public record ActivationSettings(
     public record Delivery(
             boolean dupsOk,
             int maxSession,
+            int maxRatePerSecond,
             int maxMessagesPerTransaction,
             Duration transactionTimeout,
             Duration stopTimeout,

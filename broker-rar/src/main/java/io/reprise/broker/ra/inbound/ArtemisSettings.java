@@ -3,6 +3,7 @@ package io.reprise.broker.ra.inbound;
 import static io.reprise.broker.ra.inbound.ActivationProperty.CONNECTION_FACTORY_LOOKUP;
 import static io.reprise.broker.ra.inbound.ActivationProperty.CONNECTION_PARAMETERS;
 import static io.reprise.broker.ra.inbound.ActivationProperty.CONNECTOR_CLASS_NAME;
+import static io.reprise.broker.ra.inbound.ActivationProperty.CONSUMER_MAX_RATE;
 import static io.reprise.broker.ra.inbound.ActivationProperty.DESTINATION;
 import static io.reprise.broker.ra.inbound.ActivationProperty.DESTINATION_LOOKUP;
 import static io.reprise.broker.ra.inbound.ActivationProperty.DLQ_JNDI_NAME;
@@ -38,6 +39,7 @@ final class ArtemisSettings {
     static void tolerate(RawActivationProperties properties) {
         properties.replace(SUBSCRIPTION_DURABILITY, "(?!(non)?durable$).*", "NonDurable");
         properties.replace(MAX_SESSION, NOT_POSITIVE, "1");
+        properties.replace(CONSUMER_MAX_RATE, "(?![+-]?\\d{1,9}$).*", "-1");
         properties.replace(SETUP_INTERVAL, NOT_POSITIVE, "100");
         properties.replace(RECONNECT_INTERVAL, NOT_POSITIVE, "1");
         List.of(USE_JNDI, SHARE_SUBSCRIPTIONS, USE_DLQ).forEach(flag -> properties.replace(flag, NOT_BOOLEAN, "false"));

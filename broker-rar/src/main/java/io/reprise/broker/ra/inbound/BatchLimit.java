@@ -2,8 +2,8 @@ package io.reprise.broker.ra.inbound;
 
 import java.time.InstantSource;
 
-/** The limits of one transaction: on time, so that a slow bean does not time out, and on size, for the heap. */
-record BatchLimit(int maxMessages, long maxMillis, InstantSource clock) {
+/** The limits of one transaction: on time, so that a slow bean does not time out, on size, for the heap, and its session's rate. */
+record BatchLimit(int maxMessages, long maxMillis, RateLimit rate, InstantSource clock) {
     private static final long MAX_MILLIS = 1_000;
     private static final long MAX_BYTES = 4 << 20;
 
@@ -12,6 +12,7 @@ record BatchLimit(int maxMessages, long maxMillis, InstantSource clock) {
         return new BatchLimit(
                 settings.maxMessagesPerTransaction(),
                 timeoutMillis == 0 ? MAX_MILLIS : Math.min(MAX_MILLIS, timeoutMillis / 2),
+                new RateLimit(settings.maxRatePerSecond(), clock),
                 clock);
     }
 
@@ -20,6 +21,8 @@ record BatchLimit(int maxMessages, long maxMillis, InstantSource clock) {
     }
 
     boolean isSpent(long bodyBytes, long startMillis) {
-        return bodyBytes >= MAX_BYTES || clock.millis() - startMillis >= maxMillis;
+        return bodyBytes >= MAX_BYTES
+                || clock.millis() - startMillis >= maxMillis
+                || !rate.untilNextDelivery().isZero();
     }
 }

@@ -28,6 +28,8 @@ final class BeanCalls {
 
     private record Running(Delivery delivery, long startMillis) {}
 
+    private volatile String creationFailure = "";
+
     /** @param inOutage whether a delivery is a probe, or the retry of an uncounted failure */
     BeanCalls(String bean, InstantSource clock, Predicate<Delivery> inOutage) {
         this.inOutage = inOutage;
@@ -80,5 +82,21 @@ final class BeanCalls {
 
     UsedResources usedResources() {
         return resources;
+    }
+
+    /** Remembers that the container could not create the bean, until a delivery reaches it. */
+    void noteCreation(DeliveryAttempt attempt) {
+        Throwable thrown = attempt.failure();
+        if (!attempt.wasRefused()) {
+            creationFailure = "";
+        } else if (thrown != null && ContainerRefusals.isCreationFailure(thrown)) {
+            creationFailure = "The server cannot create an instance of the bean, so its messages wait: "
+                    + BeanFailures.describe(thrown).rootCause().summary();
+        }
+    }
+
+    /** Returns an empty text if there is none. */
+    String creationFailure() {
+        return creationFailure;
     }
 }

@@ -1,6 +1,8 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.ra.jms.ExceptionChains;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,7 @@ final class ContainerRefusals {
     /** The server is undeploying or suspended (0421), or no bean instance became free in time (0378). */
     private static final Set<String> WILDFLY_CODES = Set.of("WFLYEJB0421", "WFLYEJB0378");
 
+    private static final String COMPONENT = "org.jboss.as.ee.component.BasicComponent";
     private static final int MAX_DEPTH = 5;
 
     private ContainerRefusals() {}
@@ -29,7 +32,27 @@ final class ContainerRefusals {
             }
             current = current.getCause();
         }
-        return false;
+        return isCreationFailure(thrown);
+    }
+
+    /**
+     * Whether the instance for {@code onMessage} could not be created: its class, constructor, injection or {@code @PostConstruct} failed.
+     * Another bean that {@code onMessage} calls is created under a second bean call.
+     */
+    static boolean isCreationFailure(Throwable thrown) {
+        return ExceptionChains.of(thrown).stream().anyMatch(each -> beanCallsAroundCreation(each) == 1);
+    }
+
+    private static long beanCallsAroundCreation(Throwable thrown) {
+        try {
+            return Stream.of(thrown.getStackTrace())
+                    .dropWhile(frame -> !frame.getClassName().equals(COMPONENT)
+                            || !frame.getMethodName().equals("constructComponentInstance"))
+                    .filter(frame -> frame.getClassName().equals(ContainerWait.BEAN_CALL))
+                    .count();
+        } catch (RuntimeException brokenException) {
+            return 0;
+        }
     }
 
     private static boolean isRefusalItself(Throwable thrown) {

@@ -22,7 +22,7 @@ final class ContainerWait {
             "org.jboss.as.ee.component.deployers.StartupCountdown", "org.jboss.as.ejb3.pool.strictmax.StrictMaxPool");
 
     /** Appears once for each bean call on a stack. */
-    private static final String BEAN_CALL = "org.jboss.as.ee.component.ViewService$View";
+    static final String BEAN_CALL = "org.jboss.as.ee.component.ViewService$View";
 
     private final AdapterExecutor executor;
     private @Nullable Thread deliveryThread;

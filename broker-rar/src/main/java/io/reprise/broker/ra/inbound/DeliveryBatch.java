@@ -126,7 +126,7 @@ final class DeliveryBatch implements BeanEndpoint.Messages, AutoCloseable {
 
     private @Nullable Member nextOfSession() {
         Delivery next = session.receiver().extendBatch(current());
-        return next == null ? null : new Member(session.bean(), next);
+        return next == null || session.releaseIfHeldBack(next) ? null : new Member(session.bean(), next);
     }
 
     private @Nullable Member nextOf(RedoBatch batch) {
@@ -143,6 +143,7 @@ final class DeliveryBatch implements BeanEndpoint.Messages, AutoCloseable {
     Message convertCurrent() {
         Delivery delivery = current();
         bodyBytes += delivery.message().bodyLength();
+        session.limit().rate().countDelivery();
         ClientMessageContext context = new ClientMessageContext(last().bean().allowList());
         return delivery.doubted() && (mayGrow() || session.bean().outcomes().expectsUncountedFailures())
                 ? InboundMessages.redelivered(delivery, context)

@@ -428,6 +428,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                 counters,
                 this::unbindAfterFailures);
         BoundBean bean = presenters.boundTo(flow, calls, pause);
+        FlowCommits commits = new FlowCommits(environment.engine().vpn(vpn()), endpoint::ordersGroups);
         synchronized (this) {
             delivery = created;
             attempts = 0;
@@ -443,7 +444,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
             created.start(
                     previous,
                     environment.engine().vpn(vpn()).vpn(),
-                    receiver -> presenters.create(receiver, vpn(), bean, this::partners),
+                    receiver -> presenters.create(receiver, vpn(), bean, commits, this::partners),
                     sessionThreads);
         } catch (RuntimeException | Error e) {
             synchronized (this) {
@@ -488,10 +489,24 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                     status.setStandby(cause);
                     if (status.is(ActivationState.RUNNING)) {
                         status.updateReason(leftovers);
+                        reportCreationFailure();
                     }
                 }
             }
         }
+    }
+
+    /** Requires the monitor. */
+    private void reportCreationFailure() {
+        String failure = calls.creationFailure();
+        if (!failure.isEmpty()) {
+            status.updateReason(failure);
+            health().reportWaiting(name, vpn(), failure);
+        } else if (reportedPause.isEmpty()
+                && requireSharedState().alarms().isActive(AlarmCode.ACTIVATION_UNBOUND, vpn(), name)) {
+            health().reportHealthy(name);
+        }
+        setAlarm(AlarmCode.ACTIVATION_UNBOUND, failure);
     }
 
     @Override

@@ -36,6 +36,7 @@ final class EndpointBinding {
     private volatile ResolvedDestination destination;
     private volatile @Nullable TemporaryEndpoint temporaryEndpoint;
     private volatile @Nullable ResolvedDestination lastBound;
+    private volatile @Nullable EndpointSetup lastSetup;
     private volatile @Nullable StandbyCause standbyCause;
     private volatile @Nullable LeftoverReport leftovers;
     private volatile List<ShortenedNames.Name> shortened = List.of();
@@ -97,6 +98,7 @@ final class EndpointBinding {
                                 && !destination.subscriptions().isEmpty()
                         ? new LeftoverReport(clientName, broker.routing().endpoints(caller), setup.endpointName())
                         : null;
+                lastSetup = setup;
                 yield bound;
             }
             case TEMPORARY, SHARED_TEMPORARY -> bindTemporary(broker, caller);
@@ -229,6 +231,12 @@ final class EndpointBinding {
         if (current != null) {
             current.close();
         }
+    }
+
+    /** Asks the engine, because the settings can change under a bound flow. Any thread. */
+    boolean ordersGroups() {
+        EndpointSetup setup = lastSetup;
+        return setup != null && setup.ordersGroups();
     }
 
     /** Returns why a flow that is bound but not active gets no messages. Any thread. */

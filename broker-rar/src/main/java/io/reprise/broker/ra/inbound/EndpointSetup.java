@@ -90,6 +90,14 @@ final class EndpointSetup {
         return endpointName;
     }
 
+    /** Whether the bound endpoint now keeps the order of each {@code JMSXGroupID}. */
+    boolean ordersGroups() {
+        return find(endpointName)
+                .map(EndpointView::settings)
+                .filter(current -> current.groupOrderEnabled() || current.partitionCount() > 0)
+                .isPresent();
+    }
+
     /** Applies the bean's access type and dead message queue, even to an existing endpoint, which a sender may have created first. */
     private void configure(EndpointView view, String clientName, Optional<String> deadMessageQueue) {
         Map<String, String> required = new HashMap<>();

@@ -5,6 +5,8 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.DeliveryEnding;
+import io.reprise.broker.model.spi.consumer.ExplainableDelivery;
 import jakarta.resource.spi.UnavailableException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -50,6 +52,14 @@ record Presenter(
         if (releaseIfHeldBack(delivery)) {
             return DeliveryOutcome.REFUSED;
         }
+        try {
+            return runTransaction(delivery);
+        } finally {
+            settlement.commitWait().ifPresent(wait -> wait.transactionEnded(delivery));
+        }
+    }
+
+    private DeliveryOutcome runTransaction(Delivery delivery) {
         settlement.begin(delivery);
         DeliveryBatch batch = new DeliveryBatch(this, delivery);
         DeliveryAttempt attempt;
@@ -61,6 +71,7 @@ record Presenter(
         }
         DeliveryOutcome outcome = settle(batch, attempt);
         batch.report(outcome);
+        bean.calls().noteCreation(attempt);
         return outcome;
     }
 
@@ -69,12 +80,12 @@ record Presenter(
     }
 
     /** Also releases the delivery if the transaction log cannot be read. */
-    private boolean releaseIfHeldBack(Delivery delivery) {
+    boolean releaseIfHeldBack(Delivery delivery) {
         boolean heldBack = true;
         try {
             heldBack = settlement
                     .commitWait()
-                    .filter(wait -> wait.holdsBack(delivery))
+                    .filter(wait -> !wait.admits(delivery))
                     .isPresent();
             return heldBack;
         } finally {
@@ -107,6 +118,10 @@ record Presenter(
         }
         // A failed batch is retried singly, which shows the message to reject.
         boolean rejects = wanted == Outcome.REJECT && deliveries.size() == 1;
+        if (rejects && first instanceof ExplainableDelivery explainable) {
+            // The rejection must last, also if a rollback settles the delivery or the dead message queue refuses it.
+            explainable.recordEnding(DeliveryEnding.REJECTED);
+        }
         DeliveryOutcome outcome = settlement.end(first, rejects ? attempt.asRejection() : attempt);
         if (outcome == DeliveryOutcome.FAILED || outcome == DeliveryOutcome.REJECTED) {
             bean.calls().failed(first, failure);

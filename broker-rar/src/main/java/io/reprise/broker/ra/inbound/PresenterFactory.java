@@ -88,10 +88,11 @@ final class PresenterFactory {
         return Optional.ofNullable(sharedDataSource);
     }
 
-    /** Whether one transaction can call both beans. Another module can have its own persistence unit for the same tables. */
+    /** Whether one transaction can call both beans. Another module can have its own persistence unit for the same tables, and only a bean's own sessions keep its rate. */
     boolean canShareTransactionWith(PresenterFactory other) {
         return transacted
                 && other.transacted
+                && (other == this || other.settings.maxRatePerSecond() <= 0)
                 && module().equals(other.module())
                 && sharedDataSource()
                         .map(SharedDataSource::settings)
@@ -102,16 +103,21 @@ final class PresenterFactory {
         return new BoundBean(flow, factory, settings.allowList(), calls, outcomes);
     }
 
-    Presenter create(CreditReceiver receiver, String vpnName, BoundBean bean, Supplier<List<BoundBean>> partners) {
+    Presenter create(
+            CreditReceiver receiver,
+            String vpnName,
+            BoundBean bean,
+            FlowCommits commits,
+            Supplier<List<BoundBean>> partners) {
         Settlement settlement =
-                settlement(receiver, bean.flow(), environment.engine().vpn(vpnName));
+                settlement(receiver, bean.flow(), commits, environment.engine().vpn(vpnName));
         BeanEndpoint endpoint = new BeanEndpoint(
                 factory, environment.transactions(), settings.transactionTimeout(), settlement.resource());
         return new Presenter(
                 receiver, endpoint, settlement, BatchLimit.of(settings, environment.clock()), bean, partners);
     }
 
-    private Settlement settlement(CreditReceiver receiver, ConsumerFlow flow, VpnAccess vpn) {
+    private Settlement settlement(CreditReceiver receiver, ConsumerFlow flow, FlowCommits commits, VpnAccess vpn) {
         if (live) {
             return new LiveSettlement(receiver);
         }
@@ -122,7 +128,7 @@ final class PresenterFactory {
                     environment.executor(),
                     sharedDataSource,
                     overlap,
-                    new CommitWait(vpn, flow, settings.maxSession() == 1));
+                    new CommitWait(commits, flow, settings.maxSession() == 1));
         }
         return settings.dupsOk()
                 ? new DupsOkSettlement(receiver, vpn, System::nanoTime)

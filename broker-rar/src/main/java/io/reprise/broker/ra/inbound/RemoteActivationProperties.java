@@ -109,10 +109,6 @@ public abstract class RemoteActivationProperties extends LegacyActivationPropert
         putProperty("consumerWindowSize", value);
     }
 
-    public void setConsumerMaxRate(String value) {
-        putProperty("consumerMaxRate", value);
-    }
-
     public void setConfirmationWindowSize(String value) {
         putProperty("confirmationWindowSize", value);
     }

@@ -79,6 +79,10 @@ public class RepriseActivationSpec extends RemoteActivationProperties implements
         putProperty("maxSession", value);
     }
 
+    public void setConsumerMaxRate(String value) {
+        putProperty("consumerMaxRate", value);
+    }
+
     public void setSetupAttempts(String value) {
         putProperty("setupAttempts", value);
     }

@@ -123,6 +123,12 @@ final class SessionDelivery implements ConsumerHandler {
                 requestAfter(CommitWait.POLL_INTERVAL);
                 return;
             }
+            Duration untilAllowed = presenter.limit().rate().untilNextDelivery();
+            if (!untilAllowed.isZero()) {
+                presenter.idle();
+                requestAfter(untilAllowed);
+                return;
+            }
             presenter.open();
             receiver.requestOne();
         } catch (UnavailableException e) {

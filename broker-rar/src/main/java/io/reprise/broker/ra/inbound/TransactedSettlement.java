@@ -3,8 +3,6 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
-import io.reprise.broker.model.spi.consumer.DeliveryEnding;
-import io.reprise.broker.model.spi.consumer.ExplainableDelivery;
 import io.reprise.broker.ra.environment.AdapterExecutor;
 import io.reprise.broker.ra.shared.SharedDataSource;
 import io.reprise.broker.ra.xa.Branch;
@@ -144,15 +142,9 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
 
     @Override
     public DeliveryOutcome end(Delivery delivery, DeliveryAttempt attempt) {
-        if (attempt.isRejection() && delivery instanceof ExplainableDelivery explainable) {
-            // After a prepare or in a slot, the rollback settles the delivery.
-            explainable.recordEnding(DeliveryEnding.REJECTED);
-        }
         completeDeferred();
         BranchState outcome = branch == null ? BranchState.ROLLED_BACK : branch.rollBackIfAbandoned();
-        if (branch != null) {
-            commitWait.transactionEnded(delivery, branch);
-        }
+
         List<Delivery> ended = List.copyOf(deliveries);
         deliveries.clear();
         boolean uncounted = containerWait.end(attempt) || attempt.wasRefused();
@@ -172,6 +164,7 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
             throw new IllegalStateException("a delivery belongs to one transaction");
         }
         branch = joined;
+        commitWait.joined(joined);
         joined.unit().acknowledge(deliveries.get(0));
         if (mustRollBack) {
             joined.markRollbackOnly();

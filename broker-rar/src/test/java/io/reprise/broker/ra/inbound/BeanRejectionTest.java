@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.inbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.ScriptedBean;
@@ -8,6 +9,9 @@ import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.MessageState;
+import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
@@ -85,14 +89,7 @@ class BeanRejectionTest {
     @ParameterizedTest
     @ValueSource(strings = {"transacted", "auto", "dups-ok", "batch", "prepare", "batch prepare"})
     void rejectedMessagesAreDeadLetteredAtOnceAndCauseNoPause(String mode) throws Exception {
-        spec.setMaxMessagesPerTransaction(mode.startsWith("batch") ? "5" : "1");
-        if (mode.equals("auto") || mode.equals("dups-ok")) {
-            bean.withoutTransaction();
-            spec.setAcknowledgeMode(mode + "-acknowledge");
-        } else if (mode.endsWith("prepare")) {
-            spec.setRejectExceptions(XAException.class.getName());
-            failure = () -> manager.getTransaction().enlistResource(new ForeignResource().refusingToPrepare());
-        }
+        use(mode);
 
         deploy("a", "bad1", "bad2", "bad3", "b");
 
@@ -132,18 +129,47 @@ class BeanRejectionTest {
                 .contains("1 waiting behind it", "NumberFormatException", "rejectExceptions");
     }
 
-    @Test
-    void aMessageThatTheDeadMessageQueueRefusesComesAgain() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"transacted", "auto", "dups-ok", "prepare"})
+    void aMessageThatTheDeadMessageQueueRefusesIsHeldUntilItCanMove(String mode) throws Exception {
+        use(mode);
         ObservedEndpoint dead = vpn.createQueue("dead");
         dead.set("ingressEnabled", false);
         queue.set("deadMsgQueue", "dead");
+
         deploy("bad", "b");
+        assertThat(calls).containsExactly("bad", "b");
+        passDelay();
+        passDelay();
+
+        await().until(() -> engine.ownerAlarms().activeCount(AlarmCode.MESSAGES_HELD, Broker.DEFAULT_VPN) == 1);
+        assertThat(engine.administration().messages(EndpointKind.QUEUE, "q").after(0, 9))
+                .extracting(MessageView::state)
+                .containsExactly(MessageState.HELD);
+        assertThat(engine.administration()
+                        .endpointHealth(EndpointKind.QUEUE, "q")
+                        .reason())
+                .doesNotContain("rejectExceptions");
 
         dead.set("ingressEnabled", true);
         passDelay();
 
-        assertThat(calls).containsExactly("bad", "bad", "b");
+        assertThat(calls).containsExactly("bad", "b");
         assertThat(dead.waiting()).containsExactly("bad:0");
+        assertThat(engine.administration().messages(EndpointKind.QUEUE, "dead").after(0, 9))
+                .extracting(letter -> letter.deadLetter().orElseThrow().reason())
+                .containsExactly(DeathReason.REJECTED);
+    }
+
+    private void use(String mode) {
+        spec.setMaxMessagesPerTransaction(mode.startsWith("batch") ? "5" : "1");
+        if (mode.equals("auto") || mode.equals("dups-ok")) {
+            bean.withoutTransaction();
+            spec.setAcknowledgeMode(mode + "-acknowledge");
+        } else if (mode.endsWith("prepare")) {
+            spec.setRejectExceptions(XAException.class.getName());
+            failure = () -> manager.getTransaction().enlistResource(new ForeignResource().refusingToPrepare());
+        }
     }
 
     private void deploy(String... texts) throws Exception {

@@ -7,8 +7,12 @@ import io.reprise.broker.engine.fixture.OverLink;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.EndpointCondition;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.management.ServerCommits.Unfinished;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
@@ -20,9 +24,13 @@ import io.reprise.broker.ra.fake.TestTransactions;
 import io.reprise.broker.ra.xa.Branch;
 import io.reprise.broker.ra.xa.BranchRegistry;
 import io.reprise.broker.ra.xa.DecisionHost;
+import jakarta.jms.MessageListener;
+import jakarta.transaction.Synchronization;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.naming.NameNotFoundException;
 import javax.transaction.xa.Xid;
@@ -43,6 +51,9 @@ class CommitWaitTest {
     private final ManualAdapterExecutor executor = new ManualAdapterExecutor(broker);
     private final ObservedVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
     private final List<Unfinished> log = new ArrayList<>();
+    private final RepriseActivationSpec spec = new RepriseActivationSpec();
+    private final MessageBuilder sent = Message.to(TopicName.queueTopic("q"));
+    private MessageListener bean = message -> {};
     private boolean interruptsNextCommit;
 
     @ParameterizedTest
@@ -72,7 +83,7 @@ class CommitWaitTest {
     }
 
     @Test
-    void severalSessionsDoNotWait() throws Exception {
+    void severalSessionsDoNotWaitWithoutAGroup() throws Exception {
         engine.finalizeUpgrade();
         interruptsNextCommit = true;
 
@@ -80,6 +91,67 @@ class CommitWaitTest {
 
         assertThat(vpn.acknowledged()).hasSize(3);
         assertThat(condition()).isEqualTo(EndpointCondition.OK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0, 1", "false, 3, 1", "false, 0, 3"})
+    void severalSessionsWaitWhereTheQueueOrdersTheirGroup(boolean groupOrder, int partitions, int processed)
+            throws Exception {
+        useGroup(groupOrder, partitions);
+        interruptsNextCommit = true;
+
+        deploy(4);
+
+        assertThat(vpn.acknowledged()).hasSize(processed);
+        assertThat(condition()).isEqualTo(processed == 1 ? EndpointCondition.COMMIT_UNFINISHED : EndpointCondition.OK);
+        assertContinuesAfterRecovery();
+    }
+
+    @Test
+    void aGroupWaitsForAnEarlierCommitEvenInABatchThatBeganWithoutAGroup() throws Exception {
+        useGroup(true, 0);
+        vpn.put("q", "no group");
+        log.add(new Unfinished("earlier", Broker.DEFAULT_VPN, "Shop", "q"));
+        spec.setMaxMessagesPerTransaction("5");
+
+        deploy(4);
+        assertThat(vpn.acknowledged()).hasSize(1);
+
+        log.clear();
+        poll();
+        assertThat(vpn.acknowledged()).hasSize(4).isSorted();
+    }
+
+    @Test
+    void aGroupWaitsWhileTheDatabaseCommitsAfterTheBroker() throws Exception {
+        useGroup(true, 0);
+        AtomicInteger row = new AtomicInteger();
+        bean = message -> {
+            int read = row.get();
+            TestTransactions.server().register(new Synchronization() {
+                @Override
+                public void beforeCompletion() {}
+
+                @Override
+                public void afterCompletion(int status) {
+                    if (read == 0) {
+                        CompletableFuture.runAsync(executor::runAll).join();
+                    }
+                    row.set(read + 1);
+                }
+            });
+        };
+
+        deploy(2);
+
+        assertThat(row).hasValue(3);
+    }
+
+    private void useGroup(boolean groupOrder, int partitions) {
+        vpn.createQueue("q").set("accessType", "non-exclusive");
+        vpn.createQueue("q").set("groupOrderEnabled", groupOrder);
+        vpn.createQueue("q").set("partitionCount", partitions);
+        sent.property("JMSXGroupID", "ann");
     }
 
     private void assertContinuesAfterRecovery() {
@@ -96,8 +168,11 @@ class CommitWaitTest {
     private void deploy(int sessions) throws Exception {
         BranchRegistry.of(broker.spi()).setDecisionsIfAbsent(new ScriptedLog());
         vpn.createQueue("q");
-        Stream.of("a", "b", "c").forEach(text -> vpn.put("q", text));
-        RepriseActivationSpec spec = new RepriseActivationSpec();
+        Stream.of("a", "b", "c")
+                .forEach(text -> vpn.spi()
+                        .commit(WorkUnit.publishing(sent.text(text).build()))
+                        .orThrow());
+
         spec.setDestination("q");
         spec.setMaxSession(String.valueOf(sessions));
         EngineAccess access = new EngineAccess(executor, () -> broker::spi);
@@ -107,7 +182,7 @@ class CommitWaitTest {
                         name -> {
                             throw new NameNotFoundException(name);
                         })
-                .activate(new TestContainer(TestTransactions.manager(), message -> {}), spec);
+                .activate(new TestContainer(TestTransactions.manager(), bean), spec);
         executor.runAll();
         poll();
     }

@@ -498,7 +498,7 @@ class SessionDeliveryTest {
                 new ManualAdapterExecutor(broker),
                 null,
                 XaOverlap.ifEnabled(TestTransactions.server()),
-                new CommitWait(access(), Objects.requireNonNull(flow), true)));
+                new CommitWait(new FlowCommits(access(), () -> false), Objects.requireNonNull(flow), true)));
     }
 
     private SessionDelivery start(Function<CreditReceiver, Settlement> settlement) {
@@ -513,7 +513,7 @@ class SessionDeliveryTest {
                     receiver,
                     endpoint,
                     settling,
-                    new BatchLimit(1, 0, InstantSource.system()),
+                    new BatchLimit(1, 0, new RateLimit(0, InstantSource.system()), InstantSource.system()),
                     new BoundBean(
                             Objects.requireNonNull(flow),
                             container,

@@ -13,6 +13,7 @@ import javax.sql.DataSource;
 public abstract class Counter {
     static final String SERIAL = "serial-counts";
     static final String PARALLEL = "parallel-counts";
+    static final String GROUPED = "grouped-counts";
 
     @Resource(lookup = FaultyShop.DATASOURCE)
     DataSource database;

@@ -42,9 +42,10 @@ class OvertakenCommitIT {
         broker.createReplayLog("log", Map.of("maxSpoolUsage", 10, "ingressEnabled", true, "egressEnabled", true));
         broker.createQueue(Counter.SERIAL, Map.of());
         broker.createQueue(Counter.PARALLEL, Map.of());
+        broker.createQueue(Counter.GROUPED, Map.of("accessType", "non-exclusive"));
         shop.database.tables().execute("CREATE TABLE counter SELECT 0 AS total");
         shop.shop.deploy(ShrinkWrap.create(WebArchive.class, "counter.war")
-                .addClasses(Counter.class, SerialCounter.class, ParallelCounter.class));
+                .addClasses(Counter.class, SerialCounter.class, ParallelCounter.class, GroupCounter.class));
     }
 
     @BeforeEach
@@ -93,6 +94,37 @@ class OvertakenCommitIT {
         await().atMost(FaultyShop.TIMEOUT)
                 .until(() -> !command.run("recovery list").ok().contains("redoing"));
         assertThat(shown).contains("has yet to commit in " + FaultyShop.DATASOURCE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "3, false", "0, true"})
+    void aGroupWaitsOnAllSessions(int partitions, boolean crash) throws Exception {
+        shop.at(Step.COMMIT).arm(Fault.CUT_DELIVER_LATE);
+        sendGroup(partitions, MESSAGES);
+
+        String shown = finishLate(crash, "queue show " + Counter.GROUPED);
+
+        assertCounted(Counter.GROUPED, 0);
+        assertThat(shown).contains("commit-unfinished", FaultyShop.DATASOURCE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void aGroupDoesNotOvertakeAHealthyCommit(int partitions) throws Exception {
+        sendGroup(partitions, 10 * MESSAGES);
+
+        broker.awaitDrained(Counter.GROUPED, FaultyShop.TIMEOUT);
+        shop.awaitExactTables();
+
+        assertThat(total()).isEqualTo(10 * MESSAGES);
+    }
+
+    private static void sendGroup(int partitions, int messages) {
+        broker.changeQueue(Counter.GROUPED, Map.of("groupOrderEnabled", partitions == 0, "partitionCount", partitions));
+        shop.shop
+                .command()
+                .run("publish --queue " + Counter.GROUPED + " count --property JMSXGroupID=ann --count " + messages)
+                .ok();
     }
 
     /** Recovery's own commit is cut too, so that Narayana gives the branch up. The record stays, so this runs last. */
