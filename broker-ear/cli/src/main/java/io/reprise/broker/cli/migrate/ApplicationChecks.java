@@ -61,7 +61,7 @@ record ApplicationChecks(
 
     void factory(Definition definition) {
         boolean remote = definition.properties().containsKey("connectors")
-                && !definition.properties().containsValue("in-vm");
+                && !"in-vm".equals(definition.properties().get("connectors"));
         if (isArtemis(definition.adapter()) && !remote) {
             report.problem(
                     definition.file(),
@@ -121,6 +121,20 @@ record ApplicationChecks(
                             "destination=" + destination,
                             "Artemis's wildcards match nothing.",
                             "Use topics with / between levels, and the wildcards * and >."));
+        }
+        tuningProperties(file, bean, properties);
+    }
+
+    private void tuningProperties(String file, String bean, Map<String, String> properties) {
+        IgnoredProperties.of(bean, properties).forEach(finding -> report.problem(file, finding));
+        if (properties.containsKey("consumerWindowSize")) {
+            report.note(
+                    file,
+                    new Finding(
+                            bean,
+                            "consumerWindowSize",
+                            "Reprise ignores the property. An idle session can take the messages that a slow one has prefetched.",
+                            "Nothing, or set prefetch."));
         }
         Stream.of("useDLQ", "dLQMaxResent", "dLQJNDIName")
                 .filter(properties::containsKey)

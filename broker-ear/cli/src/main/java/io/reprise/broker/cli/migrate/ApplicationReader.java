@@ -100,14 +100,18 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
 
     private static Map<String, String> properties(List<Xml> elements, String prefix) {
         Map<String, String> properties = new HashMap<>();
-        elements.stream()
-                .filter(property -> isRead(property.childText(prefix + "name")))
-                .forEach(property ->
-                        properties.put(property.childText(prefix + "name"), property.childText(prefix + "value")));
+        for (Xml property : elements) {
+            String name = property.childText(prefix + "name");
+            String written = property.all(prefix + "value").stream()
+                    .map(value -> value.element().getTextContent())
+                    .findFirst()
+                    .orElse("");
+            properties.put(name, isRead(name) ? property.childText(prefix + "value") : written);
+        }
         return properties;
     }
 
-    /** Only the properties that a check reads are resolved, so that nobody has to pass a password to this command. */
+    /** Only the properties whose values a check needs are resolved, so that nobody has to pass a password to this command. */
     private static boolean isRead(String property) {
         return property.matches(
                 "(?i)server|selector|durable|user(Name)?|destination(Lookup)?|connect.*|discoveryAddress|jgroups.*|useDLQ|dLQ.*");
@@ -159,10 +163,14 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
                     .findFirst()
                     .orElse("");
             Map<String, String> activation = new HashMap<>();
-            nested(bean.value("activationConfig"))
-                    .filter(property -> isRead(text(file, property, "propertyName")))
-                    .forEach(property -> activation.put(
-                            text(file, property, "propertyName"), text(file, property, "propertyValue")));
+            nested(bean.value("activationConfig")).forEach(property -> {
+                String name = text(file, property, "propertyName");
+                activation.put(
+                        name,
+                        isRead(name)
+                                ? text(file, property, "propertyValue")
+                                : property.value("propertyValue").asString());
+            });
             checks.bean(file, type.simpleName(), adapter, activation);
         });
     }

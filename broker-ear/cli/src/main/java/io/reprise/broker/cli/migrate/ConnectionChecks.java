@@ -19,6 +19,17 @@ record ConnectionChecks(ServerFile configuration, SecurityChecks security, Repor
             "deserialization-white-list",
             "deserialization-black-list");
 
+    private static final List<DroppedSetting> DROPPED_SETTINGS = List.of(
+            new DroppedSetting("consumer-max-rate", "-1", "Replace it with consumerMaxRate on each bean."),
+            new DroppedSetting("producer-max-rate", "-1", "Remove it, and limit the rate in the sender."),
+            new DroppedSetting("pre-acknowledge", "false", "Replace it with maxRedelivery=1 on each bean or queue."),
+            new DroppedSetting("auto-group", "false", "Remove it, and let the senders set JMSXGroupID."),
+            new DroppedSetting("use-jndi", "true", "Replace it with useJNDI=false on each bean."),
+            new DroppedSetting(
+                    "use-local-tx", "false", "Remove it. Beans acknowledge in their container's transaction."));
+
+    private record DroppedSetting(String name, String neutralValue, String fix) {}
+
     void run() {
         if (!configuration.isSetUp()) {
             checkDefaultAdapter();
@@ -124,6 +135,7 @@ record ConnectionChecks(ServerFile configuration, SecurityChecks security, Repor
         ServerFile.factories(server).forEach(factory -> {
             if (isInVm(server, factory)) {
                 checkInVmFactory(server, factory);
+                checkDroppedBehaviour(factory);
             } else if (isExported(factory) && !STOCK_CONNECTORS.containsAll(factory.words("connectors"))) {
                 report.problem(
                         factory.file(),
@@ -134,6 +146,18 @@ record ConnectionChecks(ServerFile configuration, SecurityChecks security, Repor
                                 "Give it only the connector http-connector."));
             }
         });
+    }
+
+    /** Set-up redirects a factory in spite of these settings. A pooled factory also passes them on to its beans. */
+    private void checkDroppedBehaviour(Xml factory) {
+        for (DroppedSetting setting : DROPPED_SETTINGS) {
+            Stream.concat(Stream.of(factory), factory.all("inbound-config").stream())
+                    .filter(element -> element.has(setting.name())
+                            && !element.get(setting.name()).strip().equalsIgnoreCase(setting.neutralValue()))
+                    .forEach(element -> report.problem(
+                            factory.file(),
+                            new Finding(elementOf(factory), setting.name(), "The setting is dropped.", setting.fix())));
+        }
     }
 
     private void checkInVmFactory(Xml server, Xml factory) {

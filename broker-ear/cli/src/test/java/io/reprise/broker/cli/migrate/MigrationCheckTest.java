@@ -92,6 +92,7 @@ class MigrationCheckTest {
             <!--more--> | </server><server name="two"><jms-queue name="orders"/> | address jms.queue.orders
             <!--more--> | <connection-factory name="f" connectors="http-connector" reconnect-attempts="-1" confirmation-window-size="1024" block-on-durable-send="false"/> | connection-factory f: block-on-durable-send=false
             <!--more--> | <management address="admin"/> | management: address=admin
+            <!--more--> | <pooled-connection-factory name="f" connectors="in-vm" consumer-max-rate="2" producer-max-rate="-1"><inbound-config use-jndi="false"/></pooled-connection-factory> | pooled-connection-factory f: consumer-max-rate, pooled-connection-factory f: use-jndi
             <!--more--> | <legacy-connection-factory name="old"/> | legacy-connection-factory old
             <!--more--> | <connection-factory name="f" connectors="in-vm" deserialization-white-list="a"/> | connection-factory f: deserialization-white-list
             <!--more--> | <in-vm-connector name="c" server-id="1"/><connection-factory name="f" connectors="c"/> | connection-factory f: server-id=1
@@ -209,6 +210,31 @@ class MigrationCheckTest {
                 """);
 
         assertThat(problems(SAFE, descriptor)).containsExactly("bean Mailer: user=ann");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "useLocalTx, true, 1",
+        "useLocalTx, False, 0",
+        "preAcknowledge, true, 1",
+        "deserializationDenyList, com.shop, 1",
+        "deserializationWhiteList, com.shop, 1",
+        "queuePrefix, eu., 1",
+        "jndiParams, password=${secret}, 1",
+        "consumerMaxRate, 2, 0",
+        "consumerWindowSize, 0, 0",
+        "callTimeout, 100, 0"
+    })
+    void ignoredPropertyOfABeanIsAProblemIfItChangesBehaviour(String name, String value, int expected)
+            throws IOException {
+        Path descriptor = Files.writeString(folder.resolve("ejb-jar.xml"), """
+                <ejb-jar><message-driven><ejb-name>Mailer</ejb-name><activation-config><activation-config-property>
+                  <activation-config-property-name>%s</activation-config-property-name>
+                  <activation-config-property-value>%s</activation-config-property-value>
+                </activation-config-property></activation-config></message-driven></ejb-jar>
+                """.formatted(name, value));
+
+        assertThat(problems(SAFE, descriptor)).hasSize(expected).allMatch(("bean Mailer: " + name)::equals);
     }
 
     @Test
