@@ -72,10 +72,6 @@ final class LiveState {
         return subjects;
     }
 
-    long lastMsgId() {
-        return lastMsgId;
-    }
-
     long sequenceId() {
         return sequenceId;
     }

@@ -10,7 +10,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** In the events, {@code A5} is the snapshot of subject a at seq 5, and {@code a6} is its next update. */
 class StreamCheckTest {
     @ParameterizedTest
-    @ValueSource(strings = {"a2 A5 DATA_RESYNC a6 b4 b5", "DATA_RESYNC a7", "A5 DATA_RESYNC A9 DATA_RESYNC"})
+    @ValueSource(
+            strings = {
+                "a2 A5 DATA_RESYNC a6 b4 b5",
+                "DATA_RESYNC a7",
+                "A5 DATA_RESYNC A9 DATA_RESYNC",
+                "A5 A6 DATA_RESYNC a7"
+            })
     void aResyncInMidStreamPassesOnlyIfTheHistoryCanLoseMessages(String events) {
         check(true, events);
 
@@ -23,7 +29,7 @@ class StreamCheckTest {
                 "a3",
                 "A5 a6",
                 "A5 DATA_SYNC",
-                "A5 A6 DATA_RESYNC",
+                "A6 A5 DATA_RESYNC",
                 "A5 DATA_RESYNC a7",
                 "A5 DATA_RESYNC a5",
                 "a2 A1 DATA_RESYNC",
