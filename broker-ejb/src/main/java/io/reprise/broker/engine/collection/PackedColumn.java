@@ -135,8 +135,13 @@ public final class PackedColumn {
     private void write(int index, long value) {
         if (widthBits > 0) {
             int bit = index * widthBits;
-            long neighbours = (long) WORD.get(bytes, bit >>> 3) & ~(mask() << (bit & 7));
-            WORD.set(bytes, bit >>> 3, neighbours | ((value == 0 ? 0 : value - base) << (bit & 7)));
+            long kept = ~(mask() << (bit & 7));
+            long code = (value == 0 ? 0 : value - base) << (bit & 7);
+            if (widthBits <= Byte.SIZE) {
+                bytes[bit >>> 3] = (byte) ((bytes[bit >>> 3] & kept) | code);
+            } else {
+                WORD.set(bytes, bit >>> 3, ((long) WORD.get(bytes, bit >>> 3) & kept) | code);
+            }
         }
     }
 
@@ -174,8 +179,10 @@ public final class PackedColumn {
         int width = widthBits;
         for (int i = 0, bit = 0; i < count; i++, bit += width) {
             long code = values[i] == 0 ? 0 : values[i] - base;
-            for (int done = 0; done < width; done += Byte.SIZE) {
-                encoded[(bit + done) >>> 3] |= (byte) ((code >>> done) << (bit & 7));
+            if (width <= Byte.SIZE) {
+                encoded[bit >>> 3] |= (byte) (code << (bit & 7));
+            } else {
+                WORD.set(encoded, bit >>> 3, code); // also clears later values, which are yet to be written
             }
         }
         return encoded;

@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PackedTable {
     private static final int MAX_BLOCK_ROWS = 500;
+    private static final int APPENDED_BLOCK_ROWS = MAX_BLOCK_ROWS / 2;
+
+    /** Fewer rows are added singly, which costs less than merging their block. */
+    private static final int MIN_APPENDED_ROWS = 32;
 
     private final int keyColumns;
 
@@ -19,6 +23,9 @@ public final class PackedTable {
     private final List<PackedColumn[]> blocks = new ArrayList<>(0);
 
     private int size;
+
+    /** The last rows, while {@link #append} collects them for a block. Any other call packs them first. */
+    private @Nullable List<long[]> appended;
 
     public PackedTable(int keyColumns) {
         this.keyColumns = keyColumns;
@@ -34,11 +41,13 @@ public final class PackedTable {
 
     public void clear() {
         blocks.clear();
+        appended = null;
         size = 0;
     }
 
     /** Returns a copy of the row with this key, or null. */
     public long @Nullable [] get(long... key) {
+        packAppended();
         if (isEmpty()) {
             return null;
         }
@@ -48,11 +57,13 @@ public final class PackedTable {
     }
 
     public long @Nullable [] first() {
+        packAppended();
         return isEmpty() ? null : row(blocks.get(0), 0);
     }
 
     /** Returns the first row whose key is greater than this one, or null. */
     public long @Nullable [] higher(long... key) {
+        packAppended();
         if (isEmpty()) {
             return null;
         }
@@ -67,6 +78,7 @@ public final class PackedTable {
 
     /** Returns the last row whose key is less than this one, or null. */
     public long @Nullable [] lower(long... key) {
+        packAppended();
         if (isEmpty()) {
             return null;
         }
@@ -81,6 +93,7 @@ public final class PackedTable {
 
     /** Adds a row, or replaces the row with the same key. */
     public void put(long... row) {
+        packAppended();
         if (isEmpty()) {
             PackedColumn[] only = new PackedColumn[row.length];
             Arrays.setAll(only, column -> new PackedColumn(row[column]));
@@ -100,8 +113,70 @@ public final class PackedTable {
         }
     }
 
+    /** Like {@link #put}, but much faster for a long run of rising keys without other calls in between. The table keeps the array. */
+    public void append(long... row) {
+        if (size < APPENDED_BLOCK_ROWS || row[0] <= lastLeadingKey()) {
+            put(row);
+            return;
+        }
+        if (appended == null) {
+            appended = new ArrayList<>();
+        }
+        appended.add(row);
+        size++;
+        if (appended.size() == APPENDED_BLOCK_ROWS) {
+            packAppended();
+        }
+    }
+
+    /** Returns the first column of the last row. The table must not be empty. */
+    long lastLeadingKey() {
+        int last = blocks.size() - 1;
+        return appended == null ? blocks.get(last)[0].get(rows(last) - 1) : appended.get(appended.size() - 1)[0];
+    }
+
+    private void packAppended() {
+        if (appended != null) {
+            long[][] rows = appended.toArray(long[][]::new);
+            appended = null;
+            if (rows.length < MIN_APPENDED_ROWS) {
+                size -= rows.length;
+                Arrays.stream(rows).forEach(this::put);
+            } else {
+                addBlock(rows);
+            }
+        }
+    }
+
+    private void addBlock(long[][] rows) {
+        PackedColumn[] block = new PackedColumn[rows[0].length];
+        long[] values = new long[rows.length];
+        for (int column = 0; column < block.length; column++) {
+            for (int index = 0; index < rows.length; index++) {
+                values[index] = rows[index][column];
+            }
+            block[column] = new PackedColumn(values);
+        }
+        blocks.add(block);
+        mergeIfSmall(blocks.size() - 2);
+    }
+
+    /** Removes the rows whose first column is at most {@code last}, in whole blocks where it can. */
+    public void removeThrough(long last) {
+        packAppended();
+        int whole = 0;
+        while (whole < blocks.size() && blocks.get(whole)[0].get(rows(whole) - 1) <= last) {
+            size -= rows(whole++);
+        }
+        blocks.subList(0, whole).clear();
+        for (long[] row = first(); row != null && row[0] <= last; row = first()) {
+            remove(row);
+        }
+    }
+
     /** Removes the row with this key and returns it, or null. */
     public long @Nullable [] remove(long... key) {
+        packAppended();
         if (isEmpty()) {
             return null;
         }
@@ -127,9 +202,24 @@ public final class PackedTable {
 
     /** Visits the rows in order. The visitor must not change the table. */
     public void forEach(Consumer<long[]> visitor) {
-        for (PackedColumn[] block : blocks) {
-            for (int index = 0; index < block[0].size(); index++) {
-                visitor.accept(row(block, index));
+        forEachIn(Long.MIN_VALUE, Long.MAX_VALUE, visitor);
+    }
+
+    /** Like {@link #forEach}, for the rows whose first column is in an inclusive range. */
+    public void forEachIn(long first, long last, Consumer<long[]> visitor) {
+        packAppended();
+        long[] start = new long[keyColumns];
+        Arrays.fill(start, Long.MIN_VALUE);
+        start[0] = first;
+        for (int number = isEmpty() ? 0 : blockOf(start); number < blocks.size(); number++) {
+            PackedColumn[] block = blocks.get(number);
+            int found = search(block, start);
+            for (int index = found < 0 ? -found - 1 : found; index < block[0].size(); index++) {
+                long[] row = row(block, index);
+                if (row[0] > last) {
+                    return;
+                }
+                visitor.accept(row);
             }
         }
     }
@@ -181,6 +271,9 @@ public final class PackedTable {
     private int search(PackedColumn[] block, long[] key) {
         int low = 0;
         int high = block[0].size() - 1;
+        if (key[0] > block[0].get(high)) {
+            return -high - 2;
+        }
         while (low <= high) {
             int middle = (low + high) >>> 1;
             int order = compare(block, middle, key);

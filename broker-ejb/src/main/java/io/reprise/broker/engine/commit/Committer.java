@@ -112,7 +112,7 @@ final class Committer implements Runnable {
             boolean keepRunning = true;
             while (keepRunning) {
                 intake.awaitCallers();
-                intake.awaitWork(parked.nanosUntilDue(System.nanoTime()));
+                intake.awaitWork(dispatch.isLoading() ? 0 : parked.nanosUntilDue(System.nanoTime()));
                 keepRunning = !intake.isDrained() && runTimedCycle();
             }
         } finally {
@@ -175,6 +175,9 @@ final class Committer implements Runnable {
         ConfigurationOperation configuration = null;
         boolean keepRunning = false;
         try {
+            if (dispatch.isLoading()) {
+                dispatch.loadSlice(state);
+            }
             parked.retryOrExpire(System.nanoTime());
             configuration = fillDraft(draft);
             marks.addDueMarksTo(draft, System.nanoTime());

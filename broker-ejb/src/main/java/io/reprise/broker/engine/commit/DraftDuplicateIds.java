@@ -17,6 +17,9 @@ public final class DraftDuplicateIds {
     /** After the window was made smaller, each new id forgets up to this many. */
     private static final int MAX_FORGOTTEN_PER_ID = 100;
 
+    /** A commit forgets at most this many ids more than it adds. */
+    private static final int MAX_EXTRA_FORGOTTEN = 2_000;
+
     private final VpnState state;
     private final long timeMillis;
     private final Set<KeyDigest> accepted = new HashSet<>(0);
@@ -45,7 +48,7 @@ public final class DraftDuplicateIds {
 
     void accept(KeyDigest id, VpnSettings settings) {
         accepted.add(id);
-        for (int i = 0; i < MAX_FORGOTTEN_PER_ID; i++) {
+        for (int i = 0; i < MAX_FORGOTTEN_PER_ID && forgotten < accepted.size() + MAX_EXTRA_FORGOTTEN; i++) {
             DuplicateId oldest = state.keys().duplicateIdAfter(forgottenThroughMsgId);
             long remembered = (long) state.keys().duplicateIdCount() + accepted.size() - forgotten;
             if (oldest == null

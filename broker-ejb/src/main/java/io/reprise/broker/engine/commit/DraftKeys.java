@@ -161,7 +161,7 @@ public final class DraftKeys {
      */
     private boolean reserveIfNeeded(AckRef ref) {
         EndpointDispatch endpoint = dispatch.endpoint(ref.endpointId());
-        if (endpoint == null || !draft.isOnEndpoint(ref)) {
+        if (endpoint == null || !draft.isOnEndpoint(ref) || endpoint.awaitsLoading(ref.msgId())) {
             return true; // it is new in this draft, or a replay keeps it from consumers
         }
         if (ref.sizeBytes() <= LargeBody.CHUNK_BYTES

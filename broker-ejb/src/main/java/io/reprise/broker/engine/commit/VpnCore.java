@@ -267,6 +267,15 @@ public final class VpnCore {
         return found;
     }
 
+    /** Waits until an endpoint has finished {@linkplain EndpointDispatch#isLoading loading}, or is deleted. Not for the committer thread. */
+    public void awaitLoaded(long endpointId) {
+        for (EndpointDispatch found = dispatch.endpoint(endpointId);
+                found != null && found.isLoading();
+                found = dispatch.endpoint(endpointId)) {
+            callOnCommitter(vpn -> true);
+        }
+    }
+
     /** Returns what an endpoint holds as of the last entry, without waiting for the committer. */
     public Holdings holdings(EndpointConfig endpoint) {
         return dispatch.betweenEntries(() -> Holdings.of(endpoint, directory, id -> {

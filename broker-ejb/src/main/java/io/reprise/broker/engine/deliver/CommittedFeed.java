@@ -4,16 +4,13 @@ import io.reprise.broker.engine.deliver.state.BacklogGenerations;
 import io.reprise.broker.engine.deliver.state.DeliveryState;
 import io.reprise.broker.engine.deliver.state.InDoubtAcks;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
-import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.state.EndpointState;
-import io.reprise.broker.engine.state.IdRanges;
 import io.reprise.broker.engine.state.StoredKeys;
 import io.reprise.broker.model.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.LongPredicate;
 
 /**
@@ -33,7 +30,8 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
         synchronized (monitor) {
             monitor.horizon().load(state, lastMsgId);
             monitor.backlogs(state);
-            fill(state, keys, inDoubtAcks);
+            beginLoading(state);
+            monitor.loader().loadAll(state, keys, inDoubtAcks);
         }
         timer.schedule();
     }
@@ -158,7 +156,13 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
      * room for a new delivery, which could overtake a remaining message with the same partition key.
      */
     void prepared(List<Long> msgIds) {
-        Runnable hold = () -> msgIds.forEach(monitor.messages()::prepared);
+        Runnable hold = () -> {
+            for (long msgId : msgIds) {
+                if (!monitor.loader().isPending(msgId)) {
+                    monitor.messages().prepared(msgId);
+                }
+            }
+        };
         if (msgIds.size() == 1) {
             monitor.change(hold);
         } else {
@@ -203,7 +207,8 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
             monitor.messages().claims().voidAll();
             monitor.resetMessages();
             monitor.backlogs(state);
-            fill(state, keys, inDoubtAcks);
+            beginLoading(state);
+            monitor.loader().loadSlice(state, keys, inDoubtAcks);
             monitor.voided().restore(state, monitor.messages()::raiseAttempts);
             if (monitor.redo().isActive()) {
                 monitor.pausedBeans().redoStarted();
@@ -238,13 +243,11 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
             if (state.replay().scope().keepsBacklog()) {
                 monitor.messages().free().dropIndex();
             }
-            long nowMillis = monitor.context().clock().millis();
-            for (int generation : monitor.backlogs().ranges().values()) {
-                if (!before.isLive(generation)) {
-                    loadGroups(keys, generation);
-                    state.forEach(generation, (lane, msgId) -> load(state, lane, msgId, inDoubtAcks, nowMillis));
-                }
-            }
+            List<Integer> joined = state.liveRanges().values().stream()
+                    .filter(generation -> !before.isLive(generation))
+                    .toList();
+            monitor.loader().begin(state, joined);
+            monitor.loader().loadSlice(state, keys, inDoubtAcks);
             monitor.voided().restore(state, monitor.messages()::raiseAttempts);
         });
         timer.schedule();
@@ -259,37 +262,18 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
         });
     }
 
-    private void loadGroups(StoredKeys keys, int generation) {
-        keys.forEachGrouped(
-                monitor.config().id(), generation, monitor.messages().groups()::add);
+    /** Continues with the backlogs that {@link #restart} or {@link #replayJoined} has left to load. */
+    void loadSlice(EndpointState state, StoredKeys keys, InDoubtAcks inDoubtAcks) {
+        monitor.changeAndWakeAll(() -> monitor.loader().loadSlice(state, keys, inDoubtAcks));
+        timer.schedule();
     }
 
-    private void fill(EndpointState state, StoredKeys keys, InDoubtAcks inDoubtAcks) {
+    private void beginLoading(EndpointState state) {
         monitor.redo().reset(state);
-        Set.copyOf(state.liveRanges().values()).forEach(generation -> loadGroups(keys, generation));
+        List<Integer> generations = new ArrayList<>(state.liveRanges().values());
         if (state.replay().state().isRunning()) {
-            loadGroups(keys, state.replay().generation());
+            generations.add(state.replay().generation());
         }
-        long nowMillis = monitor.context().clock().millis();
-        IdRanges free = new IdRanges(monitor.messages()::loadFree);
-        state.forEach((lane, msgId) -> {
-            if (state.note(msgId).isEmpty() && !isAmong(msgId, inDoubtAcks.all())) {
-                free.visit(lane, msgId);
-            } else {
-                load(state, lane, msgId, inDoubtAcks, nowMillis);
-            }
-        });
-        free.flush();
-    }
-
-    private void load(EndpointState state, int lane, long msgId, InDoubtAcks inDoubtAcks, long nowMillis) {
-        monitor.messages().load(state.note(msgId), lane, msgId, isAmong(msgId, inDoubtAcks.all()), nowMillis);
-        if (isAmong(msgId, inDoubtAcks.inSlots())) {
-            monitor.messages().undeliverable().markInSlot(msgId);
-        }
-    }
-
-    private boolean isAmong(long msgId, Set<AckRef> acks) {
-        return !acks.isEmpty() && acks.contains(monitor.ref(msgId, 0));
+        monitor.loader().begin(state, generations);
     }
 }

@@ -44,6 +44,7 @@ final class DispatchMonitor {
     private final FailurePauses pauses = new FailurePauses();
     private final PausedBeans pausedBeans = new PausedBeans(this);
     private final EndpointRedo redo = new EndpointRedo(this);
+    private final BacklogLoader loader = new BacklogLoader(this);
     private volatile MessageStateTable messages;
     private volatile EndpointConfig config;
     private volatile BacklogGenerations backlogs = BacklogGenerations.FIRST;
@@ -101,6 +102,10 @@ final class DispatchMonitor {
         return messages;
     }
 
+    BacklogLoader loader() {
+        return loader;
+    }
+
     Partitions partitions() {
         return partitions;
     }
@@ -153,6 +158,7 @@ final class DispatchMonitor {
 
     /** Clears the state of all messages, and restarts the selector scans. */
     void resetMessages() {
+        loader.clear();
         partitions.endAllClaims();
         removalRequests.cancelAll("a replay replaced the backlog");
         streak.reset();
@@ -212,7 +218,7 @@ final class DispatchMonitor {
 
     /** Returns whether a session may take a message if one is available. */
     boolean mayTake(EngineSession session) {
-        return waitReason(session) == null && !mustYield(session);
+        return !loader.isLoading() && waitReason(session) == null && !mustYield(session);
     }
 
     /** Selectors, partitions and a session's own groups decide by themselves who gets a message. */

@@ -224,6 +224,20 @@ public final class EndpointDispatch {
 
     // ---- Message state ----
 
+    /** Whether a replay has just returned more messages than one commit could load. Some of them cannot be reserved yet [LOG.md L56]. */
+    public boolean isLoading() {
+        synchronized (monitor) {
+            return monitor.loader().isLoading();
+        }
+    }
+
+    /** Whether a message is one of those, so that no consumer can have it. */
+    public boolean awaitsLoading(long msgId) {
+        synchronized (monitor) {
+            return monitor.loader().isPending(msgId);
+        }
+    }
+
     /** Returns the reference that identifies a message on this endpoint. */
     public AckRef ref(long msgId, int sizeBytes) {
         return monitor.ref(msgId, sizeBytes);
@@ -285,10 +299,10 @@ public final class EndpointDispatch {
         }
     }
 
-    /** Returns the ids of the delayed messages in ascending order. */
-    public List<Long> delayed() {
+    /** Returns the ids of up to {@code max} delayed messages after one, in ascending order. */
+    public List<Long> delayedAfter(long msgId, int max) {
         synchronized (monitor) {
-            return monitor.messages().delays().ids();
+            return monitor.messages().delays().idsAfter(msgId, max);
         }
     }
 

@@ -57,6 +57,7 @@ public final class IdSearch {
         synchronized (monitor) {
             indexedAll = indexedAll
                     && index() == original
+                    && !monitor.loader().isLoading()
                     && (message == null || monitor.messages().index(lane, msgId, message));
             if (indexedAll) {
                 original.markAllIndexedTo(Lanes.priority(lane), msgId);

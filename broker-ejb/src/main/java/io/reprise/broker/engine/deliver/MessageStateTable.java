@@ -537,7 +537,7 @@ final class MessageStateTable {
         });
     }
 
-    /** Makes the delayed messages that are due deliverable. */
+    /** Makes a slice of the delayed messages that are due deliverable. */
     void takeDue(long nowMillis) {
         delays.takeDue(nowMillis, this::putBack);
     }

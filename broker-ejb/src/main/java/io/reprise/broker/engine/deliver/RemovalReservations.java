@@ -121,24 +121,31 @@ public final class RemovalReservations {
 
     /**
      * Offers the held messages that can now be dead-lettered or delivered. Those at the delivery limit stay held while
-     * there is no consumer, because only a consumer would move them.
+     * there is no consumer, because only a consumer would move them. Returns whether another call must continue.
      */
-    void releaseHeld(DeadLetterCapacity forExpired, DeadLetterCapacity forExhausted) {
+    boolean releaseHeld(DeadLetterCapacity forExpired, DeadLetterCapacity forExhausted) {
         long nowMillis = monitor.context().clock().millis();
         boolean released;
+        boolean hasMore;
         synchronized (monitor) {
             boolean expires = monitor.config().settings().respectTtlEnabled();
             released = monitor.messages()
                     .releaseDead(DeathReason.TTL, forExpired, expires ? 0 : Integer.MAX_VALUE, nowMillis);
+            hasMore = monitor.messages().undeliverable().dead(DeathReason.TTL).isReleasing();
             if (monitor.flows().size() > 0) {
                 released |= monitor.messages()
                         .releaseDead(DeathReason.REDELIVERY, forExhausted, highestDeliveryLimit(), nowMillis);
+                hasMore |= monitor.messages()
+                        .undeliverable()
+                        .dead(DeathReason.REDELIVERY)
+                        .isReleasing();
             }
         }
         if (released) {
             monitor.changeAndWakeAll(() -> {});
             timer.schedule();
         }
+        return hasMore;
     }
 
     private int highestDeliveryLimit() {

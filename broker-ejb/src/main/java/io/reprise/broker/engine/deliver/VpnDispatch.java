@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,6 +59,9 @@ public final class VpnDispatch {
 
     /** The endpoints that may hold messages that could not be dead-lettered, by id. */
     private final Map<Long, Function<DeathReason, DeadLetterCapacity>> endpointsWithHeld = new ConcurrentHashMap<>();
+    /** The endpoints that are {@linkplain EndpointDispatch#isLoading loading}, in turn. Used only by the committer. */
+    private final Set<Long> loading = new LinkedHashSet<>();
+
     /** The summed counters of deleted endpoints. Guarded by its own monitor. */
     private final DispatchCounters deletedCounters = new DispatchCounters();
     /** Held while an entry is applied. Taken before any {@link DispatchMonitor}, and never held across I/O. */
@@ -146,18 +150,20 @@ public final class VpnDispatch {
         }
     }
 
-    /** Offers the withheld messages that can now be dead-lettered or delivered. */
-    public void releaseHeld() {
+    /** Offers the withheld messages that can now be dead-lettered or delivered, a slice on each endpoint. Returns whether more remain. */
+    public boolean releaseHeld() {
+        boolean[] hasMore = {false};
         endpointsWithHeld.forEach((endpointId, capacity) -> {
             EndpointDispatch dispatch = endpoints.get(endpointId);
             if (dispatch != null) {
-                dispatch.reservations()
+                hasMore[0] |= dispatch.reservations()
                         .releaseHeld(capacity.apply(DeathReason.TTL), capacity.apply(DeathReason.REDELIVERY));
             }
             endpointsWithHeld.computeIfPresent(
                     endpointId,
                     (id, latest) -> dispatch != null && dispatch.reservations().holdsDead() ? latest : null);
         });
+        return hasMore[0];
     }
 
     /** Wakes all waiting sessions after a pause in which nothing could be delivered. */
@@ -380,6 +386,7 @@ public final class VpnDispatch {
             EndpointState endpoint = state.endpoint(joined.endpointId());
             if (dispatch != null && endpoint != null) {
                 dispatch.feed().replayJoined(endpoint, state.keys(), inDoubtAcks(joined.endpointId(), state));
+                queueIfLoading(dispatch);
                 context.replays().wake(joined.endpointId());
             }
         } else if (effect instanceof ReplayEnded ended && ended.failure() == ReplayFailure.NONE) {
@@ -399,7 +406,31 @@ public final class VpnDispatch {
         if (dispatch != null && endpoint != null) {
             dispatch.failures().backlogReplaced();
             dispatch.feed().restart(endpoint, state.keys(), inDoubtAcks(endpointId, state));
+            queueIfLoading(dispatch);
             context.replays().wake(endpointId);
+        }
+    }
+
+    private void queueIfLoading(EndpointDispatch dispatch) {
+        if (dispatch.isLoading()) {
+            loading.add(dispatch.config().id());
+        }
+    }
+
+    /** Whether {@link #loadSlice} has work. Called by the committer thread. */
+    public boolean isLoading() {
+        return !loading.isEmpty();
+    }
+
+    /** Loads some more messages of one endpoint. Called by the committer thread, between entries. */
+    public void loadSlice(VpnState state) {
+        long endpointId = loading.iterator().next();
+        loading.remove(endpointId);
+        EndpointDispatch dispatch = endpoints.get(endpointId);
+        EndpointState endpoint = state.endpoint(endpointId);
+        if (dispatch != null && endpoint != null) {
+            dispatch.feed().loadSlice(endpoint, state.keys(), inDoubtAcks(endpointId, state));
+            queueIfLoading(dispatch);
         }
     }
 

@@ -30,6 +30,7 @@ final class ErasureJob {
     private final boolean dryRun;
     private final Round round;
     private final RepeatedFailures failures = new RepeatedFailures();
+    private volatile String lastFailure = "";
     private final long firstCommitNo;
     private int stepsUntilSave = STEPS_PER_SAVE;
     private volatile ErasureView view;
@@ -65,6 +66,7 @@ final class ErasureJob {
             // The obstacles of a removal stay listed while it checks them again.
             boolean isChecking = job.phase == JobRecord.Phase.REMOVE && step.equals(Round.Step.CONTINUE);
             view = describe(isChecking ? view.waitingFor() : step.waitingFor());
+            lastFailure = "";
             return step.waitingFor().isEmpty() && !isComplete();
         } catch (StoreUnavailableException | FencedException | BrokerException e) {
             failed(System.Logger.Level.DEBUG, e);
@@ -74,7 +76,13 @@ final class ErasureJob {
         return false;
     }
 
+    /** Returns why the last step failed, or an empty string. Any thread. */
+    String lastFailure() {
+        return lastFailure;
+    }
+
     private void failed(System.Logger.Level level, RuntimeException failure) {
+        lastFailure = "erasure " + id + ": " + failure;
         LOG.log(failures.levelFor(level, failure), "A step of erasure " + id + " failed and will be retried", failure);
         // A job is not complete while its row has the criteria.
         if (job.phase != JobRecord.Phase.COMPLETE) {

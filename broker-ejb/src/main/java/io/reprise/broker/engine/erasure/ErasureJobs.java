@@ -117,6 +117,15 @@ public final class ErasureJobs implements BackgroundTask {
         forgetOldest(false);
     }
 
+    @Override
+    public String failure() {
+        return jobs.stream()
+                .map(ErasureJob::lastFailure)
+                .filter(failure -> !failure.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
     private void load() {
         if (!loaded) {
             readTable();

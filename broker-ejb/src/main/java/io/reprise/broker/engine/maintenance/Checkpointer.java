@@ -48,7 +48,8 @@ public final class Checkpointer implements BackgroundTask {
         }
         for (int batches = 0; batches < MAX_BATCHES_PER_RUN; batches++) {
             history.addAll(core.takeHistoryChanges());
-            boolean required = !written || !history.isEmpty();
+            boolean required =
+                    !written || !history.isEmpty() || core.entries().damage().unwrittenRows() > 0;
             if (!required && core.committerSteps() == upToDateAtStep) {
                 return;
             }

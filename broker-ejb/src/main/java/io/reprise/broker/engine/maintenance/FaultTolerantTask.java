@@ -68,6 +68,10 @@ public final class FaultTolerantTask implements Runnable, BackgroundTask {
         }
     }
 
+    String name() {
+        return name;
+    }
+
     /** Returns why the last run failed, or an empty string if it succeeded. Thread-safe. */
     public String lastFailure() {
         return lastFailure;

@@ -19,25 +19,34 @@ import java.util.stream.Stream;
 final class AgeSweeper implements BackgroundTask {
 
     private final VpnCore core;
+    private final EndpointTurns turns;
 
     /** For each queue with a limit, a time before which none of its messages arrived. It spares a waiting queue all reads. */
     private final Map<Long, Long> earliestArrivalMillis = new HashMap<>();
 
     AgeSweeper(VpnCore core) {
         this.core = core;
+        this.turns = new EndpointTurns(core.clock());
     }
 
     @Override
     public void runOnce() {
+        turns.run(this::findDue);
+    }
+
+    @Override
+    public boolean hasMore() {
+        return turns.hasMore();
+    }
+
+    private void findDue() {
         earliestArrivalMillis.keySet().removeIf(id -> core.directory().byId(id) == null);
         for (EndpointConfig queue : core.directory().all()) {
             Duration limit = queue.settings().maxMsgAge();
             EndpointDispatch dispatch = limit.isZero() ? null : core.dispatch().endpoint(queue.id());
-            if (dispatch != null && dispatch.storedSummary().messages() > 0) {
+            if (dispatch != null && dispatch.storedSummary().messages() > 0 && !turns.has(queue.id())) {
                 OldMessages old = new OldMessages(core, queue.id(), core.clock().millis() - limit.toMillis());
-                if (hasAny(old)) {
-                    sweep(dispatch, old, limit);
-                }
+                turns.add(queue.id(), new QueueSweep(dispatch, old, limit));
             }
         }
     }
@@ -58,8 +67,35 @@ final class AgeSweeper implements BackgroundTask {
         return arrivalMillis < old.cutoffMillis();
     }
 
-    private void sweep(EndpointDispatch queue, OldMessages old, Duration limit) {
-        for (List<Long> page = old.after(0); !page.isEmpty(); page = old.after(page.get(page.size() - 1))) {
+    private final class QueueSweep implements EndpointTurns.Sweep {
+        private final EndpointDispatch queue;
+        private final OldMessages old;
+        private final Duration limit;
+        private List<Long> page = List.of();
+
+        QueueSweep(EndpointDispatch queue, OldMessages old, Duration limit) {
+            this.queue = queue;
+            this.old = old;
+            this.limit = limit;
+        }
+
+        @Override
+        public int nextPage() {
+            if (!page.isEmpty()) {
+                page = old.after(page.get(page.size() - 1));
+            } else if (hasAny(old)) {
+                page = old.after(0);
+            }
+            deletePage();
+            return page.size();
+        }
+
+        @Override
+        public boolean isDone() {
+            return page.isEmpty();
+        }
+
+        private void deletePage() {
             // Read the whole page first, because a failed read would leave messages reserved.
             List<AckRef> refs = page.stream()
                     .flatMap(msgId -> Stream.ofNullable(core.reader().slot(msgId)))

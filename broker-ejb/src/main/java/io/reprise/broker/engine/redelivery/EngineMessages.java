@@ -184,6 +184,7 @@ public record EngineMessages(CallScope scope, EndpointKind kind, String name) im
         }
         VpnEpoch epoch = scope.epoch();
         EndpointDispatch dispatch = epoch.core().dispatchOf(scope.require(kind, name, Permission.CONSUME));
+        epoch.core().awaitLoaded(dispatch.config().id());
         return translatingReadFailures(
                 () -> work.apply(new SingleMessageActions(epoch.core(), dispatch, epoch.background(), range)));
     }
@@ -283,6 +284,7 @@ public record EngineMessages(CallScope scope, EndpointKind kind, String name) im
         VpnCore core = scope.core();
         EndpointConfig endpoint = scope.require(kind, name, Permission.CONSUME);
         EndpointDispatch dispatch = core.dispatchOf(endpoint);
+        core.awaitLoaded(endpoint.id());
         return translatingReadFailures(() -> work.apply(new MessageActions(core, endpoint, dispatch, range)));
     }
 

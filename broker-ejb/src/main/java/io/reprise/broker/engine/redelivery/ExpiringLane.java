@@ -7,7 +7,6 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.model.delivery.DeathReason;
-import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.replay.ReplayState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -47,6 +46,11 @@ final class ExpiringLane {
 
     private Object heldVersion;
 
+    /** The id from which the running sweep continues; 0 between sweeps. */
+    private long sweepFromMsgId;
+
+    private boolean skipsCopies;
+
     ExpiringLane(VpnCore core, EndpointDispatch dispatch, int number) {
         this.core = core;
         this.dispatch = dispatch;
@@ -64,7 +68,7 @@ final class ExpiringLane {
         return number;
     }
 
-    /** Returns the time from which {@link #sweepIfDue} must be called. */
+    /** Returns the time from which {@link #sweepPage} must be called. */
     long dueMillis() {
         return watched ? 0 : nextSweepMillis;
     }
@@ -81,15 +85,42 @@ final class ExpiringLane {
         checkHeld();
     }
 
-    void sweepIfDue(long nowMillis) {
+    boolean isSweeping() {
+        return sweepFromMsgId != 0;
+    }
+
+    /** Continues the running sweep, or begins one if it is due. Returns the number of messages that it examined. */
+    int sweepPage(long nowMillis) {
         checkHeld();
-        if (nextSweepMillis <= nowMillis || unavailable.stream().anyMatch(this::isAvailable)) {
-            nextSweepMillis = 0; // A failed sweep is repeated.
-            nextSweepMillis = sweep(nowMillis);
+        if (dispatch.isLoading()) {
+            sweepAgain();
+        } else if (!isSweeping()
+                && (nextSweepMillis <= nowMillis || unavailable.stream().anyMatch(this::isAvailable))) {
+            beginSweep(nowMillis);
         }
-        // Check the held messages last: if one is released meanwhile, checkHeld then sees the changed version.
-        watched = !unavailable.isEmpty() || dispatch.held() > 0;
-        checkHeld();
+        try {
+            return isSweeping() ? removeExpired(nowMillis) : 0;
+        } catch (RuntimeException e) {
+            sweepAgain();
+            throw e;
+        } finally {
+            // Check the held messages last: if one is released meanwhile, checkHeld then sees the changed version.
+            watched = !unavailable.isEmpty() || dispatch.held() > 0;
+            checkHeld();
+        }
+    }
+
+    private void beginSweep(long nowMillis) {
+        unavailable.clear();
+        sweepIfChangedMillis = nowMillis;
+        nextSweepMillis = NEVER;
+        sweepFromMsgId = heldThroughMsgId + 1;
+        skipsCopies = false;
+    }
+
+    private void sweepAgain() {
+        sweepFromMsgId = 0;
+        nextSweepMillis = 0;
     }
 
     private void checkHeld() {
@@ -111,40 +142,33 @@ final class ExpiringLane {
         };
     }
 
-    /** Removes the expired messages at the start of the lane, and returns when the next sweep is due if nothing changes. */
-    private long sweep(long nowMillis) {
-        unavailable.clear();
-        sweepIfChangedMillis = nowMillis;
-        long nextMillis = NEVER;
-        long from = heldThroughMsgId + 1;
-        boolean skipsCopies = false;
-        for (List<Long> msgIds = idsFrom(from); !msgIds.isEmpty(); msgIds = idsFrom(from)) {
-            if (from == heldThroughMsgId + 1) {
-                msgIds.stream()
-                        .takeWhile(dispatch.reservations()::isHeldExpired)
-                        .forEachOrdered(msgId -> heldThroughMsgId = msgId);
-            }
-            from = msgIds.get(msgIds.size() - 1) + 1;
-            if (skipsCopies && precedesOriginals(msgIds)) {
-                continue;
-            }
-            Page page = read(msgIds, nowMillis);
-            if (!remove(page.expired())) {
-                return nowMillis;
-            }
-            nextMillis = Math.min(nextMillis, page.nextExpiryMillis());
-            // A page of unreadable messages says nothing about those behind it.
-            if (page.expired().isEmpty() && page.nextExpiryMillis() != NEVER) {
-                sweepIfChangedMillis = nowMillis + RECHECK_MILLIS;
-                if (!precedesOriginals(msgIds)) {
-                    break;
-                }
-                // Later copies are younger. Reading them would make every sweep read the whole replay from the
-                // database.
-                skipsCopies = true;
-            }
+    private int removeExpired(long nowMillis) {
+        List<Long> msgIds = idsFrom(sweepFromMsgId);
+        if (sweepFromMsgId == heldThroughMsgId + 1) {
+            msgIds.stream()
+                    .takeWhile(dispatch.reservations()::isHeldExpired)
+                    .forEachOrdered(msgId -> heldThroughMsgId = msgId);
         }
-        return unavailable.size() < PAGE_SIZE ? nextMillis : nowMillis;
+        boolean continues =
+                !msgIds.isEmpty() && ((skipsCopies && precedesOriginals(msgIds)) || removeExpired(msgIds, nowMillis));
+        sweepFromMsgId = continues ? msgIds.get(msgIds.size() - 1) + 1 : 0;
+        return msgIds.size();
+    }
+
+    /** Returns whether later pages may have expired messages. */
+    private boolean removeExpired(List<Long> msgIds, long nowMillis) {
+        Page page = read(msgIds, nowMillis);
+        remove(page.expired());
+        nextSweepMillis =
+                Math.min(nextSweepMillis, unavailable.size() < PAGE_SIZE ? page.nextExpiryMillis() : nowMillis);
+        // A page of unreadable messages says nothing about those behind it.
+        if (!page.expired().isEmpty() || page.nextExpiryMillis() == NEVER) {
+            return true;
+        }
+        sweepIfChangedMillis = nowMillis + RECHECK_MILLIS;
+        // Later copies are younger. Reading them would make every sweep read the whole replay from the database.
+        skipsCopies = precedesOriginals(msgIds);
+        return skipsCopies;
     }
 
     /** Returns whether a page has only a replay's copies. Their time to live starts anew, so messages behind them may expire earlier. */
@@ -183,7 +207,7 @@ final class ExpiringLane {
     }
 
     /** Messages are reserved only after the whole page was read, because a failed read would leave them reserved. */
-    private boolean remove(Map<AckRef, MessageSlot> expired) {
+    private void remove(Map<AckRef, MessageSlot> expired) {
         List<MessageSlot> reserved = new ArrayList<>();
         expired.forEach((refBeforeRead, slot) -> {
             if (dispatch.reservations().reserveIfCurrent(refBeforeRead)) {
@@ -192,9 +216,10 @@ final class ExpiringLane {
                 unavailable.add(slot.msgId());
             }
         });
-        return reserved.isEmpty()
-                || core.offer(new DeadLetterOperation(dispatch, reserved, DeathReason.TTL, core))
-                                .await()
-                        instanceof CommitOutcome.Stored;
+        if (!reserved.isEmpty()) {
+            core.offer(new DeadLetterOperation(dispatch, reserved, DeathReason.TTL, core))
+                    .await()
+                    .orThrow();
+        }
     }
 }

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class ExpirySweeper implements BackgroundTask {
     private final VpnCore core;
     private final InstantSource clock;
+    private final EndpointTurns turns;
     private final Set<Long> changed = ConcurrentHashMap.newKeySet();
     private final Map<Long, Map<Integer, ExpiringLane>> lanes = new HashMap<>();
     private final TreeSet<ExpiringLane> schedule = new TreeSet<>(Comparator.comparingLong(ExpiringLane::dueMillis)
@@ -41,6 +42,7 @@ public final class ExpirySweeper implements BackgroundTask {
     public ExpirySweeper(VpnCore core, InstantSource clock) {
         this.core = core;
         this.clock = clock;
+        this.turns = new EndpointTurns(clock);
     }
 
     /** Notes that an endpoint's backlog or settings have changed. Does not block. */
@@ -52,6 +54,15 @@ public final class ExpirySweeper implements BackgroundTask {
 
     @Override
     public void runOnce() {
+        turns.run(this::findDue);
+    }
+
+    @Override
+    public boolean hasMore() {
+        return turns.hasMore();
+    }
+
+    private void findDue() {
         VpnConfig vpn = core.directory().vpn();
         if (!vpn.equals(seenVpn)) {
             core.directory().all().forEach(endpoint -> changed(endpoint.id()));
@@ -61,11 +72,30 @@ public final class ExpirySweeper implements BackgroundTask {
             refreshChanged();
         }
         long nowMillis = clock.millis();
-        for (ExpiringLane lane : schedule.stream()
-                .takeWhile(each -> each.dueMillis() <= nowMillis)
-                .toList()) {
-            reschedule(lane, () -> lane.sweepIfDue(nowMillis));
+        schedule.stream()
+                .takeWhile(lane -> lane.dueMillis() <= nowMillis)
+                .forEach(lane -> turns.add(lane.endpointId(), new LaneSweep(this, lane)));
+    }
+
+    private record LaneSweep(ExpirySweeper sweeper, ExpiringLane lane) implements EndpointTurns.Sweep {
+        @Override
+        public int nextPage() {
+            int[] examined = {0};
+            if (sweeper.isCurrent(lane)) {
+                sweeper.reschedule(lane, () -> examined[0] = lane.sweepPage(sweeper.clock.millis()));
+            }
+            return examined[0];
         }
+
+        @Override
+        public boolean isDone() {
+            return !lane.isSweeping() || !sweeper.isCurrent(lane);
+        }
+    }
+
+    /** Between two pages, a lane may become empty, stop expiring, or lose its endpoint. */
+    private boolean isCurrent(ExpiringLane lane) {
+        return lanes.getOrDefault(lane.endpointId(), Map.of()).get(lane.number()) == lane;
     }
 
     private void refreshChanged() {

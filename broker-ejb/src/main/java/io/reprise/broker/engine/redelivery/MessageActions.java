@@ -289,13 +289,19 @@ final class MessageActions {
     // ---- delayed messages ----
 
     long releaseDelayed() {
-        List<Long> delayed = dispatch.delayed();
+        long lastMsgId = core.summary().lastMsgId();
         long released = 0;
-        for (int from = 0; from < delayed.size(); from += BATCH_SIZE) {
-            List<Long> batch = delayed.subList(from, Math.min(from + BATCH_SIZE, delayed.size()));
+        long after = 0;
+        while (true) {
+            List<Long> batch = dispatch.delayedAfter(after, BATCH_SIZE).stream()
+                    .filter(msgId -> msgId <= lastMsgId)
+                    .toList();
+            if (batch.isEmpty()) {
+                return released;
+            }
             released += endDelays(core, dispatch, batch).await().orThrow().messages();
+            after = batch.get(batch.size() - 1);
         }
-        return released;
     }
 
     boolean releaseOne(long msgId) {

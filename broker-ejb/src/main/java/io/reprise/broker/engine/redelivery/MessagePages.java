@@ -5,6 +5,7 @@ import io.reprise.broker.engine.state.VpnState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Pages through an endpoint's ids, regardless of priority. Runs on the VPN's commit thread, between commits. */
@@ -17,15 +18,17 @@ final class MessagePages {
     }
 
     private static List<Long> between(@Nullable EndpointState endpoint, long afterMsgId, long throughMsgId, int limit) {
-        List<Long> ids = new ArrayList<>();
+        TreeSet<Long> ids = new TreeSet<>();
         if (endpoint != null) {
             for (int lane : endpoint.laneNumbers()) {
-                int maxSize = ids.size() + limit;
+                // A lane ends at its first id that is too high for the page, because there may be thousands.
                 endpoint.forEachInLane(
-                        lane, afterMsgId + 1, id -> id <= throughMsgId && ids.add(id) && ids.size() < maxSize);
+                        lane,
+                        afterMsgId + 1,
+                        id -> id <= throughMsgId && ids.add(id) && (ids.size() <= limit || ids.pollLast() != id));
             }
         }
-        return ids.stream().sorted().limit(limit).toList();
+        return List.copyOf(ids);
     }
 
     /**

@@ -38,7 +38,11 @@ public final class OverflowEvictor implements BackgroundTask {
 
     private final VpnCore core;
     private final Executor executor;
-    private final FaultTolerantTask task;
+    private final String name;
+
+    /** The endpoints whose last eviction failed. */
+    private final Map<Long, FaultTolerantTask> failing = new ConcurrentHashMap<>();
+
     private final Set<Long> waiting = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean running = new AtomicBoolean();
 
@@ -55,7 +59,7 @@ public final class OverflowEvictor implements BackgroundTask {
     public OverflowEvictor(VpnCore core, Executor executor, String name) {
         this.core = core;
         this.executor = executor;
-        this.task = new FaultTolerantTask(name, this::evictWaiting);
+        this.name = name;
     }
 
     /** Schedules an eviction. Called on the committer thread, so it does not block. */
@@ -78,7 +82,7 @@ public final class OverflowEvictor implements BackgroundTask {
 
     private void runEviction() {
         try {
-            task.runOnce();
+            evictWaiting();
         } finally {
             running.set(false);
         }
@@ -88,7 +92,16 @@ public final class OverflowEvictor implements BackgroundTask {
     }
 
     @Override
+    public String failure() {
+        return failing.values().stream()
+                .map(FaultTolerantTask::lastFailure)
+                .findAny()
+                .orElse("");
+    }
+
+    @Override
     public void runOnce() {
+        waiting.addAll(failing.keySet());
         refused.keySet().removeIf(endpointId -> core.directory().byId(endpointId) == null);
         for (EndpointConfig endpoint : core.directory().all()) {
             if (endpoint.settings().overflowPolicy() == OverflowPolicy.DISCARD_OLD && needsEviction(endpoint)) {
@@ -120,22 +133,26 @@ public final class OverflowEvictor implements BackgroundTask {
     private void evictWaiting() {
         for (long endpointId : Set.copyOf(waiting)) {
             waiting.remove(endpointId);
-            evict(endpointId);
+            FaultTolerantTask eviction =
+                    failing.getOrDefault(endpointId, new FaultTolerantTask(name, () -> evict(endpointId)));
+            eviction.runOnce();
+            failing.compute(endpointId, (id, before) -> eviction.lastFailure().isEmpty() ? null : eviction);
         }
     }
 
-    /** Evicts messages until the endpoint is within its quota, or no more can be evicted. */
+    /** Evicts one batch. An endpoint that is still over its quota then waits for the others [LOG.md L56]. */
     private void evict(long endpointId) {
         EndpointDispatch dispatch = core.dispatch().endpoint(endpointId);
-        if (dispatch == null) {
+        if (dispatch == null || dispatch.isLoading()) {
             return;
         }
         refused.remove(endpointId);
-        boolean madeProgress = true;
-        while (madeProgress && excessBytes(dispatch) > 0) {
-            madeProgress = evictOldest(dispatch);
+        boolean madeProgress = excessBytes(dispatch) <= 0 || evictOldest(dispatch);
+        if (madeProgress && excessBytes(dispatch) > 0) {
+            waiting.add(endpointId);
+        } else {
+            dispatch.canDiscard(madeProgress);
         }
-        dispatch.canDiscard(madeProgress);
     }
 
     /** While a replay postpones new messages, the endpoint has only its copies, and the replay waits for room instead. */

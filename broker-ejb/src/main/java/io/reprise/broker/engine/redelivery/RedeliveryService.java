@@ -32,7 +32,7 @@ public class RedeliveryService extends Feature<RedeliverySpi> implements Redeliv
         ExpirySweeper sweeper = new ExpirySweeper(core, core.clock());
         core.dispatch().onChange(sweeper::changed);
         return List.of(
-                epoch.schedule("held dead messages", core.dispatch()::releaseHeld),
+                epoch.schedule("held dead messages", () -> releaseHeld(core)),
                 epoch.schedule("expiry", sweeper),
                 epoch.schedule("age limits of queues", new AgeSweeper(core)),
                 epoch.schedule("overflow", evictor),
@@ -42,6 +42,14 @@ public class RedeliveryService extends Feature<RedeliverySpi> implements Redeliv
                 epoch.schedule("delivery tokens", core.dispatch().tokens()::forgetUnreachable),
                 () -> core.dispatch().onOverflow(endpointId -> {}),
                 () -> core.dispatch().onChange(endpointId -> {}));
+    }
+
+    /** Further slices run between commits. On this thread, they could keep the commit thread from the endpoint's monitor. */
+    private static void releaseHeld(VpnCore core) {
+        boolean hasMore = core.dispatch().releaseHeld();
+        while (hasMore) {
+            hasMore = core.callOnCommitter(state -> core.dispatch().releaseHeld());
+        }
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.replay;
 
+import io.reprise.broker.engine.collection.PackedMap;
+import io.reprise.broker.engine.commit.BacklogScan;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
@@ -22,8 +24,9 @@ import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRange;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -36,7 +39,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
     private static final int IDS_PER_TASK = 1 << 16;
 
     /** The endpoint's messages, without the copies of a running replay, which a new one would cancel. */
-    private record Backlog(long messages, Map<Long, Integer> aliasesByRoot) {}
+    private record Backlog(long messages, PackedMap aliasesByRoot) {}
 
     /** Returns the counts. They may or may not include messages that are published or acknowledged during the call. */
     public ReplayPreview preview(EndpointConfig endpoint, ReplayPlan plan, boolean topicFilterEnabled) {
@@ -48,9 +51,13 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 .ifPresent(Rejected::orThrow);
         ReplayScope scope = core.callOnCommitter(state -> new StartingRoutes(core).fix(plan, endpoint));
         ReplaySelection selection = new ReplaySelection(core, endpoint, endpoint.routingFilters(), scope, null);
-        Backlog backlog = core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
-                .map((EndpointState found) -> new Backlog(found.publishedMessages(), found.aliasesByRoot()))
-                .orElse(new Backlog(0, Map.of())));
+        Backlog backlog = new Backlog(
+                core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
+                        .map(EndpointState::publishedMessages)
+                        .orElse(0L)),
+                new PackedMap());
+        new BacklogScan(core, endpoint.id())
+                .forEachAlias((msgId, root) -> backlog.aliasesByRoot().increment(root));
         Roaring64Bitmap matching = new Roaring64Bitmap();
         long logged = 0;
         long replayed = 0;
@@ -61,7 +68,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
             for (MessageSlot slot : replayable(page.slots())) {
                 int own = waiting.contains(slot.msgId()) ? 1 : 0;
                 // A retried message has a new id, but a replay can deliver its logged original.
-                int retried = backlog.aliasesByRoot().getOrDefault(slot.msgId(), 0);
+                long retried = backlog.aliasesByRoot().getOrDefault(slot.msgId(), 0);
                 boolean selected = selection.selects(slot, waiting, retried > 0);
                 logged += own + (selected ? retried : 0);
                 if (selected) {
@@ -121,13 +128,13 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
 
     /** Counts the retried messages whose chosen originals another replay could bring back. */
     private long countRetried(Backlog backlog, ReplaySelection selection, LongPredicate chosen) {
-        List<Long> roots = backlog.aliasesByRoot().keySet().stream()
-                .filter(chosen::test)
-                .sorted()
-                .toList();
+        Iterator<Long> roots = backlog.aliasesByRoot().keys().filter(chosen).iterator();
         long count = 0;
-        for (int from = 0; from < roots.size(); from += ReplayBatch.MAX_MESSAGES) {
-            Set<Long> page = Set.copyOf(roots.subList(from, Math.min(roots.size(), from + ReplayBatch.MAX_MESSAGES)));
+        while (roots.hasNext()) {
+            Set<Long> page = new HashSet<>();
+            while (roots.hasNext() && page.size() < ReplayBatch.MAX_MESSAGES) {
+                page.add(roots.next());
+            }
             count += replayable(List.copyOf(log.slots(page, lost -> {}).values())).stream()
                     .filter(slot -> selection.selects(slot, Set.of(), true))
                     .mapToLong(slot -> backlog.aliasesByRoot().getOrDefault(slot.msgId(), 0))
@@ -161,8 +168,11 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
         core.submitToCommitter(state -> state.keys().forEachErased(wanted::removeLong))
                 .await()
                 .orThrow();
+        BacklogScan waiting = new BacklogScan(core, endpoint.id());
+        waiting.forEachId(wanted::removeLong);
+        waiting.forEachAlias((msgId, root) -> wanted.removeLong(root));
         long kept = core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
-                .map(found -> removeWaiting(found, wanted)
+                .map(found -> found.publishedMessages()
                         + core.holdings(endpoint, state).incoming())
                 .orElse(0L));
         Roaring64Bitmap matching = plan.scope().selector().isEmpty()
@@ -181,14 +191,6 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 consumed.lostWork(),
                 brokenPoints(endpoint, plan, matching),
                 countReplaced(endpoint));
-    }
-
-    /** Removes the published ids of the endpoint's own messages from a set, and returns how many messages it has. */
-    private static long removeWaiting(EndpointState endpoint, Roaring64Bitmap msgIds) {
-        endpoint.publishedGenerations()
-                .forEach(generation -> endpoint.forEach(generation, (lane, msgId) -> msgIds.removeLong(msgId)));
-        endpoint.aliasesByRoot().keySet().forEach(msgIds::removeLong);
-        return endpoint.publishedMessages();
     }
 
     private Roaring64Bitmap select(ReplayPlan plan, ReplaySelection selection) {

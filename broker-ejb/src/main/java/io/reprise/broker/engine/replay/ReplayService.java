@@ -238,6 +238,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
             throw new BrokerException(ErrorCode.REPLAY_NOT_RUNNING, "no replay of " + endpoint.label() + " is running");
         }
         outcome.orThrow();
+        core.awaitLoaded(endpoint.id());
     }
 
     /** Returns the endpoint's replay state as of the last commit. */

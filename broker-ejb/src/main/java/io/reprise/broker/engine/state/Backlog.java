@@ -85,6 +85,20 @@ final class Backlog {
         }));
     }
 
+    /** Visits an inclusive range, lane by lane. Returns the lowest id above it, or {@link Long#MAX_VALUE}. */
+    long forEachIn(long fromMsgId, long throughMsgId, LaneVisitor visitor) {
+        long[] next = {Long.MAX_VALUE};
+        lanes.forEach((number, lane) -> lane.forEachFrom(fromMsgId, msgId -> {
+            if (msgId > throughMsgId) {
+                next[0] = Math.min(next[0], msgId);
+                return false;
+            }
+            visitor.visit(number, msgId);
+            return true;
+        }));
+        return next[0];
+    }
+
     /** Visits ascending ids from {@code from}. Returns false if the visitor stopped it by returning false. */
     boolean forEachInLane(int lane, long from, IdVisitor visitor) {
         Lane found = lanes.get(lane);

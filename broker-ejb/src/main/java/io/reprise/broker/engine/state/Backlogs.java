@@ -4,15 +4,10 @@ import io.reprise.broker.engine.state.BacklogRoles.Role;
 import io.reprise.broker.engine.state.CheckpointKey.DroppedBacklogKey;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
-import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
-import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
  * The backlogs of one endpoint, by number, with their {@link BacklogRoles}. A backlog without a role has been dropped,
@@ -226,40 +221,6 @@ final class Backlogs {
         TreeSet<Integer> numbers = new TreeSet<>();
         roles.withRole(Role.LIVE).forEach(number -> getOrCreate(number).forEachLane(numbers::add));
         return numbers.stream().mapToInt(Integer::intValue).toArray();
-    }
-
-    Map<Long, Integer> aliasesByRoot() {
-        Map<Long, Integer> aliases = new HashMap<>();
-        forEachRoot(published(), (msgId, root) -> aliases.merge(root, 1, Integer::sum));
-        return aliases;
-    }
-
-    Roaring64Bitmap setAsideRoots() {
-        Roaring64Bitmap roots = new Roaring64Bitmap();
-        forEachRoot(roles.withRole(Role.SET_ASIDE), (msgId, root) -> roots.addLong(root));
-        return roots;
-    }
-
-    Roaring64Bitmap aliases(BiPredicate<Long, Long> selected) {
-        Roaring64Bitmap aliases = new Roaring64Bitmap();
-        forEachRoot(published(), (msgId, root) -> {
-            if (selected.test(msgId, root)) {
-                aliases.addLong(msgId);
-            }
-        });
-        return aliases;
-    }
-
-    /** Visits the id and the original's id of each message that was retried, moved or copied to these backlogs. */
-    private void forEachRoot(List<Integer> numbers, BiConsumer<Long, Long> visitor) {
-        for (int number : numbers) {
-            Backlog backlog = getOrCreate(number);
-            backlog.notes().forEach((msgId, note) -> {
-                if (note.rootMsgId() != 0 && backlog.contains(msgId)) {
-                    visitor.accept(msgId, note.rootMsgId());
-                }
-            });
-        }
     }
 
     void forEachPresented(PresentedVisitor visitor) {

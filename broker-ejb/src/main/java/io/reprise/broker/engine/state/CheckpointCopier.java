@@ -75,6 +75,7 @@ public record CheckpointCopier(String vpn, VpnState state) {
         List<Object> deletes = new ArrayList<>();
         List<Long> deletedEndpoints = new ArrayList<>();
         List<DroppedBacklog> droppedBacklogs = new ArrayList<>();
+        copyRebuiltBlocks(upserts, deletes);
         for (CheckpointKey key : state.dirty().take(maxRows)) {
             if (key instanceof ChunkKey chunk) {
                 copyChunk(chunk, upserts, deletes);
@@ -109,6 +110,7 @@ public record CheckpointCopier(String vpn, VpnState state) {
     public void batchWritten() {
         state.dirty().batchWritten();
         state.acks().copyWritten();
+        state.entries().damage().copyWritten();
     }
 
     public void batchFailed() {
@@ -248,6 +250,17 @@ public record CheckpointCopier(String vpn, VpnState state) {
                 branch == null ? 0 : branch.prepareCommitNo(),
                 branch == null ? outcome : EntryCodec.encodeWork(branch.work()));
         (branch == null && heuristic == null ? deletes : upserts).add(row);
+    }
+
+    /** All go into this batch, because it may delete the summary by which the damage was found [LOG.md L57]. */
+    private void copyRebuiltBlocks(List<Object> upserts, List<Object> deletes) {
+        state.entries().damage().copy().forEach((firstCommitNo, content) -> {
+            if (state.entries().isPagedOut(firstCommitNo)) {
+                (content.length == 0 ? deletes : upserts).add(new EntryBlock(vpn, firstCommitNo, content));
+            } else {
+                state.dirty().markFull(firstCommitNo);
+            }
+        });
     }
 
     private void copyBlock(BlockKey key, List<Object> upserts, List<Object> deletes) {

@@ -17,12 +17,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiPredicate;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
  * The durable state of an endpoint: its backlogs, quota usage, attempt counts and replay. Unless stated otherwise,
@@ -195,14 +194,17 @@ public final class EndpointState {
         return backlogs.note(generation, msgId).rootMsgId();
     }
 
-    /** Counts the messages that were moved or copied here, by the id of the original. */
-    public Map<Long, Integer> aliasesByRoot() {
-        return backlogs.aliasesByRoot();
-    }
-
-    /** Returns the ids of the originals of the set-aside messages that were retried, moved or copied here. */
-    public Roaring64Bitmap setAsideRoots() {
-        return backlogs.setAsideRoots();
+    /** Like {@link #forEachPublished}, for the messages that were retried, moved or copied here, each with the id of its original. */
+    public long forEachAlias(long fromMsgId, long throughMsgId, BiConsumer<Long, Long> visitor) {
+        long next = Long.MAX_VALUE;
+        for (int number : backlogs.published()) {
+            next = Math.min(next, forEachNoteIn(number, fromMsgId, throughMsgId, (msgId, note) -> {
+                if (note.rootMsgId() != 0 && holdsPublished(msgId)) {
+                    visitor.accept(msgId, note.rootMsgId());
+                }
+            }));
+        }
+        return next;
     }
 
     /** Returns the id up to which messages of this priority may be delivered without a prior database write [LOG.md L24]. */
@@ -261,11 +263,6 @@ public final class EndpointState {
         return backlogs.firstMsgId(Role.SET_ASIDE);
     }
 
-    /** Returns the ids of the moved or copied messages that are selected by their id and their published id. */
-    public Roaring64Bitmap aliases(BiPredicate<Long, Long> selected) {
-        return backlogs.aliases(selected);
-    }
-
     /** Returns the lowest postponed id, or 0 if there is none. */
     public long firstPostponedMsgId() {
         return backlogs.firstMsgId(Role.POSTPONED);
@@ -287,19 +284,23 @@ public final class EndpointState {
 
     /** Visits the ids in a range that {@link #holdsPublished}. Returns the lowest one above it, or {@link Long#MAX_VALUE}. */
     public long forEachPublished(long fromMsgId, long throughMsgId, LongConsumer visitor) {
-        long[] next = {Long.MAX_VALUE};
+        long next = Long.MAX_VALUE;
         for (int number : backlogs.published()) {
-            Backlog backlog = backlogs.getOrCreate(number);
-            backlog.forEachLane(lane -> backlog.forEachInLane(lane, fromMsgId, msgId -> {
-                if (msgId > throughMsgId) {
-                    next[0] = Math.min(next[0], msgId);
-                    return false;
-                }
-                visitor.accept(msgId);
-                return true;
-            }));
+            next = Math.min(next, forEachIn(number, fromMsgId, throughMsgId, (lane, msgId) -> visitor.accept(msgId)));
         }
-        return next[0];
+        return next;
+    }
+
+    /** Visits a backlog's ids in an inclusive range, lane by lane. Returns the lowest one above it, or {@link Long#MAX_VALUE}. */
+    public long forEachIn(int generation, long fromMsgId, long throughMsgId, LaneVisitor visitor) {
+        Backlog backlog = existing(generation);
+        return backlog == null ? Long.MAX_VALUE : backlog.forEachIn(fromMsgId, throughMsgId, visitor);
+    }
+
+    /** Like {@link #forEachIn}, for the ids that have a note, in ascending order. */
+    public long forEachNoteIn(int generation, long fromMsgId, long throughMsgId, BiConsumer<Long, Note> visitor) {
+        Backlog backlog = existing(generation);
+        return backlog == null ? Long.MAX_VALUE : backlog.notes().forEachIn(fromMsgId, throughMsgId, visitor);
     }
 
     /** Returns the generations of all backlogs except that of a replay's copies, whatever their role. */

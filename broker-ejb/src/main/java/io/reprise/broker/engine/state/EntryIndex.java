@@ -26,8 +26,12 @@ public final class EntryIndex {
 
     private static final int RELEASES_PER_STEP = 2_048;
 
+    /** A message this close to the previous one is usually in the same block. */
+    private static final int NEAR_IDS = 16;
+
     final Segments segments = new Segments();
-    final SegmentCache cache = new SegmentCache(this, segments);
+    private final IndexDamage damage = new IndexDamage();
+    final SegmentCache cache = new SegmentCache(this, segments, damage);
     final IndexBlocks blocks = new IndexBlocks(segments, this::onMerged);
     final UsageIndex usage;
 
@@ -38,8 +42,9 @@ public final class EntryIndex {
     private IndexBlock foundBlock = new IndexBlock(0);
     private int foundSlot;
     private boolean recounting;
+    private long lastRetainedMsgId;
 
-    /** Single ids that a recount adds at its end, in order. Each of many interleaved backlogs would otherwise visit every block. */
+    /** Scattered ids that a recount adds at its end, in order. Each of many interleaved backlogs would otherwise visit every block. */
     private final Roaring64NavigableMap deferred = new Roaring64NavigableMap();
 
     private long entries;
@@ -62,6 +67,11 @@ public final class EntryIndex {
     /** Returns the replay log's part of the index. Safe to call from any thread. */
     public LoggedIndex logged() {
         return logged;
+    }
+
+    /** Returns the damaged rows that were found. Safe to call from any thread. */
+    public IndexDamage damage() {
+        return damage;
     }
 
     /** The commit number of an entry and the length of its body. */
@@ -207,6 +217,16 @@ public final class EntryIndex {
         segments.add(new Segment(summary, summary.usage().tidy() ? range.endCommitNo() : range.firstCommitNo()));
     }
 
+    /** Returns the id after those of the entries before a block that is not loaded. */
+    synchronized long nextMsgIdBefore(long firstCommitNo) {
+        IndexBlock block = blocks.lastBefore(firstCommitNo);
+        Segment segment = segments.before(firstCommitNo);
+        int slot = block == null ? 0 : block.slot(firstCommitNo);
+        return Math.max(
+                block == null || slot == 0 ? 1 : block.lastMsgId(slot - 1) + 1,
+                segment == null ? 1 : segment.summary.range().endMsgId());
+    }
+
     /** Drops a block that a segment replaces. */
     void forget(IndexBlock block) {
         blocks.remove(block);
@@ -273,7 +293,7 @@ public final class EntryIndex {
     synchronized void setEstimate(long commitNo, EntryUsage estimate, int unreferenced) {
         appendedBytes += estimate.storedBytes();
         update(commitNo, (block, slot) -> {
-            setUsage(block, slot, estimate);
+            block.setUsage(slot, estimate);
             block.usage.addReleases(slot, unreferenced);
             // An upload (bodies stored in separate rows) can be much larger than the part that its entry refers to.
             long bytes = block.has(slot, IndexBlock.UPLOADS) ? MAX_UNSAVED_BYTES : estimate.storedBytes();
@@ -288,7 +308,9 @@ public final class EntryIndex {
 
     /** Adds a reference for each message of an inclusive range, in one step per entry. */
     synchronized void retain(long firstMsgId, long lastMsgId) {
-        if (recounting && firstMsgId == lastMsgId && !deferred.contains(firstMsgId)) {
+        boolean isScattered = firstMsgId == lastMsgId && Math.abs(firstMsgId - lastRetainedMsgId) > NEAR_IDS;
+        lastRetainedMsgId = lastMsgId;
+        if (recounting && isScattered && !deferred.contains(firstMsgId)) {
             deferred.addLong(firstMsgId);
         } else {
             addReferences(firstMsgId, lastMsgId);
@@ -343,11 +365,9 @@ public final class EntryIndex {
 
     /** Points {@link #foundBlock} and {@link #foundSlot} at a message's entry. Lookups come in runs, so the last result is tried first. */
     private boolean locate(long msgId) {
-        if (foundBlock.holds(foundSlot, msgId)) {
-            return true;
-        }
-        if (foundBlock.holds(foundSlot + 1, msgId)) {
-            foundSlot++;
+        int near = foundBlock.slotNear(foundSlot, msgId);
+        if (near >= 0) {
+            foundSlot = near;
             return true;
         }
         IndexBlock block = blocks.forMessage(msgId);
@@ -373,16 +393,17 @@ public final class EntryIndex {
         if ((block.flags[slot] & IndexBlock.EXISTS) == 0) {
             return;
         }
+        if (recounting) { // A recount classifies all entries once, when it ends.
+            block.references.set(slot, block.references.get(slot) + delta);
+            return;
+        }
         usage.subtract(block, slot);
         block.references.set(slot, block.references.get(slot) + delta);
-        // A recount classifies all entries once, when it ends.
-        if (!recounting) {
-            if (delta < 0) {
-                block.usage.addReleases(slot, -delta);
-                block.usage.scrubbed.clear(slot);
-            }
-            classify(block, slot);
+        if (delta < 0) {
+            block.usage.addReleases(slot, -delta);
+            block.usage.scrubbed.clear(slot);
         }
+        classify(block, slot);
     }
 
     void classify(IndexBlock block, int slot) {
@@ -405,11 +426,14 @@ public final class EntryIndex {
         recounting = true;
         segments.all().forEach(segment -> segment.references.beginRecount());
         logged.recount(blocks.all(), log.trimmedThroughMsgId(), log.messages(), log.sizeBytes());
+        long[] references = new long[IndexBlock.ENTRIES];
         for (IndexBlock block : blocks.all()) {
+            boolean untrimmed = block.firstMsgId(0) > log.trimmedThroughMsgId();
             for (int slot = 0; slot < block.filled; slot++) {
-                block.references.set(slot, (int) logged.loggedMessages(block, slot));
+                references[slot] = untrimmed ? block.addedToLog(slot) : logged.loggedMessages(block, slot);
                 usage.beginRecount(block, slot);
             }
+            block.references.setAll(references, block.filled);
         }
     }
 
@@ -419,12 +443,15 @@ public final class EntryIndex {
         ranges.flush();
         deferred.clear();
         recounting = false;
+        usage.endRecount();
         for (IndexBlock block : blocks.all()) {
             for (int slot = 0; slot < block.filled; slot++) {
+                if (block.has(slot, IndexBlock.PER_REFERENCE)) {
+                    block.set(slot, IndexBlock.UNMEASURED, true);
+                }
                 classify(block, slot);
             }
         }
-        usage.endRecount(blocks.all());
         segments.all().forEach(segment -> usage.add(segment, 1));
         segments.endRecount();
     }
@@ -552,7 +579,7 @@ public final class EntryIndex {
             if (measured == null) {
                 block.usage.wasteBytes.set(slot, 0);
             } else {
-                setUsage(block, slot, measured);
+                block.setUsage(slot, measured);
             }
         });
         return first;
@@ -561,14 +588,8 @@ public final class EntryIndex {
     synchronized void recordRewrite(long commitNo, EntryUsage rewritten, boolean hasUploads) {
         update(commitNo, (block, slot) -> {
             block.set(slot, IndexBlock.UPLOADS, hasUploads);
-            setUsage(block, slot, rewritten);
+            block.setUsage(slot, rewritten);
         });
-    }
-
-    private static void setUsage(IndexBlock block, int slot, EntryUsage measured) {
-        block.bodyBytes.set(slot, measured.bodyBytes());
-        block.set(slot, IndexBlock.PER_REFERENCE, measured.perReference());
-        block.usage.set(slot, block.messages.getInt(slot), measured);
     }
 
     /** If the entry is paged out, the change waits until it is paged in. */

@@ -51,7 +51,7 @@ final class EntryReferences {
         }
         LoggedPart logged = LoggedPart.of(head.messages());
         int references = logged.messages();
-        int flags = uploads(head.messages()) | (logged.messages() > 0 ? IndexBlock.LOGGED : 0);
+        adoptUploads(head.messages());
         int unreferenced = 0;
         for (MessageSlot slot : head.messages()) {
             int placed = references(slot, endpointIds);
@@ -59,34 +59,51 @@ final class EntryReferences {
             unreferenced += placed == 0 && !slot.logged() ? 1 : 0;
         }
         for (Effect effect : head.effects()) {
-            if (effect instanceof EpochOpened) {
-                flags |= IndexBlock.OPENING;
-            } else if (effect instanceof BranchPrepared prepared) {
+            if (effect instanceof BranchPrepared prepared) {
                 references++;
-                flags |= IndexBlock.UNMEASURED | uploads(prepared.work().messages());
+                adoptUploads(prepared.work().messages());
             }
         }
         long firstMsgId = head.messages().isEmpty() ? 0 : head.messages().get(0).msgId();
         int span = head.messages().isEmpty() ? 0 : (int) (lastIdOf(head) - firstMsgId + 1);
-        boolean full = entries.append(commitNo, firstMsgId, span, bodyBytes, references, flags, logged);
+        boolean full = entries.append(commitNo, firstMsgId, span, bodyBytes, references, flags(head, logged), logged);
         entries.setEstimate(commitNo, EntryUsage.estimate(head, headBytes, bodyBytes), unreferenced);
         return full;
     }
 
-    /** Records the separately stored bodies (uploads) of these messages, and returns the resulting flags for their entry. */
-    private int uploads(List<MessageSlot> slots) {
-        boolean any = false;
+    /** Returns the {@link IndexBlock} flags that follow from an entry's metadata. */
+    static int flags(EntryHead head, LoggedPart logged) {
+        int flags = uploadFlags(head.messages()) | (logged.messages() > 0 ? IndexBlock.LOGGED : 0);
+        for (Effect effect : head.effects()) {
+            if (effect instanceof EpochOpened) {
+                flags |= IndexBlock.OPENING;
+            } else if (effect instanceof BranchPrepared prepared) {
+                flags |= IndexBlock.UNMEASURED | uploadFlags(prepared.work().messages());
+            }
+        }
+        return flags;
+    }
+
+    private static int uploadFlags(List<MessageSlot> slots) {
+        for (MessageSlot slot : slots) {
+            if (slot.body().chunks() != null || slot.body().upload() != null) {
+                return IndexBlock.UPLOADS | IndexBlock.UNMEASURED;
+            }
+        }
+        return 0;
+    }
+
+    /** Records the separately stored bodies (uploads) of these messages. */
+    private void adoptUploads(List<MessageSlot> slots) {
         for (MessageSlot slot : slots) {
             BodyLocation.Chunks chunks = slot.body().chunks();
             if (chunks != null) {
                 uploads.open().adopt(chunks.upload());
             }
-            any |= chunks != null || slot.body().upload() != null;
         }
-        if (any && !recovering) {
+        if (!recovering && uploadFlags(slots) != 0) {
             uploads.referenced(slots);
         }
-        return any ? IndexBlock.UPLOADS | IndexBlock.UNMEASURED : 0;
     }
 
     /** Frees the large bodies of a completed XA branch that the completing entry has not taken over [LOG.md L32]. */
@@ -119,7 +136,7 @@ final class EntryReferences {
         backlog.forEach(ranges);
         ranges.flush();
         backlog.notes().forEach((msgId, note) -> {
-            if (backlog.contains(msgId)) {
+            if (note.rootMsgId() != 0 && backlog.contains(msgId)) {
                 retainRoot(note.rootMsgId());
             }
         });
@@ -128,7 +145,7 @@ final class EntryReferences {
     /** Adds a reference to the original of a moved message. Does nothing for 0. */
     void retainRoot(long rootMsgId) {
         if (rootMsgId != 0) {
-            roots.put(rootMsgId, roots.getOrDefault(rootMsgId, 0) + 1);
+            roots.increment(rootMsgId);
             entries.retain(rootMsgId);
         }
     }

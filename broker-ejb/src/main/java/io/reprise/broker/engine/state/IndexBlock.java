@@ -27,6 +27,8 @@ final class IndexBlock implements LogSpan {
     /** See {@link EntryUsage#perReference}. */
     static final int PER_REFERENCE = 1 << 6;
 
+    private static final int NEAR_SLOTS = 16;
+
     final long firstCommitNo;
     private final PackedColumn idOffsets = PackedColumn.zeros(ENTRIES);
     private long baseMsgId;
@@ -168,6 +170,15 @@ final class IndexBlock implements LogSpan {
         idOffsets.set(slot, msgId - baseMsgId);
     }
 
+    /** Sets all filled slots at once, and overwrites the array. */
+    void setFirstMsgIds(long[] msgIds) {
+        baseMsgId = msgIds[0];
+        for (int slot = 0; slot < filled; slot++) {
+            msgIds[slot] -= baseMsgId;
+        }
+        idOffsets.setAll(msgIds, filled);
+    }
+
     /** The entry that a takeover writes is never deleted, because it fences the former owner [LOG.md L7]. */
     boolean isReclaimable(int slot) {
         return (flags[slot] & (EXISTS | OPENING)) == EXISTS && references.get(slot) == 0;
@@ -206,6 +217,12 @@ final class IndexBlock implements LogSpan {
     /** Returns the entry's last message id, or one less than {@link #firstMsgId} if it has no messages. */
     long lastMsgId(int slot) {
         return firstMsgId(slot) + messages.getInt(slot) - 1;
+    }
+
+    void setUsage(int slot, EntryUsage measured) {
+        bodyBytes.set(slot, measured.bodyBytes());
+        set(slot, PER_REFERENCE, measured.perReference());
+        usage.set(slot, messages.getInt(slot), measured);
     }
 
     void setLogged(int slot, LoggedPart part) {
@@ -268,8 +285,21 @@ final class IndexBlock implements LogSpan {
 
     /** Returns the slot of the entry that holds {@code msgId}, or -1. */
     int slotOf(long msgId) {
-        int low = 0;
-        int high = filled - 1;
+        return slotOf(msgId, 0, filled - 1);
+    }
+
+    /** Like {@link #slotOf}, but only looks at one slot and the next few. */
+    int slotNear(int slot, long msgId) {
+        long ahead = msgId - firstMsgId(slot);
+        if (ahead >= 0 && ahead < NEAR_SLOTS && holds(slot + (int) ahead, msgId)) {
+            return slot + (int) ahead; // one message in each commit
+        }
+        return holds(slot, msgId) ? slot : slotOf(msgId, slot, Math.min(filled - 1, slot + NEAR_SLOTS));
+    }
+
+    private int slotOf(long msgId, int firstSlot, int lastSlot) {
+        int low = firstSlot;
+        int high = lastSlot;
         while (low < high) {
             int middle = (low + high + 1) >>> 1;
             if (firstMsgId(middle) <= msgId) {
@@ -281,7 +311,11 @@ final class IndexBlock implements LogSpan {
         return holds(low, msgId) ? low : -1;
     }
 
-    boolean holds(int slot, long msgId) {
-        return slot < filled && (flags[slot] & EXISTS) != 0 && firstMsgId(slot) <= msgId && msgId <= lastMsgId(slot);
+    private boolean holds(int slot, long msgId) {
+        if (slot >= filled || !has(slot, EXISTS)) {
+            return false;
+        }
+        long offset = msgId - firstMsgId(slot);
+        return offset >= 0 && offset < messages.get(slot);
     }
 }

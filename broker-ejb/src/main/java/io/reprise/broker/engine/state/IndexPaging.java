@@ -133,6 +133,15 @@ public final class IndexPaging {
         next.forEach(this::read);
     }
 
+    /** Reads the rows of every segment, and rebuilds the damaged ones [LOG.md L57]. Blocks on the database. */
+    public void checkSegments() {
+        List<Segment> all;
+        synchronized (index) {
+            all = List.copyOf(index.segments.all());
+        }
+        all.forEach(index.cache::check);
+    }
+
     private void read(Segment segment) {
         index.cache.with(() -> index.segments.contains(segment) ? segment : null, () -> true);
     }

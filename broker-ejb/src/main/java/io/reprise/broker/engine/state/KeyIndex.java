@@ -5,8 +5,10 @@ import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.state.CheckpointKey.KeyBlockKey;
 import io.reprise.broker.engine.state.RowMarker.Change;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 
 /**
@@ -17,6 +19,9 @@ final class KeyIndex {
     /** In place of an endpoint id: all endpoints. */
     static final long ANYWHERE = -1;
 
+    /** About as many rows as a commit can remove in a few milliseconds. */
+    private static final int SLICE_ROWS = 2_000;
+
     private static final PackedTable NO_ROWS = new PackedTable(1);
 
     /** No table is empty. */
@@ -24,6 +29,9 @@ final class KeyIndex {
 
     /** Rows of digest prefix, endpoint id, generation and negated message id, so that the newest comes first. */
     private final PackedTable byDigest = new PackedTable(4);
+
+    /** For each table, the id up to which its rows wait for {@link #removeDiscarded}. */
+    private final Map<KeyTable, Long> discarded = new LinkedHashMap<>();
 
     private final RowMarker dirty;
 
@@ -44,17 +52,32 @@ final class KeyIndex {
         return tables.getOrDefault(table, NO_ROWS);
     }
 
-    void load(KeyTable table, long... row) {
-        tables.computeIfAbsent(table, none -> new PackedTable(1)).put(row);
+    void load(KeyTable table, long base, byte[] content) {
+        PackedTable rows = tables.getOrDefault(table, new PackedTable(1));
+        table.decode(base, content, row -> {
+            rows.append(row);
+            addDigest(table, row);
+        });
+        if (!rows.isEmpty()) {
+            tables.put(table, rows);
+        }
+    }
+
+    private void addDigest(KeyTable table, long[] row) {
         if (table.kind().hasDigest) {
             byDigest.put(prefix(row[1]), table.endpointId(), table.generation(), -row[0]);
         }
     }
 
+    private void removeDigest(KeyTable table, long[] row) {
+        byDigest.remove(prefix(row[1]), table.endpointId(), table.generation(), -row[0]);
+    }
+
     void put(KeyTable table, long... row) {
         KeyBlockKey block = new KeyBlockKey(table, table.baseOf(row[0]));
         dirty.mark(block, hasRows(block) ? Change.UPDATED : Change.CREATED);
-        load(table, row);
+        tables.computeIfAbsent(table, none -> new PackedTable(1)).put(row);
+        addDigest(table, row);
     }
 
     private boolean hasRows(KeyBlockKey block) {
@@ -69,20 +92,73 @@ final class KeyIndex {
             return;
         }
         if (table.kind().hasDigest) {
-            byDigest.remove(prefix(row[1]), table.endpointId(), table.generation(), -msgId);
+            removeDigest(table, row);
         }
-        if (rows.isEmpty()) {
+        onRemoved(table, msgId, dirty);
+    }
+
+    private void onRemoved(KeyTable table, long msgId, RowMarker marker) {
+        if (rows(table).isEmpty()) {
             tables.remove(table);
         }
         KeyBlockKey block = new KeyBlockKey(table, table.baseOf(msgId));
-        dirty.mark(block, hasRows(block) ? Change.UPDATED : Change.DELETED);
+        marker.mark(block, hasRows(block) ? Change.UPDATED : Change.DELETED);
     }
 
+    /** The caller bounds the number of rows. */
     void removeThrough(KeyTable table, long lastMsgId) {
-        PackedTable rows = rows(table);
-        for (long[] row = rows.first(); row != null && row[0] <= lastMsgId; row = rows.first()) {
-            remove(table, row[0]);
+        while (hasRowsThrough(table, lastMsgId)) {
+            removeFirstBlock(table, lastMsgId, dirty);
         }
+    }
+
+    /**
+     * Gives up any number of rows, and leaves most of them to {@link #removeDiscarded}. No digest finds them meanwhile. A checkpoint may still
+     * have them, so recovery must discard them again [LOG.md L56].
+     */
+    void discardThrough(KeyTable table, long lastMsgId) {
+        if (hasRowsThrough(table, lastMsgId)) {
+            boolean isFirst = discarded.isEmpty();
+            discarded.merge(table, lastMsgId, Math::max);
+            if (isFirst) {
+                removeDiscarded(dirty);
+            }
+        }
+    }
+
+    private boolean isDiscarded(KeyTable table, long msgId) {
+        return !discarded.isEmpty() && msgId <= discarded.getOrDefault(table, 0L);
+    }
+
+    /** Removes a slice of the discarded rows, and returns whether more remain. */
+    boolean removeDiscarded(RowMarker marker) {
+        for (int removed = 0; removed < SLICE_ROWS && !discarded.isEmpty(); ) {
+            Map.Entry<KeyTable, Long> first = discarded.entrySet().iterator().next();
+            if (hasRowsThrough(first.getKey(), first.getValue())) {
+                removed += removeFirstBlock(first.getKey(), first.getValue(), marker);
+            } else {
+                discarded.remove(first.getKey());
+            }
+        }
+        return !discarded.isEmpty();
+    }
+
+    private boolean hasRowsThrough(KeyTable table, long lastMsgId) {
+        long[] first = rows(table).first();
+        return first != null && first[0] <= lastMsgId;
+    }
+
+    /** Removes the rows up to an id that share a checkpoint row with the first, and returns their number. */
+    private int removeFirstBlock(KeyTable table, long lastMsgId, RowMarker marker) {
+        PackedTable rows = rows(table);
+        int before = rows.size();
+        long last = Math.min(lastMsgId, table.lastOfBlock(Objects.requireNonNull(rows.first())[0]));
+        if (table.kind().hasDigest) {
+            rows.forEachIn(0, last, row -> removeDigest(table, row));
+        }
+        rows.removeThrough(last);
+        onRemoved(table, last, marker);
+        return before - rows.size();
     }
 
     /** Visits the newest row with a digest in each table of an endpoint, or of all endpoints. */
@@ -93,7 +169,7 @@ final class KeyIndex {
             KeyTable table = hit[2] == 0
                     ? KeyTable.DUPLICATE_IDS
                     : new KeyTable(KeyTable.Kind.REPLACEABLE, hit[1], (int) hit[2]);
-            long[] row = rows(table).get(-hit[3]);
+            long[] row = isDiscarded(table, -hit[3]) ? null : rows(table).get(-hit[3]);
             if (row != null && row[1] == digest.high() && row[2] == digest.low()) {
                 visitor.accept(table, row);
                 hit[3] = 0; // skips the table's older rows

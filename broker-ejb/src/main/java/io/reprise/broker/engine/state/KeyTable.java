@@ -62,10 +62,15 @@ record KeyTable(Kind kind, long endpointId, int generation) {
         return msgId - msgId % kind.idsPerBlock;
     }
 
+    /** Returns the last id of that block. */
+    long lastOfBlock(long msgId) {
+        return baseOf(msgId) + kind.idsPerBlock - 1;
+    }
+
     /** Returns an empty array if the block has no rows. */
     byte[] encode(PackedTable rows, long base) {
         WireWriter out = new WireWriter(256).writeByte(FORMAT);
-        for (long[] row = rows.higher(base - 1); row != null && baseOf(row[0]) == base; row = rows.higher(row)) {
+        rows.forEachIn(base, lastOfBlock(base), row -> {
             out.writeVarLong(row[0] - base);
             for (int column = 1; column < kind.columns; column++) {
                 if (isDigest(column)) {
@@ -74,7 +79,7 @@ record KeyTable(Kind kind, long endpointId, int generation) {
                     out.writeVarLong(row[column]);
                 }
             }
-        }
+        });
         return out.size() == 1 ? new byte[0] : out.toByteArray();
     }
 

@@ -1,6 +1,8 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.collection.PackedColumn;
+import io.reprise.broker.model.message.WireReader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replay log data of an {@link IndexBlock}'s log entries (one row per commit). It exists only
@@ -92,5 +94,43 @@ final class LoggedColumns {
         do {
             first++;
         } while (first <= last && messages(first) == 0);
+    }
+
+    /** Collects what {@link IndexBlockCodec} wrote for each logged slot, in order. */
+    static final class Reader {
+        private final long[] messages = new long[IndexBlock.ENTRIES];
+        private final long[] firstOffset = new long[IndexBlock.ENTRIES];
+        private final long[] sizeBytes = new long[IndexBlock.ENTRIES];
+        private final long[] timeMillis = new long[IndexBlock.ENTRIES];
+        private final LoggedColumns columns = new LoggedColumns();
+        private long previousTimeMillis;
+        private long totalMessages;
+        private long totalBytes;
+
+        void read(int slot, WireReader in) {
+            messages[slot] = in.readVarInt();
+            firstOffset[slot] = in.readVarInt();
+            sizeBytes[slot] = in.readVarLong();
+            previousTimeMillis += in.readVarLong();
+            timeMillis[slot] = previousTimeMillis;
+            totalMessages += messages[slot];
+            totalBytes += sizeBytes[slot];
+            if (messages[slot] > 0) {
+                columns.first = Math.min(columns.first, slot);
+                columns.last = slot;
+            }
+        }
+
+        /** Returns null if no slot is logged. */
+        @Nullable
+        LoggedColumns pack() {
+            int slots = columns.last + 1;
+            columns.messages.setAll(messages, slots);
+            columns.firstOffset.setAll(firstOffset, slots);
+            columns.sizeBytes.setAll(sizeBytes, slots);
+            columns.timeMillis.setAll(timeMillis, slots);
+            columns.total = new LogPosition(totalMessages, totalBytes);
+            return slots == 0 ? null : columns;
+        }
     }
 }

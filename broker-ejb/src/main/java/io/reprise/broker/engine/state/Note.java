@@ -55,11 +55,11 @@ public record Note(
 
     /** Returns whether all values are at their defaults, so that the note need not be stored. */
     public boolean isEmpty() {
-        return attempts == 0
-                && presented == 0
-                && delayedUntilMillis == 0
-                && rootMsgId == 0
-                && expirationMillis == 0
-                && doubt == 0;
+        return rootMsgId == 0 && !affectsDelivery();
+    }
+
+    /** Returns false if the note at most names the original of a moved message. */
+    public boolean affectsDelivery() {
+        return attempts != 0 || presented != 0 || delayedUntilMillis != 0 || expirationMillis != 0 || doubt != 0;
     }
 }

@@ -22,15 +22,7 @@ final class Notes {
     }
 
     void load(long msgId, Note note) {
-        notes.put(
-                msgId,
-                note.attempts(),
-                note.presented(),
-                note.delayedUntilMillis(),
-                note.rootMsgId(),
-                note.expirationMillis(),
-                note.doubt(),
-                note.asOf());
+        notes.append(row(msgId, note));
     }
 
     Note get(long msgId) {
@@ -40,6 +32,13 @@ final class Notes {
 
     void forEach(BiConsumer<Long, Note> visitor) {
         notes.forEach(row -> visitor.accept(row[0], note(row)));
+    }
+
+    /** Visits the notes of an inclusive range of ids. Returns the next id with a note, or {@link Long#MAX_VALUE}. */
+    long forEachIn(long fromMsgId, long throughMsgId, BiConsumer<Long, Note> visitor) {
+        notes.forEachIn(fromMsgId, throughMsgId, row -> visitor.accept(row[0], note(row)));
+        long[] next = notes.higher(throughMsgId);
+        return next == null ? Long.MAX_VALUE : next[0];
     }
 
     void change(long msgId, long commitNo, UnaryOperator<Note> update) {
@@ -52,7 +51,7 @@ final class Notes {
             notes.remove(msgId);
             markDirty.accept(Change.DELETED, msgId);
         } else {
-            load(msgId, after);
+            notes.put(row(msgId, after));
             markDirty.accept(before.isEmpty() ? Change.CREATED : Change.UPDATED, msgId);
         }
     }
@@ -66,5 +65,18 @@ final class Notes {
 
     private static Note note(long[] row) {
         return new Note((int) row[1], (int) row[2], row[3], row[4], row[5], (int) row[6], row[7]);
+    }
+
+    private static long[] row(long msgId, Note note) {
+        return new long[] {
+            msgId,
+            note.attempts(),
+            note.presented(),
+            note.delayedUntilMillis(),
+            note.rootMsgId(),
+            note.expirationMillis(),
+            note.doubt(),
+            note.asOf()
+        };
     }
 }

@@ -25,6 +25,7 @@ import io.reprise.broker.model.store.PublisherSequence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -33,12 +34,16 @@ public final class Recovery {
     private static final System.Logger LOG = SafeLogger.of(Recovery.class);
 
     /** An entry's metadata can be a third of its 1 MB [LOG.md L4]. This many fit in memory even in that case. */
-    private static final int HEADS_PER_READ = 128;
+    static final int HEADS_PER_READ = 128;
 
     private final VpnStore store;
     private final @Nullable Function<LogEntry, EntryHead> substitute;
     private final VpnState state = new VpnState();
     private final List<EntrySegment> damagedSegments = new ArrayList<>();
+
+    /** What is wrong with each unreadable block of the index, by its first commit. */
+    private final Map<Long, String> damagedBlocks = new TreeMap<>();
+
     private final List<BranchState> branches = new ArrayList<>();
     private final List<Map.Entry<String, PublisherWindow>> publishers = new ArrayList<>();
 
@@ -108,6 +113,7 @@ public final class Recovery {
                     "checkpoint includes entry " + checkpoint.asOf() + ", the log ends at " + header.tailCommitNo(),
                     null);
         }
+        damagedBlocks.forEach((first, problem) -> rebuildBlock(first, problem, header.tailCommitNo()));
         state.loadCommitNo(from - 1);
         applyTail(from, header.tailCommitNo());
         state.paging().pageInAt(state.log().trimmedThroughMsgId());
@@ -216,10 +222,35 @@ public final class Recovery {
         } else if (row instanceof EntrySegment segment) {
             loadSegment(segment);
         } else if (row instanceof EntryBlock block) {
-            state.entries().load(IndexBlockCodec.decode(block.firstCommitNo(), block.content()));
+            loadBlock(block);
         } else {
             throw new IllegalStateException("row of " + row.getClass().getName());
         }
+    }
+
+    private void loadBlock(EntryBlock row) {
+        try {
+            state.entries().load(IndexBlockCodec.decode(row.firstCommitNo(), row.content()));
+        } catch (MalformedWireException e) {
+            damagedBlocks.put(row.firstCommitNo(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void rebuildBlock(long firstCommitNo, String problem, long tailCommitNo) {
+        EntryIndex index = state.entries();
+        long end = Math.min(firstCommitNo + IndexBlock.ENTRIES, tailCommitNo + 1);
+        try {
+            IndexBlock block =
+                    new BlockRebuilder(store, index.nextMsgIdBefore(firstCommitNo)).rebuild(firstCommitNo, end);
+            if (block.existing > 0) {
+                index.load(block);
+            }
+        } catch (MalformedWireException e) {
+            throw corruptCheckpoint(
+                    new IndexDamage.Finding(firstCommitNo, end, problem, String.valueOf(e.getMessage())).text(), e);
+        }
+        state.dirty().markFull(firstCommitNo);
+        index.damage().add(new IndexDamage.Finding(firstCommitNo, end, problem, ""));
     }
 
     private void loadSegment(EntrySegment row) {

@@ -4,7 +4,6 @@ import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.MalformedWireException;
-import io.reprise.broker.model.store.EntryBlock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +21,13 @@ final class SegmentCache {
 
     private final Object monitor;
     private final Segments segments;
+    private final IndexDamage damage;
     private final Map<Segment, IndexBlocks> cached = new LinkedHashMap<>(16, 0.75f, true);
     private List<Segment> pinned = List.of();
     private volatile @Nullable VpnStore store;
 
-    SegmentCache(Object monitor, Segments segments) {
+    SegmentCache(Object monitor, Segments segments, IndexDamage damage) {
+        this.damage = damage;
         this.monitor = monitor;
         this.segments = segments;
     }
@@ -59,7 +60,7 @@ final class SegmentCache {
      * Runs a query once the segment that it needs, if any, is cached. Both functions run under the monitor, which the caller must not hold.
      *
      * @throws io.reprise.broker.engine.store.StoreUnavailableException if the segment cannot be read now
-     * @throws BrokerException {@code CORRUPT_CHECKPOINT} if its rows are damaged
+     * @throws BrokerException {@code CORRUPT_CHECKPOINT} if its rows are damaged, and cannot be rebuilt
      */
     <T> T with(Supplier<@Nullable Segment> needed, Supplier<T> query) {
         while (true) {
@@ -70,32 +71,67 @@ final class SegmentCache {
                     return query.get();
                 }
             }
-            load(missing);
+            IndexDamage.Finding known = damage.at(missing.firstCommitNo());
+            IndexDamage.Finding failure = load(missing, known == null || known.isRebuilt() ? null : known);
+            if (failure != null) {
+                throw new BrokerException(
+                        ErrorCode.CORRUPT_CHECKPOINT, "in VPN '" + store().vpn() + "', " + failure.text());
+            }
         }
     }
 
-    private void load(Segment segment) {
+    /** Reads a segment even if it is cached, and records any damage. */
+    void check(Segment segment) {
+        load(segment, null);
+    }
+
+    /**
+     * Returns the damage that keeps a segment from being cached, if any.
+     *
+     * @param failedRebuild an earlier attempt, which is not repeated: each send to a full log would read thousands of entries
+     */
+    private IndexDamage.@Nullable Finding load(Segment segment, IndexDamage.@Nullable Finding failedRebuild) {
         assert !Thread.holdsLock(monitor);
-        IndexBlocks blocks = new IndexBlocks(new Segments(), (old, merged) -> {});
-        for (EntryBlock row : store().readEntryBlocks(segment.firstCommitNo(), segment.endCommitNo())) {
-            try {
-                blocks.load(IndexBlockCodec.decode(row.firstCommitNo(), row.content()));
-            } catch (MalformedWireException e) {
-                throw damaged(segment, String.valueOf(e.getMessage()));
-            }
+        SegmentRows rows = new SegmentRows(store(), segment.summary);
+        try {
+            IndexBlocks blocks = rows.read();
+            ifPagedOut(segment, () -> put(segment, blocks));
+            damage.forgetFailureAt(segment.firstCommitNo());
+            return null;
+        } catch (MalformedWireException e) {
+            return failedRebuild != null ? failedRebuild : rebuild(segment, rows, String.valueOf(e.getMessage()));
         }
-        synchronized (monitor) {
-            // If it was paged in during the read, its rows may have changed.
-            if (segments.contains(segment)) {
+    }
+
+    private IndexDamage.@Nullable Finding rebuild(Segment segment, SegmentRows rows, String problem) {
+        try {
+            Map<Long, byte[]> rebuilt = rows.rebuild();
+            IndexBlocks blocks = rows.decode(rebuilt, "entries are missing from the log");
+            ifPagedOut(segment, () -> {
                 put(segment, blocks);
+                rebuilt.forEach(damage::rewrite);
+                damage.add(new IndexDamage.Finding(segment.firstCommitNo(), segment.endCommitNo(), problem, ""));
+            });
+            return null;
+        } catch (MalformedWireException e) {
+            IndexDamage.Finding failure = new IndexDamage.Finding(
+                    segment.firstCommitNo(), segment.endCommitNo(), problem, String.valueOf(e.getMessage()));
+            return ifPagedOut(segment, () -> damage.add(failure)) ? failure : null;
+        }
+    }
+
+    /** If a segment was paged in during a read, its rows and entries may have changed. */
+    private boolean ifPagedOut(Segment segment, Runnable action) {
+        synchronized (monitor) {
+            boolean pagedOut = segments.contains(segment);
+            if (pagedOut) {
+                action.run();
             }
+            return pagedOut;
         }
     }
 
     private void put(Segment segment, IndexBlocks blocks) {
-        if (!segment.summary.describes(blocks.all())) {
-            throw damaged(segment, "its rows in entry_block do not match their summary");
-        }
         LogPosition position = segment.logEnd().minus(segment.summary.logged().total());
         for (IndexBlock block : blocks.all()) {
             position = block.logged == null ? position : block.placeAfter(position);
@@ -107,13 +143,6 @@ final class SegmentCache {
                     .findFirst()
                     .ifPresent(cached::remove);
         }
-    }
-
-    private BrokerException damaged(Segment segment, String problem) {
-        return new BrokerException(
-                ErrorCode.CORRUPT_CHECKPOINT,
-                "the index of log entries " + segment.firstCommitNo() + " to " + (segment.endCommitNo() - 1)
-                        + " of VPN '" + store().vpn() + "' is damaged: " + problem);
     }
 
     private VpnStore store() {

@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.state;
 
-import io.reprise.broker.engine.collection.PackedTable;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Replaceable;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,9 +53,11 @@ public final class StoredKeys {
         return row == null ? 0 : row[1];
     }
 
-    /** Visits the id and group of each ordered message in a backlog. */
-    public void forEachGrouped(long endpointId, int generation, BiConsumer<Long, Long> visitor) {
-        index.rows(new KeyTable(Kind.GROUP, endpointId, generation)).forEach(row -> visitor.accept(row[0], row[1]));
+    /** Visits the id and group of each ordered message in an inclusive range of a backlog. */
+    public void forEachGrouped(
+            long endpointId, int generation, long fromMsgId, long throughMsgId, BiConsumer<Long, Long> visitor) {
+        index.rows(new KeyTable(Kind.GROUP, endpointId, generation))
+                .forEachIn(fromMsgId, throughMsgId, row -> visitor.accept(row[0], row[1]));
     }
 
     /** Returns the newest message with a key in each backlog of an endpoint, or of all ({@link #ANYWHERE}). */
@@ -166,9 +168,13 @@ public final class StoredKeys {
         if (table.equals(KeyTable.LOGGED_SCHEDULES)) {
             return true;
         }
-        EndpointState endpoint = endpoints.get(table.endpointId());
-        Backlog backlog = endpoint == null ? null : endpoint.existing(table.generation());
+        Backlog backlog = backlogOf(table);
         return backlog != null && backlog.contains(msgId);
+    }
+
+    private @Nullable Backlog backlogOf(KeyTable table) {
+        EndpointState endpoint = endpoints.get(table.endpointId());
+        return endpoint == null ? null : endpoint.existing(table.generation());
     }
 
     void removed(Effect.Removed removed) {
@@ -190,34 +196,51 @@ public final class StoredKeys {
 
     void dropped(Backlog backlog) {
         for (Kind kind : BACKLOG_KINDS) {
-            index.removeThrough(new KeyTable(kind, backlog.endpointId, backlog.number), Long.MAX_VALUE);
+            index.discardThrough(new KeyTable(kind, backlog.endpointId, backlog.number), Long.MAX_VALUE);
         }
     }
 
     void trimmed(long throughMsgId) {
-        index.removeThrough(KeyTable.WITHDRAWN, throughMsgId);
-        index.removeThrough(KeyTable.ERASED, throughMsgId);
-        index.removeThrough(KeyTable.LOGGED_SCHEDULES, throughMsgId);
+        index.discardThrough(KeyTable.WITHDRAWN, throughMsgId);
+        index.discardThrough(KeyTable.ERASED, throughMsgId);
+        index.discardThrough(KeyTable.LOGGED_SCHEDULES, throughMsgId);
+    }
+
+    /** See {@link KeyIndex#removeDiscarded}. */
+    boolean removeDiscarded(RowMarker marker) {
+        return index.removeDiscarded(marker);
     }
 
     /** Removes the recovered keys whose backlog or message a newer checkpoint row shows to be gone. */
     void dropUnknown() {
         for (KeyTable table : index.tables()) {
-            PackedTable rows = index.rows(table);
-            if (BACKLOG_KINDS.contains(table.kind())) {
-                for (long[] row = rows.first(); row != null; row = rows.higher(row)) {
-                    if (!holds(table, row[0])) {
-                        index.remove(table, row[0]);
-                    }
-                }
+            if (BACKLOG_KINDS.contains(table.kind()) && !table.equals(KeyTable.LOGGED_SCHEDULES)) {
+                dropUnknown(table);
             }
         }
+    }
+
+    private void dropUnknown(KeyTable table) {
+        Backlog backlog = backlogOf(table);
+        if (backlog == null) {
+            index.discardThrough(table, Long.MAX_VALUE);
+            return;
+        }
+        LongStream.Builder gone = LongStream.builder();
+        index.rows(table).forEach(row -> {
+            if (!backlog.contains(row[0])) {
+                gone.add(row[0]);
+            }
+        });
+        gone.build().forEach(msgId -> index.remove(table, msgId));
     }
 
     /** Gives the replay log the schedule keys that an earlier release recorded only for the endpoints. */
     void completeLoggedSchedules(long trimmedThroughMsgId, long lastTimeMillis) {
         for (KeyTable table : index.tables()) {
-            if (table.kind() == Kind.REPLACEABLE && table.endpointId() != VpnState.SNAPSHOTS) {
+            if (table.kind() == Kind.REPLACEABLE
+                    && table.endpointId() != VpnState.SNAPSHOTS
+                    && backlogOf(table) != null) {
                 index.rows(table).forEach(row -> {
                     boolean isLoggedSchedule = row[4] > lastTimeMillis && row[5] != 0 && row[0] > trimmedThroughMsgId;
                     if (isLoggedSchedule
@@ -232,7 +255,7 @@ public final class StoredKeys {
 
     void load(KeyBlock block) {
         KeyTable table = new KeyTable(Kind.of(block.kind()), block.endpointId(), block.generation());
-        table.decode(block.base(), block.content(), row -> index.load(table, row));
+        index.load(table, block.base(), block.content());
     }
 
     /** Returns a checkpoint row. If its content is empty, it must be deleted. */

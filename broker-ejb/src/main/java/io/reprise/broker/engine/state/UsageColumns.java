@@ -52,10 +52,25 @@ final class UsageColumns {
         out.writeVarLong(deadMessages.get(slot)).writeVarLong(tolerance.get(slot));
     }
 
-    void load(int slot, WireReader in) {
-        otherBytes.set(slot, in.readVarLong());
-        wasteBytes.set(slot, in.readVarLong());
-        deadMessages.set(slot, in.readVarLong());
-        tolerance.set(slot, in.readVarLong());
+    /** Collects what {@link #serialize} wrote for each slot. */
+    static final class Reader {
+        private final long[] otherBytes = new long[IndexBlock.ENTRIES];
+        private final long[] wasteBytes = new long[IndexBlock.ENTRIES];
+        private final long[] deadMessages = new long[IndexBlock.ENTRIES];
+        private final long[] tolerance = new long[IndexBlock.ENTRIES];
+
+        void read(int slot, WireReader in) {
+            otherBytes[slot] = in.readVarLong();
+            wasteBytes[slot] = in.readVarLong();
+            deadMessages[slot] = in.readVarLong();
+            tolerance[slot] = in.readVarLong();
+        }
+
+        void packInto(UsageColumns columns, int slots) {
+            columns.otherBytes.setAll(otherBytes, slots);
+            columns.wasteBytes.setAll(wasteBytes, slots);
+            columns.deadMessages.setAll(deadMessages, slots);
+            columns.tolerance.setAll(tolerance, slots);
+        }
     }
 }

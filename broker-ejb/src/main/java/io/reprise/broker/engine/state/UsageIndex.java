@@ -39,8 +39,16 @@ final class UsageIndex {
 
     /** Adds a new or changed entry. */
     void add(IndexBlock block, int slot) {
-        storedBytes += block.storedBytes(slot);
-        neededBytes += block.neededBytes(slot);
+        long stored = block.storedBytes(slot);
+        storedBytes += stored;
+        if (!block.isAlive(slot)) {
+            return;
+        }
+        long waste = block.usage.wasteBytes.get(slot);
+        neededBytes += stored - waste;
+        if (waste == 0 && block.usage.releases.get(slot) == 0 && !block.has(slot, IndexBlock.UNMEASURED)) {
+            return; // like most entries of a large backlog
+        }
         if (isDue(block, slot)) {
             due.add(block);
         } else if (hasChanged(block, slot)) {
@@ -124,17 +132,10 @@ final class UsageIndex {
         }
     }
 
-    void endRecount(Iterable<IndexBlock> blocks) {
+    /** Clears the sums, to which every entry must then be added. */
+    void endRecount() {
         recounted.clear();
         storedBytes = 0;
         neededBytes = 0;
-        for (IndexBlock block : blocks) {
-            for (int slot = 0; slot < block.filled; slot++) {
-                if (block.has(slot, IndexBlock.PER_REFERENCE)) {
-                    block.set(slot, IndexBlock.UNMEASURED, true);
-                }
-                add(block, slot);
-            }
-        }
     }
 }

@@ -213,9 +213,11 @@ public final class VpnState {
         }
     }
 
-    /** Releases the references of up to {@code max} dropped messages, and returns whether more remain. */
+    /** Releases the references of up to {@code max} dropped messages, and a slice of their keys. Returns whether more remain. */
     public boolean releaseDropped(int max) {
-        return dropped.releaseReferences(max);
+        // No commit causes this change, so recovery need not start earlier.
+        boolean hasKeys = keys.removeDiscarded((key, change) -> dirty.mark(key, lastCommitNo + 1));
+        return dropped.releaseReferences(max) || hasKeys;
     }
 
     private void completeBranch(BranchId branch, EntryHead head, long commitNo) {
@@ -294,6 +296,7 @@ public final class VpnState {
             branches.hold(branch.work());
         }
         keys.dropUnknown();
+        keys.trimmed(log.trimmedThroughMsgId());
         references.endRecount();
         totals.recount(endpoints());
     }

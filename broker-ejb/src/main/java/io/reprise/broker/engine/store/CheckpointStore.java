@@ -16,6 +16,10 @@ import io.reprise.broker.model.store.ReplayLogFilterEntity;
 import io.reprise.broker.model.store.SubscriptionEntity;
 import io.reprise.broker.model.store.Vpn;
 import io.reprise.broker.model.store.VpnObjectEntity;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -109,11 +113,47 @@ final class CheckpointStore {
 
     CheckpointHeader load(long tailCommitNo, Consumer<Object> rows) {
         return sessions.call(session -> {
-            CHECKPOINT_ENTITIES.forEach(type -> stream(session, type, rows));
+            for (Class<?> type : CHECKPOINT_ENTITIES) {
+                if (type == DeliveryNote.class) {
+                    session.doWork(connection -> streamNotes(connection, rows));
+                } else {
+                    stream(session, type, rows);
+                }
+            }
             streamIndex(session, segments(session), rows);
             Vpn row = session.get(Vpn.class, vpn);
             return new CheckpointHeader(row.origin(), session.get(Checkpoint.class, vpn), tailCommitNo);
         });
+    }
+
+    /** Every dead letter has such a row, and Hibernate takes several times as long to build its entity. */
+    private void streamNotes(Connection connection, Consumer<Object> rows) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement("""
+                SELECT endpoint_id, generation, msg_id, as_of, delivery_count, presented, delayed_until, original_msg_id, expiration, doubt
+                FROM delivery_note WHERE vpn = ? ORDER BY endpoint_id, generation, msg_id""")) {
+            query.setString(1, vpn);
+            query.setFetchSize(FETCH_SIZE);
+            try (ResultSet row = query.executeQuery()) {
+                while (row.next()) {
+                    rows.accept(note(row));
+                }
+            }
+        }
+    }
+
+    private DeliveryNote note(ResultSet row) throws SQLException {
+        return new DeliveryNote(
+                        vpn,
+                        row.getLong(1),
+                        row.getLong(2),
+                        row.getLong(3),
+                        row.getLong(4),
+                        row.getInt(5),
+                        row.getInt(6),
+                        row.getLong(7),
+                        row.getLong(8),
+                        row.getLong(9))
+                .doubt(row.getInt(10));
     }
 
     private List<EntrySegment> segments(StatelessSession session) {

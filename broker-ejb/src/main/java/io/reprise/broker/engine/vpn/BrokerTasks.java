@@ -3,11 +3,14 @@ package io.reprise.broker.engine.vpn;
 import io.reprise.broker.engine.feature.XaServers;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.maintenance.FaultTolerantTask;
+import io.reprise.broker.engine.maintenance.TaskAlarm;
 import io.reprise.broker.engine.replay.recovery.ApplicationRelease;
 import io.reprise.broker.engine.store.RestoreDetector;
 import io.reprise.broker.engine.upgrade.Upgrade;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,13 +33,15 @@ final class BrokerTasks {
 
     private final ScheduledExecutorService background;
     private final Duration defaultInterval;
+    private final TaskAlarm alarm;
     private final Supplier<String> databaseFault;
     private final List<Future<?>> scheduled = new ArrayList<>();
     private volatile Runnable lastBacklogRecord = () -> {};
     private boolean stopped;
 
     /** @param databaseFault why the database cannot be used; empty if it can */
-    BrokerTasks(OwnedVpn.EngineContext context, Supplier<String> databaseFault) {
+    BrokerTasks(OwnedVpn.EngineContext context, Supplier<String> databaseFault, Alarms alarms) {
+        this.alarm = new TaskAlarm(alarms, Broker.DEFAULT_VPN, context.clock(), databaseFault);
         this.background = context.threads().background();
         this.defaultInterval = context.settings().backgroundTaskInterval();
         this.databaseFault = databaseFault;
@@ -76,10 +81,10 @@ final class BrokerTasks {
         repeat(new FaultTolerantTask(name, task, databaseFault), delay, interval);
     }
 
-    private synchronized void repeat(Runnable task, Duration delay, Duration interval) {
+    private synchronized void repeat(FaultTolerantTask task, Duration delay, Duration interval) {
         if (!stopped) {
             scheduled.add(background.scheduleWithFixedDelay(
-                    task, delay.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS));
+                    alarm.watching(task), delay.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS));
         }
     }
 

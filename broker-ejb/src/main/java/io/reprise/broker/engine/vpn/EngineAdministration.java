@@ -20,6 +20,7 @@ import io.reprise.broker.engine.metrics.EngineTraffic;
 import io.reprise.broker.engine.metrics.ReplayLogMetrics;
 import io.reprise.broker.engine.redelivery.EffectiveSettings;
 import io.reprise.broker.engine.repair.DamagedVpn;
+import io.reprise.broker.engine.repair.IndexRepair;
 import io.reprise.broker.engine.retention.LogReaches;
 import io.reprise.broker.engine.retention.OldestMessageFinder;
 import io.reprise.broker.engine.routing.EngineTransactions;
@@ -115,8 +116,8 @@ final class EngineAdministration implements AdministrationSpi {
         if (damaged != null) {
             return damaged.repair(dryRun);
         }
-        supervisor.epoch(); // throws if the VPN is down for another reason
-        return LogDamage.NONE;
+        OwnedVpn served = supervisor.epoch(); // throws if the VPN is down for another reason
+        return new IndexRepair(served.core(), served::checkpoint).run(dryRun);
     }
 
     @Override

@@ -125,7 +125,7 @@ public final class EngineBroker implements BrokerSpi {
                 new HistoryListMonitor(() -> requireCatalog().historyListLength(), vpns::names, alarms, clock);
         this.definitions = new EngineDefinitions(new KnownVpns(), context.clock());
         this.upgrade = new Upgrade(new SingleServerNodes(cluster()), alarms, clock);
-        this.tasks = new BrokerTasks(context, this::databaseFault);
+        this.tasks = new BrokerTasks(context, this::databaseFault, alarms);
         shared.put(UpgradeSpi.class, upgrade);
         shared.put(StartProgress.class, (StartProgress) this::isStartAdvancing);
         shared.put(FeatureHost.class, features);

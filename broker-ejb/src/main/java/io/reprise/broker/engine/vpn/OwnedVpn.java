@@ -54,6 +54,7 @@ import io.reprise.broker.model.spi.memory.MemoryBudget;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -75,6 +76,7 @@ import java.util.stream.Stream;
  */
 final class OwnedVpn implements VpnEpoch {
     private static final System.Logger LOG = SafeLogger.of(OwnedVpn.class);
+    private static final String CHECKPOINT = "checkpoint";
 
     private final VpnStore store;
     private final VpnCore core;
@@ -88,7 +90,7 @@ final class OwnedVpn implements VpnEpoch {
     private final ConfirmedClock wallClock;
     private final AtomicLong durableTailFrom = new AtomicLong();
     private final List<ScheduledFuture<?>> scheduledTasks = new CopyOnWriteArrayList<>();
-    private final List<Runnable> periodicTasks = new CopyOnWriteArrayList<>();
+    private final List<PeriodicTask> periodicTasks = new CopyOnWriteArrayList<>();
     private final long createdNanos = System.nanoTime();
     private final FaultTolerantTask ownershipWatch;
     private final FeatureHost features;
@@ -230,7 +232,7 @@ final class OwnedVpn implements VpnEpoch {
         committer.setName("reprise-committer-" + store.vpn());
 
         scheduleEvery(
-                settings.checkpointInterval(), "checkpoint", new Checkpointer(core, durableTailFrom, messageHistory));
+                settings.checkpointInterval(), CHECKPOINT, new Checkpointer(core, durableTailFrom, messageHistory));
         scheduleEvery(settings.backgroundTaskInterval(), "message history", messageHistory::trim);
         scheduleEvery(settings.backgroundTaskInterval(), "reclaiming", new Reclaimer(core, durableTailFrom));
         scheduleEvery(settings.backgroundTaskInterval(), "compaction", scrubber.compactor());
@@ -324,30 +326,23 @@ final class OwnedVpn implements VpnEpoch {
                 name + " of VPN '" + store.vpn() + "'", () -> runOrRecover(task::runOnce), this::databaseFault);
     }
 
-    private void scheduleEvery(Duration interval, String name, BackgroundTask task) {
-        schedulePeriodically(interval, name, faultTolerant(name, task));
-    }
-
     /** The tasks of one VPN fall due together, because waking a thread costs an idle broker more than the tasks do. */
-    private Runnable schedulePeriodically(Duration interval, String name, FaultTolerantTask task) {
+    private Runnable scheduleEvery(Duration interval, String name, BackgroundTask task) {
         long period = interval.toNanos();
         long delay = period - (System.nanoTime() - createdNanos) % period;
-        Runnable exclusive = () -> {
-            synchronized (task) {
-                task.run();
-            }
-        };
-        periodicTasks.add(exclusive);
+        PeriodicTask periodic = new PeriodicTask(name, task, faultTolerant(name, task), threads.background());
+        periodicTasks.add(periodic);
         try {
             ScheduledFuture<?> scheduled =
-                    threads.background().scheduleAtFixedRate(exclusive, delay, period, TimeUnit.NANOSECONDS);
+                    threads.background().scheduleAtFixedRate(periodic, delay, period, TimeUnit.NANOSECONDS);
             scheduledTasks.add(scheduled);
             if (stopped) {
                 scheduled.cancel(false);
             }
             return () -> {
                 scheduled.cancel(false);
-                periodicTasks.remove(exclusive);
+                periodic.cancel();
+                periodicTasks.remove(periodic);
             };
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, name + " refused: the server is stopping", e);
@@ -443,7 +438,7 @@ final class OwnedVpn implements VpnEpoch {
 
     @Override
     public Runnable schedule(String name, BackgroundTask task) {
-        return schedulePeriodically(settings.backgroundTaskInterval(), name, faultTolerant(name, task));
+        return scheduleEvery(settings.backgroundTaskInterval(), name, task);
     }
 
     @Override
@@ -453,7 +448,19 @@ final class OwnedVpn implements VpnEpoch {
 
     @Override
     public void runBackgroundTasks() {
-        periodicTasks.forEach(Runnable::run);
+        periodicTasks.forEach(PeriodicTask::runToEnd);
+    }
+
+    /** Writes a checkpoint on the calling thread. A failure is only logged. */
+    void checkpoint() {
+        periodicTasks.stream().filter(task -> task.name().equals(CHECKPOINT)).forEach(PeriodicTask::runToEnd);
+    }
+
+    /** Returns why each periodic task is failing, by name; an empty string for one that works. Never blocks. */
+    Map<String, String> taskFailures() {
+        Map<String, String> failed = new HashMap<>();
+        periodicTasks.forEach(task -> failed.put(task.name(), task.failure()));
+        return failed;
     }
 
     @Override

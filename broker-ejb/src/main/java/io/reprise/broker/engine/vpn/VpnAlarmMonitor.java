@@ -2,6 +2,7 @@ package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.history.HistoryWriter;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
+import io.reprise.broker.engine.maintenance.TaskAlarm;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.replay.AgingReplays;
 import io.reprise.broker.engine.replay.point.RestorePointCatalog;
@@ -39,6 +40,7 @@ final class VpnAlarmMonitor implements BackgroundTask {
     private final SpoolAlarms spools;
     private final StorageAlarm storage = new StorageAlarm();
     private final OutageReport outage;
+    private final TaskAlarm tasks;
     private long oldestPreparedCommitNo;
     private Instant oldestPreparedSince = Instant.EPOCH;
 
@@ -58,6 +60,7 @@ final class VpnAlarmMonitor implements BackgroundTask {
         this.clock = clock;
         this.spools = new SpoolAlarms(supervisor, alarms, clock);
         this.outage = new OutageReport(clock);
+        this.tasks = new TaskAlarm(alarms, supervisor.vpn(), clock, databaseFault);
     }
 
     /**
@@ -86,6 +89,12 @@ final class VpnAlarmMonitor implements BackgroundTask {
         OwnedVpn ownedVpn = supervisor.epochOrNull();
         checkDatabase(ownedVpn);
         committer(ownedVpn);
+        tasks.observeAll(ownedVpn == null ? Map.of() : ownedVpn.taskFailures());
+        alarms.set(
+                AlarmCode.INDEX_DAMAGED,
+                supervisor.vpn(),
+                ownedVpn == null ? Map.of() : ownedVpn.core().entries().damage().describe(),
+                clock.instant());
         String excess = storage.check(ownedVpn == null ? null : ownedVpn.storage(), clock.instant());
         setAlarm(AlarmCode.STORAGE_NOT_RECLAIMED, !excess.isEmpty(), excess);
         String gap = ownedVpn == null

@@ -6,8 +6,11 @@ import io.reprise.broker.model.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -48,6 +51,33 @@ class PackedTableTest {
                 table.forEach(rows::add);
                 assertThat(rows.toArray()).isEqualTo(model.toArray());
             }
+        }
+    }
+
+    @Test
+    void appendsAndRemovesRangesLikeASortedMap() {
+        Random choices = new Random(Seeds.seed());
+        PackedTable rows = new PackedTable(1);
+        TreeMap<Long, Long> expected = new TreeMap<>();
+        long key = 0;
+        for (int round = 0; round < 200; round++) {
+            for (int left = choices.nextInt(600); left > 0; left--) {
+                key += choices.nextInt(200) == 0 ? -20 : 1 + choices.nextInt(5);
+                long value = choices.nextLong();
+                rows.append(key, value);
+                expected.put(key, value);
+            }
+            long from = key - choices.nextInt(5_000);
+            if (round % 3 == 0) {
+                rows.removeThrough(from + 100);
+                expected.headMap(from + 100, true).clear();
+            }
+
+            List<Map.Entry<Long, Long>> visited = new ArrayList<>();
+            rows.forEachIn(from, from + 2_000, row -> visited.add(Map.entry(row[0], row[1])));
+            assertThat(visited)
+                    .isEqualTo(List.copyOf(expected.subMap(from, from + 2_001).entrySet()));
+            assertThat(rows.size()).isEqualTo(expected.size());
         }
     }
 }

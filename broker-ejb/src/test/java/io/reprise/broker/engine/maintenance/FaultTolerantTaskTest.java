@@ -2,10 +2,13 @@ package io.reprise.broker.engine.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.management.Alarms;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.logging.Logger;
@@ -72,5 +75,25 @@ class FaultTolerantTaskTest {
         for (int i = 0; i < runs; i++) {
             task.run();
         }
+    }
+
+    @Test
+    void watchedTaskRaisesItsAlarmOnlyOutsideAnOutage() {
+        Alarms alarms = new Alarms();
+        SettableClock clock = new SettableClock();
+        String[] outage = {"no database"};
+        Runnable watched = new TaskAlarm(alarms, "default", clock, () -> outage[0])
+                .watching(new FaultTolerantTask("discovery", () -> {
+                    throw new IllegalStateException("broken");
+                }));
+
+        for (String fault : List.of("no database", "no database", "", "")) {
+            assertThat(alarms.list()).isEmpty();
+            outage[0] = fault;
+            watched.run();
+            clock.advance(Duration.ofMinutes(1));
+        }
+
+        assertThat(alarms.list()).singleElement().asString().contains("TASK_FAILING", "discovery", "broken");
     }
 }

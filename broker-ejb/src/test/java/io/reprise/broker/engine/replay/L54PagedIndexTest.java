@@ -243,15 +243,6 @@ class L54PagedIndexTest extends ReplayFixture {
     }
 
     @Test
-    void damagedBlockFailsOnlyTheReadsThatNeedIt() {
-        fillAndRestart();
-        broker.rows().readEntryBlocks(1_024, 1_025).get(0).content()[1] ^= 1;
-
-        assertThatThrownBy(() -> log().after(1_500, 1)).hasMessageContaining("log entries 1024 to 2047");
-        assertThat(log().after(3_000, 1)).hasSize(1);
-    }
-
-    @Test
     void backgroundTaskPagesOutWholeSegments() {
         send(2 * MESSAGES);
 

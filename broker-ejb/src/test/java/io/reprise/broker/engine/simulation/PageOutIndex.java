@@ -10,10 +10,12 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Pages out the index of what has been logged so far, as if the log were large. No client may notice [LOG.md L54]. */
 record PageOutIndex() implements Step {
-    /** Adds a few among the last steps of half of the traces. */
+    /** Adds a few among the last steps of half of the traces, some with damage. */
     static void insert(List<Step> steps, int amongLast, RandomChoices choices) {
         for (int left = choices.pick(0, 0, 1, 3); left > 0; left--) {
-            steps.add(steps.size() - 1 - choices.below(amongLast), new PageOutIndex());
+            steps.addAll(
+                    steps.size() - 1 - choices.below(amongLast),
+                    left > 1 ? List.of(new PageOutIndex(), new DamageIndex()) : List.of(new PageOutIndex()));
         }
     }
 

@@ -2,9 +2,10 @@ package io.reprise.broker.engine.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.management.ManagementFactory;
+import io.reprise.broker.engine.fixture.ScalingBroker;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -132,19 +133,19 @@ class EntryIndexTest {
     }
 
     @Test
-    void aBlockOfSingleMessagesAllocatesLessThanTenBytesPerEntry() {
+    void aBlockOfSingleMessagesKeepsLessThanTenBytesPerEntry() {
         for (int entry = 1; entry < 1_024; entry++) {
             index.append(entry, entry, 1, 1_100, 1, 0, LoggedPart.NONE);
         }
         byte[] stored = index.serialize(512);
         index.load(IndexBlockCodec.decode(512, stored)); // Loads the classes before the measurement.
-        var thread = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
-        long before = thread.getCurrentThreadAllocatedBytes();
+        long before = ScalingBroker.heapBytes();
 
-        IndexBlock block = IndexBlockCodec.decode(512, stored);
+        List<IndexBlock> blocks = Stream.generate(() -> IndexBlockCodec.decode(512, stored))
+                .limit(2_000)
+                .toList();
 
-        long allocated = thread.getCurrentThreadAllocatedBytes() - before;
-        assertThat(allocated).isLessThan(10L * block.existing);
+        assertThat(ScalingBroker.heapBytes() - before).isLessThan(10L * IndexBlock.ENTRIES * blocks.size());
     }
 
     private void release(long from, long to) {

@@ -243,12 +243,13 @@ class RecoveryTest {
     }
 
     @Test
-    void rejectsACorruptEntryIndexBlock() {
+    void rejectsACorruptIndexBlockWhoseEntryIsCorruptToo() {
+        fixture.store().flipHeadBit(1);
         write(
                 new Checkpoint(VpnStateFixture.VPN, 1, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0),
                 new EntryBlock(VpnStateFixture.VPN, 0, new byte[] {1, 0}));
 
-        assertCorruptCheckpoint("EntryBlock");
+        assertCorruptCheckpoint("log entry 1 is damaged too");
     }
 
     @Test

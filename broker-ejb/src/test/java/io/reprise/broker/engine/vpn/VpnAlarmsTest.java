@@ -11,9 +11,12 @@ import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.store.AppendResult;
+import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.store.InMemoryVpnStore.Call;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.OverflowPolicy;
+import io.reprise.broker.model.erasure.ErasureCriteria;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.VpnAttributes;
@@ -23,6 +26,7 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Caller;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -166,6 +170,52 @@ class VpnAlarmsTest {
                 .until(() -> broker.core().committerBusyTime().isZero());
         monitor.runOnce();
         assertThat(isRaised(AlarmCode.COMMITTER_STALLED)).isFalse();
+    }
+
+    @Test
+    void taskThatFailsForAMinuteRaisesAnAlarmUntilItSucceeds() {
+        VpnAlarmMonitor monitor = newMonitor();
+        broker.withoutHistory().checkpointWholeLog();
+        broker.rows().failAlways(InMemoryVpnStore.Call.DELETE_ENTRIES, true);
+        for (int seconds = 0; seconds <= 60; seconds += 20) {
+            assertThat(isRaised(AlarmCode.TASK_FAILING)).isFalse();
+            broker.backgroundTasks.runAll();
+            monitor.runOnce();
+            broker.clock.advance(Duration.ofSeconds(20));
+        }
+        assertThat(alarms.isActive(AlarmCode.TASK_FAILING, VPN, "reclaiming")).isTrue();
+
+        broker.rows().failAlways(InMemoryVpnStore.Call.DELETE_ENTRIES, false);
+        broker.backgroundTasks.runAll();
+        monitor.runOnce();
+
+        assertThat(isRaised(AlarmCode.TASK_FAILING)).isFalse();
+    }
+
+    @Test
+    void tasksThatHandleTheirOwnFailuresRaiseTheAlarmToo() {
+        broker.createQueue(
+                "q", TestVpn.queue().with(EndpointAttributes.OVERFLOW_POLICY, OverflowPolicy.DISCARD_OLD), "q");
+        publish("q", 1_000);
+        broker.withoutHistory().change("q", EndpointAttributes.MAX_SPOOL_BYTES, 100L);
+        broker = broker.restarted();
+        Runnable unreadable = () -> {
+            throw new IllegalStateException("unreadable");
+        };
+        broker.script.onRead(unreadable);
+        broker.script.onHeadRead(unreadable);
+        broker.replay().erasures(Caller.management(VPN)).start(new ErasureCriteria("", "q", List.of()), false, "ann");
+        VpnAlarmMonitor monitor = newMonitor();
+
+        for (int minute = 0; minute < 2; minute++) {
+            broker.backgroundTasks.runAll();
+            broker.awaitIdle();
+            monitor.runOnce();
+            broker.clock.advance(Duration.ofMinutes(1));
+        }
+
+        assertThat(alarms.isActive(AlarmCode.TASK_FAILING, VPN, "overflow")).isTrue();
+        assertThat(alarms.isActive(AlarmCode.TASK_FAILING, VPN, "erasures")).isTrue();
     }
 
     @Test

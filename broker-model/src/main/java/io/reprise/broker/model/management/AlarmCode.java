@@ -263,7 +263,17 @@ public enum AlarmCode {
     DESTINATION_SHORTENED(
             "activation",
             "A bean names a queue or topic with slashes that JNDI does not know, and only the text after the last slash is used.",
-            "The detail gives both names. Set `useJNDI=false` to use the whole name, or write the short one, and redeploy the application.");
+            "The detail gives both names. Set `useJNDI=false` to use the whole name, or write the short one, and redeploy the application."),
+    @SinceLevel(6)
+    INDEX_DAMAGED(
+            "range of log entries",
+            "Rows of the table `entry_block`, which indexes the log, were damaged. The detail says whether the broker could rebuild them from the log. If it could, nothing is lost.",
+            "Check the database's disk. Then run the action `repairLog`, which checks the rest of the index and clears this alarm. If the log is damaged too, restore a backup."),
+    @SinceLevel(6)
+    TASK_FAILING(
+            "background task",
+            "A background task, such as expiry or reclaiming, has failed at every attempt for a minute, although the database is reachable. The default VPN also reports the tasks of the whole server.",
+            "Fix the cause that the detail and the server log name. The broker keeps trying, and the alarm clears when the task succeeds.");
 
     private final String scope;
     private final String text;

@@ -76,9 +76,10 @@ public interface VpnAdministration extends VpnEndpoints, ReplayLogAdministration
 
     /**
      * Discards the damaged commits (rows of the storage log) that keep the VPN from starting. The VPN then starts in the background.
+     * If the VPN is running, this checks the index of that log instead, and rebuilds its damaged rows.
      *
      * @param dryRun whether only to report the loss
-     * @return the lost data; {@link LogDamage#NONE} if the VPN is running
+     * @return the lost data; {@link LogDamage#NONE} if nothing is damaged
      */
     default LogDamage repairLog(boolean dryRun) {
         throw new UnsupportedOperationException("repairLog");

@@ -39,6 +39,9 @@ public final class WireReader {
     }
 
     public long readVarLong() {
+        if (position < end && buffer[position] >= 0) {
+            return buffer[position++];
+        }
         long result = 0;
         for (int shift = 0; shift < 64; shift += 7) {
             int next = readByte();

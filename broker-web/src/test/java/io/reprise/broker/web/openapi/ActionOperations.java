@@ -119,7 +119,7 @@ final class ActionOperations {
                         .failsWith(ErrorCode.INVALID_SELECTOR, ErrorCode.INVALID_TOPIC, ErrorCode.NOT_ALLOWED),
                 Description.of(
                                 "RepairResource.repair",
-                                "Discards the damaged log entries that keep a VPN from starting.")
+                                "Discards the damaged log entries that keep a VPN from starting. If the VPN is served, checks and rebuilds the index of its log.")
                         .accepts("RepairLog", "{'dryRun':true}")
                         .returns("LogDamage")
                         .failsWith(ErrorCode.MISSING_PARAMETER),
@@ -492,6 +492,10 @@ final class ActionOperations {
                                 "failedReplays",
                                 new ArraySchema().items(new StringSchema()),
                                 "Endpoints whose replay fails.")
+                        .add(
+                                "indexDamage",
+                                new ArraySchema().items(new StringSchema()),
+                                "The damaged parts of the log's index, and whether they could be rebuilt.")
                         .schema());
         schemas.put(
                 "DamagedEntry",

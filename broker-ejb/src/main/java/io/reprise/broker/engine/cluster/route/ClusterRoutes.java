@@ -23,6 +23,7 @@ import io.reprise.broker.engine.cluster.send.SendService;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.maintenance.FaultTolerantTask;
+import io.reprise.broker.engine.maintenance.TaskAlarm;
 import io.reprise.broker.engine.owner.Membership;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -31,7 +32,9 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ThreadPools;
 import io.reprise.broker.model.spi.VpnEndListeners;
+import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
+import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.work.SerialWork;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
@@ -152,8 +155,10 @@ public final class ClusterRoutes implements Routes, Membership {
     }
 
     private void schedulePeriodically(Duration interval, String name, BackgroundTask task) {
+        TaskAlarm alarm =
+                new TaskAlarm(engine.local().shared(Alarms.class, Alarms::new), Broker.DEFAULT_VPN, clock, () -> "");
         var unused = timer.scheduleWithFixedDelay(
-                new FaultTolerantTask(name, task), 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+                alarm.watching(new FaultTolerantTask(name, task)), 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void maintain() {

@@ -17,6 +17,7 @@ public final class HeldDeadMessages {
     private static final int ELIGIBLE = 2;
     private static final int ATTEMPTS = 3;
     private static final int DUE_MILLIS = 4;
+    private static final int MAX_EXAMINED = 4_000;
 
     private final PackedTable messages = new PackedTable(1);
 
@@ -25,10 +26,16 @@ public final class HeldDeadMessages {
 
     private Object version = new Object();
 
+    // The progress of a release that takes several calls. The id is 0 between releases.
+    private long examinedThroughMsgId;
+    private long releasedBytes;
+    private long[] leastKept = unbounded();
+
     public void add(MessageSlot slot, int attempts, long dueMillis) {
         long[] row = {slot.msgId(), slot.sizeBytes(), slot.dmqEligible() ? 1 : 0, attempts, dueMillis};
         messages.put(row);
         lower(minimums, row);
+        lower(leastKept, row);
     }
 
     boolean remove(long msgId) {
@@ -65,19 +72,28 @@ public final class HeldDeadMessages {
 
     /**
      * Removes the oldest messages that together fit the capacity, and those with fewer attempts than {@code
-     * maxDeliveries}.
+     * maxDeliveries}. A call examines a few thousand, and the next continues there while {@link #isReleasing}.
      *
      * @param released is given the id and {@link #dueMillis} of each
      * @return whether any message was released
      */
     public boolean release(DeadLetterCapacity capacity, int maxDeliveries, BiConsumer<Long, Long> released) {
         int before = size();
-        DeadLetterCapacity left = capacity;
-        long[] leastKept = unbounded();
-        long[] row = messages.first();
-        while (row != null && canLeave(minimums, left, maxDeliveries)) {
+        if (!isReleasing()) {
+            releasedBytes = 0;
+            leastKept = unbounded();
+        }
+        DeadLetterCapacity left = capacity.minus(releasedBytes);
+        long[] row = messages.higher(examinedThroughMsgId);
+        examinedThroughMsgId = 0;
+        for (int examined = 0; row != null && canLeave(minimums, left, maxDeliveries); examined++) {
+            if (examined == MAX_EXAMINED) {
+                examinedThroughMsgId = row[ID] - 1;
+                break;
+            }
             if (canLeave(row, left, maxDeliveries)) {
-                left = left.minus(row[SIZE_BYTES]);
+                releasedBytes += row[SIZE_BYTES];
+                left = capacity.minus(releasedBytes);
                 remove(row[ID]);
                 released.accept(row[ID], row[DUE_MILLIS]);
             } else {
@@ -89,6 +105,10 @@ public final class HeldDeadMessages {
             minimums = leastKept;
         }
         return size() < before;
+    }
+
+    public boolean isReleasing() {
+        return examinedThroughMsgId != 0;
     }
 
     private static boolean canLeave(long[] row, DeadLetterCapacity capacity, int maxDeliveries) {

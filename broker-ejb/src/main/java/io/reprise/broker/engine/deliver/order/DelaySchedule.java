@@ -1,17 +1,21 @@
 package io.reprise.broker.engine.deliver.order;
 
 import io.reprise.broker.engine.collection.PackedTable;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 /** The delayed messages of an endpoint, ordered by due time and then by id. Guarded by the {@code DispatchMonitor}. */
 public final class DelaySchedule {
     /** The due time of a message whose actual time has not been set yet. */
     public static final long NEVER = Long.MAX_VALUE;
+
+    /** Limits how long the monitor is held when millions of messages fall due together. */
+    private static final int MAX_TAKEN = 4_000;
 
     /** Rows of due time and id, without the messages that are {@link #NEVER} due. */
     private final PackedTable byDue = new PackedTable(2);
@@ -47,9 +51,10 @@ public final class DelaySchedule {
         return row != null;
     }
 
-    /** Removes the messages that are due and passes them on. */
+    /** Removes up to {@link #MAX_TAKEN} messages that are due and passes them on. */
     public void takeDue(long nowMillis, LongConsumer due) {
-        for (long[] row = byDue.first(); row != null && row[0] <= nowMillis; row = byDue.first()) {
+        int left = MAX_TAKEN;
+        for (long[] row = byDue.first(); row != null && row[0] <= nowMillis && left-- > 0; row = byDue.first()) {
             remove(row[1]);
             due.accept(row[1]);
         }
@@ -100,11 +105,12 @@ public final class DelaySchedule {
         return row == null ? FreeMessages.NONE : row[0];
     }
 
-    /** Returns the ids in ascending order. */
-    public List<Long> ids() {
-        List<Long> ids = new ArrayList<>(size());
-        dueById.forEach(row -> ids.add(row[0]));
-        return ids;
+    /** Returns up to {@code max} ids after one, in ascending order. */
+    public List<Long> idsAfter(long msgId, int max) {
+        return Stream.iterate(dueById.higher(msgId), Objects::nonNull, dueById::higher)
+                .limit(max)
+                .map(row -> row[0])
+                .toList();
     }
 
     public int size() {

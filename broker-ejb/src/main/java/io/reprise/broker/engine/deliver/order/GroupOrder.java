@@ -60,7 +60,7 @@ public final class GroupOrder<S extends Claimant> {
         if (group != 0) {
             hadGroupWithoutDigest |= GroupId.digest(group) == 0;
             long checksum = Integer.toUnsignedLong(GroupId.checksum(group));
-            byId.put(msgId, (checksum << DIGEST_BITS) | GroupId.digest(group), NOT_QUEUED, 0);
+            byId.append(msgId, (checksum << DIGEST_BITS) | GroupId.digest(group), NOT_QUEUED, 0);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay.feed;
 
+import io.reprise.broker.engine.commit.BacklogScan;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.RecoveryGate;
@@ -385,9 +386,7 @@ final class ReplayFeeder {
         // A recovery has deleted the retried messages that it redoes.
         Redo redo = replay.scope().redo();
         Roaring64Bitmap roots = selection.needsBacklog() && (redo == null || !redo.isRecovery())
-                ? core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpointId))
-                        .map(EndpointState::setAsideRoots)
-                        .orElseGet(Roaring64Bitmap::new))
+                ? new BacklogScan(core, endpointId).setAsideRoots()
                 : new Roaring64Bitmap();
         return new Selected(replay.generation(), selection, roots);
     }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay.recovery;
 
+import io.reprise.broker.engine.commit.BacklogScan;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.log.AckRef;
@@ -12,8 +13,6 @@ import io.reprise.broker.engine.replay.point.StoredPoint;
 import io.reprise.broker.engine.state.EndpointState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.LongIterator;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
@@ -27,9 +26,17 @@ record EarlierAttempts(VpnCore core, StoredPoint point, long endpointId, Consume
     private static final int MESSAGES_PER_COMMIT = 1_000;
 
     void delete() {
-        Map<Long, Roaring64Bitmap> aliases = core.callOnCommitter(state -> state.endpoints().stream()
-                .collect(Collectors.toMap(EndpointState::id, holder -> holder.aliases(this::isCandidate))));
-        aliases.forEach((holderId, msgIds) -> {
+        List<Long> holderIds = core.callOnCommitter(state -> state.endpoints().stream()
+                .filter(holder -> holder.publishedMessages() > 0)
+                .map(EndpointState::id)
+                .toList());
+        holderIds.forEach(holderId -> {
+            Roaring64Bitmap msgIds = new Roaring64Bitmap();
+            new BacklogScan(core, holderId).forEachAlias((msgId, root) -> {
+                if (isCandidate(msgId, root)) {
+                    msgIds.addLong(msgId);
+                }
+            });
             EndpointDispatch holder = core.dispatch().endpoint(holderId);
             for (LongIterator ids = msgIds.getLongIterator(); holder != null && ids.hasNext(); ) {
                 remove(holder, nextPage(holder, ids));
@@ -65,6 +72,7 @@ record EarlierAttempts(VpnCore core, StoredPoint point, long endpointId, Consume
     }
 
     private void remove(EndpointDispatch holder, List<AckRef> refs) {
+        core.awaitLoaded(holder.config().id());
         List<AckRef> reserved =
                 refs.stream().filter(holder.reservations()::reserveIfCurrent).toList();
         core.offer(new RemoveOperation(holder, reserved, Effect.Removal.PURGED, core.timeoutMillis()))

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Repairs the log of a VPN that cannot start. */
+/** Repairs the log of a VPN that cannot start, or the index of one that is served. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
@@ -51,6 +51,7 @@ public final class RepairResource extends EngineResource {
                 "entries", damage.entries().stream().map(RepairResource::entry).toList());
         result.put("removedMsgCounts", damage.removedMsgs());
         result.put("failedReplays", damage.failedReplays());
+        result.put("indexDamage", damage.indexDamage());
         return SempResponses.done(call.semp(), result);
     }
 
