@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
@@ -69,6 +70,15 @@ class SetupScriptIT {
         archive.install(server, installation.schema(), "--yes", "--db-password-from-env")
                 .assertSuccess();
         Installation.awaitSubscriber();
+        assertThat(server.run(
+                                folder,
+                                Map.of(),
+                                "/bin/sh",
+                                "-c",
+                                "curl -si --noproxy '*' http://127.0.0.1:" + ShippedServer.MANAGEMENT_PORT
+                                        + "/health/ready")
+                        .output())
+                .startsWith("HTTP/1.1 200");
 
         greet();
         assertThat(ShippedServer.artemisCounter("Greetings", "messages-added")).isZero();

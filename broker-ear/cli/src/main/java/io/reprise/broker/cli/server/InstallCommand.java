@@ -259,7 +259,7 @@ public final class InstallCommand implements Runnable {
         }
     }
 
-    /** Uses one run of WildFly's CLI, which stops at the first command that fails. A dry run has only the script's checks. */
+    /** WildFly's CLI stops at the first command that fails. A dry run has only the script's checks. */
     private void configure(ServerState state, Optional<DatabaseSetup> database, String change, Path ear)
             throws IOException, InterruptedException {
         StringBuilder commands = new StringBuilder();
@@ -274,13 +274,15 @@ public final class InstallCommand implements Runnable {
         }
         commands.append(holdCommand(state)).append(productionServer.propertyCommands());
         boolean needsReload = target.runningAt().isPresent() && !(state.isSetUp() && state.hasBroker());
-        if (needsReload && target.begin("Server", "reload")) {
+        boolean besideApplications = needsReload && !change.isEmpty() && state.hasApplications();
+        String deploy = "deploy " + ServerState.EAR + (state.hasBroker() ? " --force --enabled\n" : "\n");
+        if (needsReload && target.begin("Server", "reload") && !besideApplications) {
             commands.append("reload\n");
         }
         if (change.isEmpty()) {
             target.report("Broker", "is deployed");
-        } else if (target.begin("Broker", change)) {
-            commands.append("deploy " + ServerState.EAR + (state.hasBroker() ? " --force --enabled\n" : "\n"));
+        } else if (target.begin("Broker", change) && !besideApplications) {
+            commands.append(deploy);
         }
         commands.append(productionServer.identifierCommand());
         if (!commands.isEmpty()) {
@@ -291,6 +293,22 @@ public final class InstallCommand implements Runnable {
                     values,
                     Map.of(DatasourceOptions.DRIVER, datasource.driverJar(), ServerState.EAR, ear));
         }
+        if (besideApplications && !target.isDryRun()) {
+            reloadWithBroker(deploy, ear);
+        }
+    }
+
+    /**
+     * An application that boots without the broker leaves a boot error, which keeps WildFly unready until its next reload. So the broker is added
+     * first. A reload succeeds even if the broker fails, and only deploying it again returns the cause.
+     */
+    private void reloadWithBroker(String deploy, Path ear) throws IOException, InterruptedException {
+        target.executeWithoutApplications(deploy, Map.of(), Map.of(ServerState.EAR, ear));
+        target.execute("""
+                if (result != OK) of /deployment=%1$s:read-attribute(name=status)
+                    /deployment=%1$s:redeploy
+                end-if
+                """.formatted(ServerState.EAR), Map.of(), Map.of());
     }
 
     private String holdCommand(ServerState state) {

@@ -1,6 +1,5 @@
 package io.reprise.broker.cli.server;
 
-import io.reprise.broker.cli.terminal.CommandFailure;
 import java.io.IOException;
 import java.util.Map;
 
@@ -24,21 +23,10 @@ record Removal(ServerTarget target, ServerState state) {
             commands.append("undeploy " + ServerState.EAR + "\n");
         }
         if (target.runningAt().isPresent() && target.begin("Server", "reload")) {
-            executeWithoutApplications(commands.toString(), values);
+            // Applications depend on the broker, so it can be removed only while none of them runs.
+            target.executeWithoutApplications(commands.toString(), values, Map.of());
         } else if (!target.isDryRun()) {
             target.execute(commands.toString(), values, Map.of());
-        }
-    }
-
-    /** Applications depend on the broker, so it can be removed only while none of them runs. */
-    private void executeWithoutApplications(String commands, Map<String, String> values)
-            throws IOException, InterruptedException {
-        String resume = "reload --start-mode=normal\n";
-        try {
-            target.execute("reload --start-mode=admin-only\n" + commands + resume, values, Map.of());
-        } catch (CommandFailure failure) {
-            target.execute(resume, Map.of(), Map.of());
-            throw failure;
         }
     }
 }

@@ -178,6 +178,18 @@ final class ServerTarget {
         }
     }
 
+    /** As {@link #execute}, between two reloads of a running server, while none of its deployments runs. */
+    void executeWithoutApplications(String commands, Map<String, String> values, Map<String, Path> files)
+            throws IOException, InterruptedException {
+        String resume = "reload --start-mode=normal\n";
+        try {
+            execute("reload --start-mode=admin-only\n" + commands + resume, values, files);
+        } catch (CommandFailure failure) {
+            execute(resume, Map.of(), Map.of());
+            throw failure;
+        }
+    }
+
     void restrictPasswordFiles() {
         if (!dryRun) {
             new PasswordFiles(this::leave).restrictConfiguration(wildFly());
