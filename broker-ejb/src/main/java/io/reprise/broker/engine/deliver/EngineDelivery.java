@@ -538,6 +538,11 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
         return session().isRemote();
     }
 
+    /** Whether its consumer runs outside the server: a remote client, a polling HTTP consumer or a webhook. */
+    public boolean leavesServer() {
+        return isRemote() || session.flow().isOverHttp();
+    }
+
     EngineSession session() {
         return session;
     }

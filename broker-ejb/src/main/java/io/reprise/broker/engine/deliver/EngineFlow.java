@@ -358,6 +358,10 @@ public abstract class EngineFlow
         return request.concurrent();
     }
 
+    boolean isOverHttp() {
+        return request.overHttp();
+    }
+
     RetryShare retryShare() {
         return retryShare;
     }

@@ -34,7 +34,7 @@ public record Consumption(
      *
      * @param coordinated whether together with another resource: in two phases, or in a shared transaction
      * @param concurrent whether the endpoint's consumers could process several messages at once
-     * @param remote whether the consumer was a core, AMQP or MQTT client
+     * @param remote whether the consumer was a core, AMQP, MQTT or HTTP client, or a webhook. Release 1.3 recorded only the first three
      * @param mapsUnordered whether the digest of its transaction ignores the order of each map
      */
     @SinceLevel(4)

@@ -39,7 +39,7 @@ final class ConsumedWork {
         List<ConsumerTransaction> transactions = ConsumerTransaction.allIn(core, unit);
         Iterator<Optional<Sends>> sends = RecordedSends.of(transactions).iterator();
         Function<EngineDelivery, Consumption.Commit> commit = delivery -> new Consumption.Commit(
-                coordinated, delivery.isConcurrent(), delivery.isRemote(), /* mapsUnordered= */ true);
+                coordinated, delivery.isConcurrent(), delivery.leavesServer(), /* mapsUnordered= */ true);
         List<Consumption> consumed = new ArrayList<>(unit.acknowledgements().size());
         for (ConsumerTransaction transaction : transactions) {
             consumed.addAll(number(transaction, commit, sends.next().orElse(null)));

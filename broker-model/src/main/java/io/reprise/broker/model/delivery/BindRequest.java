@@ -3,6 +3,7 @@ package io.reprise.broker.model.delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
+import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 
@@ -23,6 +24,7 @@ import java.util.List;
  *     have the same id
  * @param concurrent whether a session processes several messages at once. It then receives the next message of an
  *     ordered group only when the previous one is settled
+ * @param overHttp whether the messages go on to a polling HTTP consumer or a webhook, which a recovery cannot restart
  */
 public record BindRequest(
         EndpointKind kind,
@@ -33,7 +35,22 @@ public record BindRequest(
         RedeliveryOverride redelivery,
         List<TopicFilter> topics,
         String clientSession,
-        boolean concurrent) {
+        boolean concurrent,
+        @SinceLevel(value = 6, optional = true) boolean overHttp) {
+
+    /** Creates a request for a consumer that is not served over HTTP. */
+    public BindRequest(
+            EndpointKind kind,
+            String endpointName,
+            String clientName,
+            String selector,
+            Prefetch prefetch,
+            RedeliveryOverride redelivery,
+            List<TopicFilter> topics,
+            String clientSession,
+            boolean concurrent) {
+        this(kind, endpointName, clientName, selector, prefetch, redelivery, topics, clientSession, concurrent, false);
+    }
     /** Creates a request for a consumer whose sessions process their messages one after another. */
     public BindRequest(
             EndpointKind kind,
@@ -77,6 +94,21 @@ public record BindRequest(
     /** Returns a copy for a {@linkplain #concurrent concurrent} consumer. */
     public BindRequest asConcurrent() {
         return new BindRequest(
-                kind, endpointName, clientName, selector, prefetch, redelivery, topics, clientSession, true);
+                kind, endpointName, clientName, selector, prefetch, redelivery, topics, clientSession, true, overHttp);
+    }
+
+    /** Returns a copy for a consumer that is served {@linkplain #overHttp over HTTP}. */
+    public BindRequest asHttpConsumer() {
+        return new BindRequest(
+                kind,
+                endpointName,
+                clientName,
+                selector,
+                prefetch,
+                redelivery,
+                topics,
+                clientSession,
+                concurrent,
+                true);
     }
 }

@@ -4,6 +4,7 @@ import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.management.Activations;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.Events;
+import io.reprise.broker.ra.server.DeactivatedBeans;
 import io.reprise.broker.ra.wire.WireServer;
 import io.reprise.broker.ra.xa.BranchRegistry;
 import java.util.function.Supplier;
@@ -21,6 +22,7 @@ public final class SharedAdapterState {
     private final BranchRegistry branches;
     private final AdapterHealth health;
     private final Activations activations;
+    private final DeactivatedBeans deactivatedBeans;
     private final Alarms alarms;
     private final Events events;
     private final PendingSubscriptions pendingSubscriptions = new PendingSubscriptions();
@@ -31,6 +33,7 @@ public final class SharedAdapterState {
         branches = BranchRegistry.of(broker);
         health = new AdapterHealth(broker);
         activations = broker.shared(Activations.class, Activations::new);
+        deactivatedBeans = broker.shared(DeactivatedBeans.class, DeactivatedBeans::new);
         alarms = broker.shared(Alarms.class, Alarms::new);
         events = broker.shared(Events.class, Events::new);
     }
@@ -50,6 +53,10 @@ public final class SharedAdapterState {
     /** Returns the registry in which administrators see the activations. */
     public Activations activations() {
         return activations;
+    }
+
+    public DeactivatedBeans deactivatedBeans() {
+        return deactivatedBeans;
     }
 
     public Alarms alarms() {

@@ -3,36 +3,51 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.spi.management.Activations;
 import io.reprise.broker.model.spi.management.DeployedApplication;
 import io.reprise.broker.ra.server.ConfiguredPools;
+import io.reprise.broker.ra.server.DeactivatedBeans;
 import io.reprise.broker.ra.server.ServerDeployment;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the message-driven beans of a running deployment, with their endpoints and datasources. Thread-safe. */
-record DeployedBeans(Activations activations) {
+record DeployedBeans(Activations activations, DeactivatedBeans deactivated) {
 
     List<DeployedApplication.Bean> of(ServerDeployment deployment) {
         List<DeployedApplication.Bean> active = activations.ofType(EndpointActivation.class).stream()
                 .filter(activation -> deployment.hasModule(activation.module()))
-                .map(activation -> describeBean(activation.profile(), deployment))
+                .map(activation -> describe(activation.profile()))
+                .toList();
+        List<DeployedApplication.Bean> known = Stream.concat(active.stream(), deactivated.of(deployment).stream())
+                .map(bean -> withDataSourcesOnly(bean, deployment))
+                .distinct()
                 .toList();
         Stream<DeployedApplication.Bean> others = deployment
                 .beanClasses()
                 .filter(name ->
-                        active.stream().noneMatch(bean -> bean.className().equals(name)))
+                        known.stream().noneMatch(bean -> bean.className().equals(name)))
                 .map(DeployedApplication.Bean::withoutEndpoint);
-        return Stream.concat(active.stream(), others).toList();
+        return Stream.concat(known.stream(), others).toList();
     }
 
-    private static DeployedApplication.Bean describeBean(BeanProfile bean, ServerDeployment deployment) {
+    /** Lists all its resources as datasources. Telling them apart needs management calls, which a deactivation must not make. */
+    static DeployedApplication.Bean describe(BeanProfile bean) {
         ResolvedDestination source = bean.destination();
         return new DeployedApplication.Bean(
                 bean.className(),
                 source.vpnName(),
                 source.kind(),
                 source.source() == ResolvedDestination.Source.ENDPOINT ? source.endpointName() : "",
-                bean.resources()
-                        .distinct()
+                bean.resources().distinct().sorted().toList());
+    }
+
+    private static DeployedApplication.Bean withDataSourcesOnly(
+            DeployedApplication.Bean bean, ServerDeployment deployment) {
+        return new DeployedApplication.Bean(
+                bean.className(),
+                bean.vpnName(),
+                bean.kind(),
+                bean.endpointName(),
+                bean.dataSources().stream()
                         .flatMap(name -> dataSource(name, deployment).stream())
                         .toList());
     }

@@ -140,6 +140,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         endpoint.close();
         if (shared != null) {
             shared.pendingSubscriptions().remove(this);
+            shared.deactivatedBeans().add(module(), DeployedBeans.describe(profile()));
             shared.activations().unregister(registeredName);
             clearAlarms();
             clearAlarm(AlarmCode.DESTINATION_SPLIT);

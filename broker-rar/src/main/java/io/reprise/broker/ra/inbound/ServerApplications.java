@@ -9,6 +9,7 @@ import io.reprise.broker.model.spi.management.DeployedApplication;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.BooleanProperty;
 import io.reprise.broker.ra.inbound.StoppedApplications.Entry;
+import io.reprise.broker.ra.server.DeactivatedBeans;
 import io.reprise.broker.ra.server.DeploymentControl;
 import io.reprise.broker.ra.server.ServerController;
 import io.reprise.broker.ra.server.ServerDeployment;
@@ -63,7 +64,9 @@ public final class ServerApplications implements ApplicationServer {
     }
 
     private ServerApplications(BrokerSpi broker, Executor executor) {
-        this.beans = new DeployedBeans(broker.shared(Activations.class, Activations::new));
+        this.beans = new DeployedBeans(
+                broker.shared(Activations.class, Activations::new),
+                broker.shared(DeactivatedBeans.class, DeactivatedBeans::new));
         this.stopped = new StoppedApplications(
                 Path.of(System.getProperty("jboss.server.data.dir"), "reprise-stopped-applications"),
                 broker.shared(Alarms.class, Alarms::new),

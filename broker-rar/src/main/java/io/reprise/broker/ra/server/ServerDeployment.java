@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** An enabled deployment of this server [WILDFLY.md 90]. Its methods fail as those of {@link ManagementResource} do. Thread-safe. */
 public record ServerDeployment(ManagementResource resource, String runtimeName) {
+    private static final String MODULE_PREFIX = "deployment.";
+
     /** Leaves out the broker and its JDBC driver. */
     public static List<ServerDeployment> all() {
         return ManagementResource.ROOT
@@ -29,7 +31,7 @@ public record ServerDeployment(ManagementResource resource, String runtimeName) 
     }
 
     public boolean hasModule(String module) {
-        return (module + ".").startsWith("deployment." + runtimeName + ".");
+        return (module + ".").startsWith(MODULE_PREFIX + runtimeName + ".");
     }
 
     public String name() {
@@ -42,6 +44,19 @@ public record ServerDeployment(ManagementResource resource, String runtimeName) 
 
     /** A redeployment replaces the deployment's root service. While there is none, the result is empty. */
     public Optional<String> startId() {
+        return startIdOf(runtimeName);
+    }
+
+    /** Returns the {@link #startId} of the deployment that has a module. It makes no management call, so it works during an undeployment. */
+    static Optional<String> startIdOfModule(String module) {
+        if (!module.startsWith(MODULE_PREFIX)) {
+            return Optional.empty();
+        }
+        return startIdOf(module.substring(MODULE_PREFIX.length()))
+                .or(() -> startIdOfModule(module.substring(0, module.lastIndexOf('.'))));
+    }
+
+    private static Optional<String> startIdOf(String runtimeName) {
         try {
             Object service = ServerServices.controller("jboss", "deployment", "unit", runtimeName);
             RuntimeMXBean jvm = ManagementFactory.getRuntimeMXBean();

@@ -91,7 +91,9 @@ final class Binding implements ConsumerHandler {
             ConsumerFlow newFlow = broker.redelivery()
                     .bindFlow(
                             caller,
-                            new BindRequest(EndpointKind.QUEUE, view.name().name(), clientName).asConcurrent());
+                            new BindRequest(EndpointKind.QUEUE, view.name().name(), clientName)
+                                    .asConcurrent()
+                                    .asHttpConsumer());
             flow = newFlow;
             receiver = CreditReceiver.of(
                     vpn,

@@ -71,6 +71,12 @@ record ConsumerOptions(
 
     BindRequest bindRequest(EndpointKind kind, String endpoint, String defaultClientName) {
         return new BindRequest(
-                kind, endpoint, clientName.isEmpty() ? defaultClientName : clientName, selector, prefetch, redelivery);
+                        kind,
+                        endpoint,
+                        clientName.isEmpty() ? defaultClientName : clientName,
+                        selector,
+                        prefetch,
+                        redelivery)
+                .asHttpConsumer();
     }
 }

@@ -50,7 +50,7 @@ class ConsumerTest {
         assertThat(created.header("Location"))
                 .endsWith("/QUEUE/a%2Fb/consumers/" + created.json().getString("consumerId"));
         assertThat(server.queue().binds())
-                .containsExactly(new BindRequest(EndpointKind.QUEUE, "a/b", "client@127.0.0.1"));
+                .containsExactly(new BindRequest(EndpointKind.QUEUE, "a/b", "client@127.0.0.1").asHttpConsumer());
     }
 
     @Test
@@ -77,17 +77,18 @@ class ConsumerTest {
         assertThat(created.status()).as(created.text()).isEqualTo(201);
         assertThat(server.queue().binds())
                 .containsExactly(new BindRequest(
-                        EndpointKind.TOPIC_ENDPOINT,
-                        "t",
-                        "billing",
-                        "colour IS NULL",
-                        Prefetch.NONE,
-                        new RedeliveryOverride(
-                                Optional.of(4),
-                                Optional.of(true),
-                                Optional.of(100L),
-                                Optional.of(2000L),
-                                Optional.of(150))));
+                                EndpointKind.TOPIC_ENDPOINT,
+                                "t",
+                                "billing",
+                                "colour IS NULL",
+                                Prefetch.NONE,
+                                new RedeliveryOverride(
+                                        Optional.of(4),
+                                        Optional.of(true),
+                                        Optional.of(100L),
+                                        Optional.of(2000L),
+                                        Optional.of(150)))
+                        .asHttpConsumer());
     }
 
     @ParameterizedTest

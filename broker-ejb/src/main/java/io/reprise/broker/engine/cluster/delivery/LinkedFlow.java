@@ -43,7 +43,9 @@ final class LinkedFlow implements ConsumerFlow, CommittingFlow, ProbingFlow, Lin
 
     static ConsumerFlow bind(LinkedOwner owner, Caller caller, BindRequest request) {
         LinkedFlow flow = new LinkedFlow(owner, request);
-        owner.open(Codecs.BIND.write(CallerCodec.write(Command.BIND.to(flow.id), caller), request));
+        owner.open(Codecs.BIND
+                .at(owner.link().negotiatedLevel())
+                .write(CallerCodec.write(Command.BIND.to(flow.id), caller), request));
         owner.register(flow.id, flow);
         return flow;
     }

@@ -15,17 +15,26 @@ import java.util.stream.Collectors;
 /**
  * A message-driven bean of an application, on all the nodes that have it.
  *
- * @param endpoint empty if it is not active on a durable endpoint of this VPN
+ * @param endpoint empty unless it is known to consume a durable endpoint of this VPN
+ * @param known whether it has been active since it was deployed. Otherwise it can consume any endpoint
  */
 public record ApplicationBean(
-        String application, String className, Optional<EndpointConfig> endpoint, Set<String> dataSources) {
+        String application,
+        String className,
+        Optional<EndpointConfig> endpoint,
+        boolean known,
+        Set<String> dataSources) {
     /** Returns one for each bean and endpoint. A bean that only some nodes have activated counts as active. */
     public static List<ApplicationBean> allOf(VpnCore core, NodeApplications.Answers nodes) {
         Map<String, ApplicationBean> beans = new TreeMap<>();
         for (DeployedApplication application : nodes.all().toList()) {
             for (DeployedApplication.Bean found : application.beans()) {
                 ApplicationBean bean = new ApplicationBean(
-                        application.name(), found.className(), endpointOf(core, found), new TreeSet<>());
+                        application.name(),
+                        found.className(),
+                        endpointOf(core, found),
+                        !found.vpnName().isEmpty(),
+                        new TreeSet<>());
                 String key =
                         bean.label() + bean.endpoint.map(EndpointConfig::label).orElse("");
                 beans.computeIfAbsent(key, absent -> bean).dataSources.addAll(found.dataSources());
@@ -62,6 +71,10 @@ public record ApplicationBean(
 
     /** Says why a recovery without its endpoint does not redo its work. */
     public String describeOmission() {
+        if (!known) {
+            return "Bean " + label()
+                    + " has not been active on this broker since it was deployed, so its endpoint is unknown. Its work is redone only if that endpoint is recovered.";
+        }
         return "Bean " + label()
                 + endpoint.map(own -> " consumes " + own.label() + ", which is not recovered.")
                         .orElse(" is not active on a durable endpoint of this VPN, so its work is not redone.");

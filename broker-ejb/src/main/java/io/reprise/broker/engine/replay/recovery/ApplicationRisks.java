@@ -157,7 +157,8 @@ final class ApplicationRisks {
     private Optional<String> describeLoss(ApplicationBean bean, Set<Long> workedIds) {
         if (bean.dataSources().isEmpty() || dataSources.isEmpty()) {
             return applications.contains(bean.application()) || hasWorked(bean, workedIds)
-                    ? Optional.of("If it writes to the restored database, its rows since the backup are lost.")
+                    ? Optional.of((bean.known() ? "If" : "Otherwise, if")
+                            + " it writes to the restored database, its rows since the backup are lost.")
                     : Optional.empty();
         }
         return bean.dataSources().stream()

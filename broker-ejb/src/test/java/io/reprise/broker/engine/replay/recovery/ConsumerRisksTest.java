@@ -3,7 +3,9 @@ package io.reprise.broker.engine.replay.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.RecoveryOptions;
@@ -46,6 +48,20 @@ class ConsumerRisksTest extends RecoveryFixture {
                 .singleElement()
                 .returns(Kind.UNCONTROLLED_ORDER, RecoveryRisk::kind)
                 .returns("q", RecoveryRisk::subject);
+    }
+
+    @Test
+    void anHttpConsumerIsNamedAlsoWhenItHasGone() {
+        publish("r", "a");
+        try (Flow flow = broker.vpn().bind(new BindRequest(EndpointKind.QUEUE, "r", "poller").asHttpConsumer())) {
+            acknowledge(TestVpn.next(flow.openSession()));
+        }
+        broker.reopen(VPN);
+
+        assertThat(planned(RecoveryOptions.DEFAULT))
+                .singleElement()
+                .returns(Kind.NOT_RESTARTED, RecoveryRisk::kind)
+                .returns("queue 'r'", RecoveryRisk::subject);
     }
 
     @Test

@@ -251,6 +251,9 @@ class FreshStartTest extends RecoveryFixture {
         assertThat(point.warnings()).singleElement().asString().contains("News of shop.war");
         assertThat(plan.endpoints()).hasSize(2);
         assertThat(plan.risks()).extracting(RecoveryRisk::subject).containsExactly("queue 'r'", "News of shop.war");
+        assertThat(plan.risks().get(1).text())
+                .contains("its endpoint is unknown")
+                .doesNotContain("is not redone");
     }
 
     @Test

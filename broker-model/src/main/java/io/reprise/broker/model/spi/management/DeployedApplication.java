@@ -26,7 +26,7 @@ public record DeployedApplication(
     /**
      * A message-driven bean.
      *
-     * @param endpointName empty if the bean is not active on a durable endpoint of this broker
+     * @param endpointName empty unless the bean has been active on a durable endpoint of this broker since it was deployed
      * @param dataSources the JNDI names that its transactions have used since it was activated
      */
     @SinceLevel(4)

@@ -155,7 +155,7 @@ class RemoteRedoTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"AMQP_TRANSACTED", "CORE_TRANSACTED", "MQTT"})
+    @EnumSource(names = {"AMQP_TRANSACTED", "CORE_TRANSACTED", "MQTT", "HTTP"})
     void thePlanAndTheResultSayThatARemoteConsumerIsNotRestarted(Kind kind) throws Exception {
         Consumer consumer = backUpAndProcess(kind, 1);
         List<RecoveryRisk> planned = recoveries
