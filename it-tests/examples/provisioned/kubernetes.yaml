@@ -84,8 +84,16 @@ spec:
             httpGet: {path: /health/live, port: management}
             timeoutSeconds: 5
           # Both nodes are unready for a few seconds during a takeover, which must not remove them from the service.
+          # Nor must a recovery, which stops the application. So every check counts except WildFly's deployments-status.
           readinessProbe:
-            httpGet: {path: /health/ready, port: management}
+            exec:
+              command:
+                - bash
+                - -c
+                - |
+                  checks=$(curl -sS --noproxy '*' --max-time 3 http://127.0.0.1:9990/health/ready) && echo "$checks" &&
+                    [[ $checks == *'"reprise-ready","status":"UP"'* ]] &&
+                    [[ ${checks/'"deployments-status","status":"DOWN"'} != *'","status":"DOWN"'* ]]
             periodSeconds: 5
             timeoutSeconds: 3
             failureThreshold: 4

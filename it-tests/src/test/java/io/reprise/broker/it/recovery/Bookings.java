@@ -54,7 +54,8 @@ final class Bookings implements AutoCloseable {
         PageShell.wrapDatabaseClients(folder, SharedDatabase.server());
         client.createReplayLog("recovery", Map.of("maxSpoolUsage", 100));
         for (String name : ALL) {
-            database.execute("CREATE OR REPLACE DATABASE " + name);
+            database.execute("DROP DATABASE IF EXISTS " + name);
+            database.execute("CREATE DATABASE " + name);
             database.execute("CREATE TABLE " + name + ".booked (number INT NOT NULL)");
             client.createQueue(name, Map.of("accessType", "non-exclusive", "maxRedelivery", 8));
             client.subscribe(name, "bookings");

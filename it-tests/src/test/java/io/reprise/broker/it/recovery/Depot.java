@@ -70,7 +70,10 @@ final class Depot implements AutoCloseable {
                         .withUser(HR_ADMIN)
                         .withUser(HR_ADMIN_AND_MONITOR)
                         .withProperty("jboss.https.port", "0"),
-                2);
+                2,
+                List.of(
+                        "/extension=org.wildfly.extension.microprofile.health-smallrye:add",
+                        "/subsystem=microprofile-health-smallrye:add(security-enabled=false)"));
     }
 
     void start() {
@@ -177,6 +180,15 @@ final class Depot implements AutoCloseable {
 
     void manage(int node, String operation) {
         server(node).call(Operations.createOperation(operation, Operations.createAddress("deployment", ARCHIVE)));
+    }
+
+    void stopDelivery(int node, String archive, Class<?> bean) {
+        ModelNode address = Operations.createAddress("deployment", archive);
+        if (archive.endsWith(".ear")) {
+            address.add("subdeployment", "beans.jar");
+        }
+        address.add("subsystem", "ejb3").add("message-driven-bean", bean.getSimpleName());
+        server(node).call(Operations.createOperation("stop-delivery", address));
     }
 
     /** Counts how often the first node has begun to deploy an archive. */

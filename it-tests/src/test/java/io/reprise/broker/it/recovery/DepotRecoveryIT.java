@@ -1,6 +1,7 @@
 package io.reprise.broker.it.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.it.cli.Cli;
 import io.reprise.broker.it.recovery.depot.AuditBean;
@@ -19,6 +20,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
@@ -77,6 +79,56 @@ class DepotRecoveryIT {
         assertThat(depot.broker().depth("receipts")).isEqualTo(65);
         depot.process("notes", 120);
         assertThat(depot.events()).hasSize(195);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {Depot.ARCHIVE, "depot-2.1.ear"})
+    void beansWhoseDeliveryIsStoppedAreRecoveredWithoutARisk(String archive) throws SQLException {
+        depot.deploy(1, archive, ParcelBean.class, NoteBean.class);
+        depot.process("parcels", 3);
+        depot.backUp("--application " + archive).ok();
+        depot.process("parcels", 5);
+        depot.process("notes", 2);
+        depot.stopDelivery(1, archive, ParcelBean.class);
+        depot.stopDelivery(1, archive, NoteBean.class);
+
+        assertThat(depot.recover("").ok())
+                .contains("write to java:jboss/datasources/Depot.", "Redid 7 messages")
+                .doesNotContainIgnoringCase("risk");
+        assertThat(depot.parcels()).isEqualTo(8);
+
+        depot.stopDelivery(1, archive, NoteBean.class);
+        assertThat(depot.backUp("--application " + archive).ok()).contains("for notes, parcels.");
+
+        depot.reset();
+        depot.deploy(1, archive, ParcelBean.class);
+        assertThat(depot.backUp("--application " + archive).ok()).contains("for parcels.");
+    }
+
+    @Test
+    void theManifestsProbesPassDuringARecoveryButNotOnASuspendedServer(@TempDir Path folder) throws Exception {
+        ManifestProbes probes =
+                new ManifestProbes(folder, depot.cluster.node(1).server().managementPort());
+        ConditionFactory soon = Awaitility.await().atMost(Depot.TIMEOUT);
+        depot.deploy(1, Depot.ARCHIVE, ParcelBean.class);
+        depot.backUp(APPLICATION).ok();
+        soon.untilAsserted(probes::assertAllPass);
+
+        depot.command().run("recover nightly --pause --yes").ok();
+
+        assertThatThrownBy(() -> probes.get("/health/ready")).hasMessageContaining("error: 503");
+        soon.untilAsserted(probes::assertAllPass);
+        depot.broker().sendToQueue("parcels", "during the restore");
+        depot.command().run("recover nightly --restored").ok();
+        soon.until(() -> depot.parcels() == 1);
+
+        depot.server(1).call(Operations.createOperation("suspend"));
+        try {
+            soon.untilAsserted(() -> assertThatThrownBy(probes::assertAllPass).hasMessageContaining("SUSPENDED"));
+        } finally {
+            depot.server(1).call(Operations.createOperation("resume"));
+        }
+        soon.untilAsserted(probes::assertAllPass);
     }
 
     @Test
