@@ -67,7 +67,8 @@ class BackupTest {
 
     @BeforeEach
     void emptyTheSchema() throws SQLException {
-        execute("CREATE OR REPLACE DATABASE " + EmbeddedMariaDb.DATABASE);
+        execute("DROP DATABASE " + EmbeddedMariaDb.DATABASE);
+        execute("CREATE DATABASE " + EmbeddedMariaDb.DATABASE);
     }
 
     @AfterAll

@@ -33,15 +33,6 @@ class PointInTimeRecoveryTest {
     private static final ManualPage PAGE = ManualPage.named("backup.md");
     private static final String TIME_ON_PAGE = "2026-03-14 10:29:00";
 
-    /** Points the tools at the test's server, as the option files do on a database host. */
-    private static final String TOOLS = """
-            login="--no-defaults --host=127.0.0.1 --port=$PORT --user=$LOGIN --password=$PASSWORD"
-            mariadb() { command mariadb $login "$@"; }
-            mariadb-dump() { command mariadb-dump $login "$@"; }
-            mariadb-binlog() { command mariadb-binlog --no-defaults "$@"; }
-            mariadb-backup() { command mariadb-backup $login --datadir="$DATA" "$@"; }
-            """;
-
     private static final Properties ORIGINAL_PROPERTIES =
             (Properties) System.getProperties().clone();
 
@@ -69,7 +60,7 @@ class PointInTimeRecoveryTest {
                 origin = broker.administration().vpn().origin();
                 backUpUnderLoad(broker);
             }
-            run(server, "original", "mariadb -e 'DROP DATABASE reprise'");
+            run(server, "mariadb -e 'DROP DATABASE reprise'");
         }
     }
 
@@ -78,7 +69,7 @@ class PointInTimeRecoveryTest {
         try (BackupLoad load = new BackupLoad(broker, ledger)) {
             BackupTest.awaitMore(ledger, 50);
             String nextFile = "mariadb -e 'FLUSH BINARY LOGS'\n";
-            run(original, "original", nextFile + PAGE.commands("--master-data") + PAGE.commands("--backup") + nextFile);
+            run(original, nextFile + PAGE.commands("--master-data") + PAGE.commands("--backup") + nextFile);
             BackupTest.awaitMore(ledger, 50);
             before = ledger.snapshot();
             stopTime = LocalDateTime.now(ZoneOffset.UTC).withNano(0).plusSeconds(1);
@@ -98,7 +89,7 @@ class PointInTimeRecoveryTest {
         useServerFolder("new-wildfly");
 
         try (EmbeddedMariaDb server = EmbeddedMariaDb.start(settings("loaded"))) {
-            run(server, "loaded", PAGE.commands("CHANGE MASTER") + rollForward());
+            run(server, PAGE.commands("CHANGE MASTER") + rollForward());
 
             assertRecovered(server);
         }
@@ -107,11 +98,10 @@ class PointInTimeRecoveryTest {
     @Test
     void aPhysicalBackupIsRolledForwardAndTheFormerServerNoticesTheRestore() throws Exception {
         useServerFolder("wildfly");
-        Files.createDirectories(folder.resolve("copied/data"));
 
-        run(original, "copied", PAGE.commands("--copy-back"));
         try (EmbeddedMariaDb server = EmbeddedMariaDb.start(settings("copied"))) {
-            run(server, "copied", rollForward());
+            new PageShell(folder).restoreFiles(server, PAGE.commands("--copy-back"));
+            run(server, rollForward());
 
             assertRecovered(server);
         }
@@ -139,14 +129,7 @@ class PointInTimeRecoveryTest {
                 .replace(TIME_ON_PAGE, stopTime.format(DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss")));
     }
 
-    private static void run(EmbeddedMariaDb server, String serverFolder, String script) throws Exception {
-        new PageShell(folder)
-                .with(Map.of(
-                        "TZ", "UTC",
-                        "PORT", Integer.toString(server.port()),
-                        "LOGIN", server.user(),
-                        "PASSWORD", server.password(),
-                        "DATA", folder.resolve(serverFolder).resolve("data").toString()))
-                .run(TOOLS + script);
+    private static void run(EmbeddedMariaDb server, String script) throws Exception {
+        new PageShell(folder).withDatabase(server).with(Map.of("TZ", "UTC")).run(script);
     }
 }

@@ -20,7 +20,7 @@ final class PageExamples {
     private static final Pattern BLOCK = Pattern.compile(
             "^ *```sh\\n(.*?)^ *```(?:\\s+```(json|text)\\n(.*?)^ *```)?", Pattern.DOTALL | Pattern.MULTILINE);
     private static final Pattern ASSIGNMENT = Pattern.compile("([A-Z]+)=(.*)");
-    private static final Pattern CAPTURE = Pattern.compile("([A-Z]+)=\\$\\((.*) \\| jq -r (?:\\.data)?\\.(\\w+)\\)");
+    private static final Pattern CAPTURE = Pattern.compile("([A-Z]+)=\\$\\((.*) \\| jq -e?r (?:\\.data)?\\.(\\w+)\\)");
     private static final Pattern FUNCTION = Pattern.compile("(\\w+)\\(\\) \\{ (.*) \"\\$@\"; }");
 
     private final Map<String, String> variables = new HashMap<>();
@@ -79,7 +79,10 @@ final class PageExamples {
             } else if (line.startsWith("reprise ")) {
                 List<String> words = ShellWords.of(line, variables);
                 calls.add(new CommandExample(line, words.subList(1, words.size()), ""));
-            } else if (!line.isEmpty() && !line.startsWith("#") && !line.startsWith("export ")) {
+            } else if (!line.isEmpty()
+                    && !line.startsWith("#")
+                    && !line.startsWith("export ")
+                    && !line.equals("set -o pipefail")) {
                 calls.add(call(line));
             }
         }

@@ -3,6 +3,7 @@ package io.reprise.broker.it.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.it.server.WildFlyHome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /** Runs the manual's commands in Bash, in one folder. It stops at the first command that fails. */
@@ -65,14 +65,33 @@ public final class PageShell {
 
     /** Writes a script for each client into a folder. */
     public static void wrapDatabaseClients(Path tools, EmbeddedMariaDb server) throws IOException {
-        for (String name : List.of("mariadb", "mariadb-dump")) {
-            Path script = Files.writeString(
-                    tools.resolve(name), """
-                    #!/bin/sh
-                    exec /usr/bin/%s --no-defaults --skip-ssl --host=127.0.0.1 --port=%d --user=%s --password=%s "$@"
-                    """.formatted(name, server.port(), server.user(), server.password()));
-            assertThat(script.toFile().setExecutable(true)).isTrue();
-        }
+        String login = "--skip-ssl --host=127.0.0.1 --port=%d --user=%s --password=%s"
+                .formatted(server.port(), server.user(), server.password());
+        wrap(tools, "mariadb", login);
+        wrap(tools, "mariadb-dump", login);
+        wrap(tools, "mariadb-binlog", "");
+        wrap(tools, "mariadb-backup", login + " --datadir='" + dataDirectory(server) + "'");
+    }
+
+    private static void wrap(Path tools, String name, String options) throws IOException {
+        Path script = Files.writeString(tools.resolve(name), """
+                #!/bin/sh
+                exec /usr/bin/%s --no-defaults %s "$@"
+                """.formatted(name, options));
+        assertThat(script.toFile().setExecutable(true)).isTrue();
+    }
+
+    private static Path dataDirectory(EmbeddedMariaDb server) {
+        return server.log().resolveSibling("data");
+    }
+
+    /** Stops a server, empties its data directory, runs a script that fills it, and starts the server. */
+    public void restoreFiles(EmbeddedMariaDb server, String script) throws IOException, InterruptedException {
+        server.stop();
+        FileTree.delete(dataDirectory(server));
+        Files.createDirectory(dataDirectory(server));
+        withDatabase(server).run(script);
+        server.start();
     }
 
     /** Asserts that the script succeeds, and returns its output and errors. */

@@ -10,6 +10,7 @@ import io.reprise.broker.it.manual.ManualPage;
 import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.it.shop.MailService;
+import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.TestSchema;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,9 +20,12 @@ import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import org.awaitility.core.ConditionFactory;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
@@ -41,6 +45,7 @@ class ProductionPageIT {
     private static final Pattern ADVICE = Pattern.compile("\"adviceName\": ?\"([^\"]+)\"");
     private static final String PASSWORD = Installation.PASSWORD;
     private static final int BATCH = 5;
+    private static final Duration REQUEST_PACE = Duration.ofMillis(40);
 
     private static final Properties ORIGINAL_PROPERTIES =
             (Properties) System.getProperties().clone();
@@ -49,6 +54,7 @@ class ProductionPageIT {
     @TempDir
     Path folder = Path.of("");
 
+    private final List<String> webRequests = new ArrayList<>();
     private EmbeddedMariaDb primary;
     private PageShell shell;
     private int sent;
@@ -101,12 +107,15 @@ class ProductionPageIT {
         for (Team team : TEAMS) {
             root.execute("CREATE DATABASE " + team.application());
             root.execute("CREATE TABLE " + team.application() + ".work (item VARCHAR(40))");
-            ShrinkWrap.create(WebArchive.class)
-                    .addClasses(TeamWork.class, team.bean)
-                    .as(ZipExporter.class)
+            WebArchive archive = ShrinkWrap.create(WebArchive.class).addClasses(TeamWork.class, team.bean);
+            if (team == Team.HR) {
+                archive.addClass(HireServlet.class);
+            }
+            archive.as(ZipExporter.class)
                     .exportTo(folder.resolve(team.application() + ".war").toFile());
         }
 
+        root.execute("CREATE TABLE hr.request (item VARCHAR(40))");
         ShippedServer.unpackInto(folder.resolve("wildfly"));
         shell = new PageShell(folder)
                 .withDatabase(primary)
@@ -192,15 +201,14 @@ class ProductionPageIT {
         awaitRows(rootOf(primary));
     }
 
-    private void clearAdvice(EmbeddedMariaDb replica) throws IOException, SQLException, InterruptedException {
-        eventually().until(() -> rootOf(primary).column("XA RECOVER"), List::isEmpty);
-        follow("--all-databases");
+    private void clearAdvice(EmbeddedMariaDb replica) throws Exception {
+        followUnderLoad("GRANT REPLICATION");
+        new PageShell(folder).restoreFiles(replica, PAGE.commands("--copy-back"));
         new PageShell(folder)
                 .withDatabase(replica)
                 .run(PAGE.commands("START SLAVE").replace("'db1'", "'127.0.0.1', MASTER_PORT = " + primary.port()));
-        TestSchema copy = new TestSchema(replica.jdbcUrl(), primary.user(), primary.password());
         send(BATCH);
-        awaitRows(copy);
+        awaitRows(rootOf(replica));
 
         primary.stop();
         primary.start();
@@ -209,9 +217,35 @@ class ProductionPageIT {
         eventually().untilAsserted(() -> assertThat(advice()).containsOnly("no-recent-restore-point"));
 
         send(BATCH);
-        awaitRows(copy);
-        follow("restore-point");
+        awaitRows(new TestSchema(replica.jdbcUrl(), primary.user(), primary.password()));
+
+        followUnderLoad("backup.tmp", "--application shop.war", "--application hr.war");
         assertThat(advice()).isEmpty();
+    }
+
+    /** Both teams' beans work meanwhile, and HR's messages come from web requests. Each block is followed by a new binary log. */
+    private void followUnderLoad(String... texts) throws Exception {
+        FutureTask<Boolean> commands = new FutureTask<>(() -> {
+            for (String text : texts) {
+                follow(text);
+                rootOf(primary).execute("FLUSH BINARY LOGS");
+            }
+            return true;
+        });
+        RepriseClient shop = Team.SHOP.broker();
+        new Thread(commands, "checklist").start();
+        do {
+            shop.sendToQueue(Team.SHOP.queue, Team.SHOP.item(sent));
+            String hire = Team.HR.item(sent++);
+            ShippedServer.HTTP_URI
+                    .resolve("/hr/hire?" + hire)
+                    .toURL()
+                    .openStream()
+                    .close();
+            webRequests.add(hire);
+            LockSupport.parkNanos(REQUEST_PACE.toNanos());
+        } while (!commands.isDone());
+        commands.get();
     }
 
     /** Both teams lose their rows and confirmations by mistake, and then the data folder is lost. Returns a time before that. */
@@ -234,15 +268,15 @@ class ProductionPageIT {
         FileTree.copy(folder.resolve("db1-logs"), folder.resolve("binlogs"));
         try (EmbeddedMariaDb replacement =
                 EmbeddedMariaDb.start(serverSettings("db3").onPort(primary.port()))) {
-            createUsers(rootOf(replacement));
+            new PageShell(folder).restoreFiles(replacement, backup.commands("--copy-back"));
             new PageShell(folder)
                     .withDatabase(replacement)
                     .with(Map.of("TZ", "UTC"))
-                    .run(backup.commands("CHANGE MASTER")
-                            + backup.commands("--stop-datetime")
+                    .run(backup.commands("--stop-datetime")
                                     .replace(
                                             "2026-03-14 10:29:00",
-                                            time.format(DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss"))));
+                                            time.format(DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss")))
+                            + backup.commands("UPDATE reprise.vpn"));
             try (PageShell.Running server = startWildFly(mail)) {
                 awaitReady(server);
                 send(BATCH);
@@ -284,6 +318,10 @@ class ProductionPageIT {
     }
 
     private void awaitRows(TestSchema server) {
+        eventually()
+                .ignoreExceptionsInstanceOf(SQLException.class)
+                .untilAsserted(() -> assertThat(server.column("SELECT item FROM hr.request"))
+                        .containsExactlyInAnyOrderElementsOf(webRequests));
         for (Team team : TEAMS) {
             eventually()
                     .untilAsserted(() -> assertThat(server.column("SELECT item FROM " + team.application() + ".work"))

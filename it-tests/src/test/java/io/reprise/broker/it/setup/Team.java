@@ -41,9 +41,11 @@ enum Team {
         return Installation.client().ofVpn(vpn);
     }
 
+    String item(int number) {
+        return application() + "-" + number;
+    }
+
     List<String> items(int from, int to) {
-        return IntStream.range(from, to)
-                .mapToObj(item -> application() + "-" + item)
-                .toList();
+        return IntStream.range(from, to).mapToObj(this::item).toList();
     }
 }
