@@ -58,6 +58,7 @@ class ArchitectureTest {
         "io.reprise.broker.engine.log..",
         "io.reprise.broker.engine.state..",
         "io.reprise.broker.engine.collection..",
+        "io.reprise.broker.engine.room..",
         "io.reprise.broker.engine.routing..",
         "io.reprise.broker.engine.slot..",
         "io.reprise.broker.engine.redelivery..",

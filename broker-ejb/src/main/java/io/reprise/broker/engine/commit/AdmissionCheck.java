@@ -141,11 +141,20 @@ public final class AdmissionCheck {
                 .name();
     }
 
+    /** Turns an answer of {@link io.reprise.broker.engine.room.Room} into a rejection; null if it gives no reason. */
+    public static @Nullable Rejection forLackOfRoom(EndpointConfig endpoint, @Nullable String reason) {
+        return reason == null ? null : rejection(endpoint, ErrorCode.VPN_QUOTA_EXCEEDED, reason);
+    }
+
     private static Rejection rejection(EndpointConfig endpoint, ErrorCode code, String actual, String allowed) {
+        return rejection(endpoint, code, actual + ", allowed: " + allowed);
+    }
+
+    private static Rejection rejection(EndpointConfig endpoint, ErrorCode code, String reason) {
         RejectToSender policy = endpoint.settings().rejectMsgToSender();
         boolean toSender = policy == RejectToSender.ALWAYS
                 || policy == RejectToSender.WHEN_ENABLED && code != ErrorCode.INGRESS_DISABLED;
-        return new Rejection(code, toSender, endpoint.label() + " refused: " + actual + ", allowed: " + allowed);
+        return new Rejection(code, toSender, endpoint.label() + " refused: " + reason);
     }
 
     /**

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.live.LiveFeed;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
+import io.reprise.broker.engine.room.VpnUsage;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.state.VpnSummary;
 import io.reprise.broker.engine.store.AppendResult;
@@ -56,6 +57,7 @@ final class Committer implements Runnable {
     private final DeliveryMarkQueue marks;
     private final ReplayLogQuota logQuota;
     private final ParkedPublishes parked;
+    private final VpnUsage usage;
     private final InstantSource clock;
     private final CommitCounters counters;
     private final CommitListener listener;
@@ -76,7 +78,8 @@ final class Committer implements Runnable {
             Intake intake,
             DeliveryMarkQueue marks,
             ReplayLogQuota logQuota,
-            ParkedPublishes parked) {
+            ParkedPublishes parked,
+            VpnUsage usage) {
         this.store = dependencies.store();
         this.state = dependencies.state();
         this.directory = dependencies.directory();
@@ -90,6 +93,7 @@ final class Committer implements Runnable {
 
         this.logQuota = logQuota;
         this.parked = parked;
+        this.usage = usage;
         this.heads = dependencies.heads();
         this.currentDraft = new Draft(state, heads, dispatch, new DraftHistory(directory, 0), 0, store.formatLevel());
         this.summary = VpnSummary.of(state);
@@ -109,6 +113,7 @@ final class Committer implements Runnable {
     @Override
     public void run() {
         try {
+            usage.open();
             boolean keepRunning = true;
             while (keepRunning) {
                 intake.awaitCallers();
@@ -116,6 +121,7 @@ final class Committer implements Runnable {
                 keepRunning = !intake.isDrained() && runTimedCycle();
             }
         } finally {
+            usage.close();
             rejectWaiting();
         }
     }
@@ -243,6 +249,7 @@ final class Committer implements Runnable {
         steps.incrementAndGet();
         try {
             task.run();
+            usage.refresh();
             summary = VpnSummary.of(state);
             task.settle(Outcomes.DONE);
         } catch (RuntimeException e) {
@@ -402,6 +409,7 @@ final class Committer implements Runnable {
             long trimmedBytesBefore = state.log().trimmedBytes();
             state.apply(entry.commitNo(), head, entry.head().length, entry.bodyBytes());
             heads.committed(head);
+            usage.committed(head);
             summary = VpnSummary.of(state);
             counters.trimmed(
                     state.log().trimmedCount() - trimmedBefore,

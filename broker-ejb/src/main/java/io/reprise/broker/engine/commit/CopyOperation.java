@@ -109,6 +109,10 @@ public final class CopyOperation extends Operation {
                 addedBytes,
                 overflow.limitBytes(endpoint, endpointState, addedBytes),
                 original.sizeBytes());
+        if (rejection == null && movedFrom == null) {
+            rejection = AdmissionCheck.forLackOfRoom(
+                    endpoint, core.room().check(endpointId, original.sizeBytes(), addedBytes, draft.addedBytes()));
+        }
         if (rejection != null) {
             settle(rejection.rejected());
             return true;

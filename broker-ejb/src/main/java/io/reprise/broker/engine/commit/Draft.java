@@ -96,6 +96,9 @@ public final class Draft {
     public static final class EndpointDelta {
         public long messages;
         public long bytes;
+
+        /** The size of the messages that the draft moves from here to dead message queues. */
+        public long deadLetterBytes;
         /** Whether the draft places a message here. The net change hides one whose reservation ends. */
         public boolean placed;
         /** The newest message that this draft places on a last-value queue, or 0. */
@@ -547,6 +550,7 @@ public final class Draft {
     public void removeDeadLettered(AckRef ref, Removal reason) {
         remove(ref, reason);
         removals.markDeadLettered(ref, reason);
+        added(ref.endpointId()).deadLetterBytes += ref.sizeBytes();
     }
 
     public void markBranchTouched(BranchId branch) {

@@ -3,12 +3,14 @@ package io.reprise.broker.engine.commit;
 import io.reprise.broker.engine.log.DelayedSlots;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.room.HeapCosts;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Tracks the latest sequence number and the stored snapshot (retained message) of each subject (topic) [LOG.md L28].
@@ -27,6 +29,9 @@ public final class SubjectHeads {
     private final Map<String, Head> withSnapshot = new HashMap<>();
     /** In least-recently-used order. */
     private final LinkedHashMap<String, Head> withoutSnapshot = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** The total length of the names in both maps. */
+    private long nameLengths;
 
     /**
      * The state of one subject.
@@ -85,15 +90,30 @@ public final class SubjectHeads {
     }
 
     private void put(String subject, Head head) {
+        long before = size();
         if (head.snapshotMsgId() != 0) {
             withoutSnapshot.remove(subject);
             withSnapshot.put(subject, head);
-            return;
+        } else {
+            withoutSnapshot.put(subject, head);
         }
-        withoutSnapshot.put(subject, head);
+        nameLengths += (size() - before) * subject.length();
         if (withoutSnapshot.size() > MAX_WITHOUT_SNAPSHOT) {
-            withoutSnapshot.keySet().remove(withoutSnapshot.keySet().iterator().next());
+            String oldest = withoutSnapshot.keySet().iterator().next();
+            withoutSnapshot.remove(oldest);
+            nameLengths -= oldest.length();
         }
+    }
+
+    private int size() {
+        return withSnapshot.size() + withoutSnapshot.size();
+    }
+
+    /** Returns the heap that the subjects take here and for live subscribers. A deleted snapshot stops counting at once. */
+    long heapBytes(VpnState state) {
+        long snapshots = state.snapshots().messages() - delayed.messages();
+        return HeapCosts.ofSubjects(
+                snapshots + withoutSnapshot.size(), nameLengths / Math.max(1, size()), delayed.messages());
     }
 
     /** Updates the subjects from a log entry (commit) that has been stored. */
@@ -127,13 +147,20 @@ public final class SubjectHeads {
 
     /** Evicts the subjects that have no snapshot and no message since the given time, in epoch milliseconds. */
     void forgetOlderThan(long millis, VpnState state) {
-        withoutSnapshot.values().removeIf(head -> head.positionMillis() < millis);
+        forget(withoutSnapshot, head -> head.positionMillis() < millis);
         if (withSnapshot.size() + delayed.messages() == state.snapshots().messages()) {
             return; // no snapshot has been removed
         }
-        withSnapshot
-                .values()
-                .removeIf(head ->
-                        head.positionMillis() < millis && !state.snapshots().contains(head.snapshotMsgId()));
+        forget(
+                withSnapshot,
+                head -> head.positionMillis() < millis && !state.snapshots().contains(head.snapshotMsgId()));
+    }
+
+    private void forget(Map<String, Head> subjects, Predicate<Head> unneeded) {
+        subjects.entrySet().removeIf(subject -> {
+            boolean forgotten = unneeded.test(subject.getValue());
+            nameLengths -= forgotten ? subject.getKey().length() : 0;
+            return forgotten;
+        });
     }
 }

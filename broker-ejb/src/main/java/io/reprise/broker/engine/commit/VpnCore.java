@@ -14,6 +14,9 @@ import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.live.LiveFeed;
 import io.reprise.broker.engine.log.Effect.Quiesced;
 import io.reprise.broker.engine.match.RoutingTable;
+import io.reprise.broker.engine.room.BacklogMemory;
+import io.reprise.broker.engine.room.Room;
+import io.reprise.broker.engine.room.VpnUsage;
 import io.reprise.broker.engine.state.EntryIndex;
 import io.reprise.broker.engine.state.HistoryChanges;
 import io.reprise.broker.engine.state.Holdings;
@@ -61,6 +64,7 @@ public final class VpnCore {
     private final Committer committer;
     private final EngineSettings settings;
     private final OverflowControl overflow;
+    private final Room room;
     private final ReplayLogQuota logQuota;
     private final ParkedPublishes parked;
     private final DispatchTimer timer;
@@ -87,7 +91,8 @@ public final class VpnCore {
             CommitListener listener,
             Function<VpnCore, SettlementSink> settlements,
             Duration maxFailurePause,
-            MemoryBudget memory) {
+            MemoryBudget memory,
+            BacklogMemory backlogMemory) {
         this.store = store;
         this.state = state;
         this.directory = directory;
@@ -115,6 +120,7 @@ public final class VpnCore {
                 maxFailurePause));
         directory.all().forEach(endpoint -> dispatch.load(endpoint, state.endpoint(endpoint.id()), state));
         this.overflow = new OverflowControl(dispatch);
+        this.room = new Room(new VpnUsage(state, directory, backlogMemory, () -> heads.heapBytes(state)), directory);
         this.logQuota = new ReplayLogQuota(state, directory);
         this.parked = new ParkedPublishes(
                 logQuota, intake, counters, listener, settings.replayLogWait().toNanos(), settings.intakeKib() * 1024L);
@@ -126,7 +132,8 @@ public final class VpnCore {
                 intake,
                 marks,
                 logQuota,
-                parked);
+                parked,
+                room.usage());
     }
 
     /** Runs the committer on the calling thread until {@link #close} or a fatal error, and returns why it stopped. */
@@ -208,6 +215,10 @@ public final class VpnCore {
 
     public OverflowControl overflow() {
         return overflow;
+    }
+
+    public Room room() {
+        return room;
     }
 
     public ReplayLogQuota replayLogQuota() {

@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
  *
  * @param node this server's name, which is reported to other servers that find it owning a VPN
  * @param memoryBytes the memory budget of the broker; 0 derives it from the heap
+ * @param backlogMemoryBytes the heap that stored messages may take; 0 derives it from the heap
  */
 public record EngineSettings(
         String node,
@@ -24,6 +25,7 @@ public record EngineSettings(
         Duration snapshotFlushInterval,
         long maxPublisherIds,
         long memoryBytes,
+        long backlogMemoryBytes,
         Duration maxFailurePause,
         Duration stuckDeliveryAge) {
     private static final long MIB = 1 << 20;
@@ -47,6 +49,7 @@ public record EngineSettings(
                 configuration.millis(EngineKeys.SNAPSHOT_FLUSH_INTERVAL),
                 configuration.number(EngineKeys.MAX_PUBLISHER_IDS),
                 configuration.number(EngineKeys.MEMORY_BUDGET) * MIB,
+                configuration.number(EngineKeys.BACKLOG_MEMORY) * MIB,
                 configuration.millis(EngineKeys.MAX_FAILURE_PAUSE),
                 configuration.millis(EngineKeys.STUCK_DELIVERY_AGE));
     }

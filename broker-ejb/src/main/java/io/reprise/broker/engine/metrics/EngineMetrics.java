@@ -7,6 +7,7 @@ import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.reprise.broker.engine.commit.CommitListener;
+import io.reprise.broker.engine.room.BacklogMemory;
 import io.reprise.broker.engine.state.StorageUsage;
 import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.model.error.ErrorCode;
@@ -97,8 +98,8 @@ public final class EngineMetrics {
                         EndpointSeries::omitted);
     }
 
-    public void registerMemory(MemoryBudget budget, ThreadFailures failures) {
-        new MemoryMetrics(registry, budget).register(failures);
+    public void registerMemory(MemoryBudget budget, BacklogMemory backlogs, ThreadFailures failures) {
+        new MemoryMetrics(registry, budget, backlogs).register(failures);
     }
 
     /** Registers InnoDB's history list length, which shows how far its purge is behind. */

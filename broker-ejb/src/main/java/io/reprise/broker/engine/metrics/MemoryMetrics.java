@@ -3,13 +3,14 @@ package io.reprise.broker.engine.metrics;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.reprise.broker.engine.room.BacklogMemory;
 import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.memory.MemoryUse;
 import java.util.EnumSet;
 
-/** The metrics of the memory budget and of failed threads. They have no VPN label, because all VPNs share both. */
-record MemoryMetrics(PrometheusRegistry registry, MemoryBudget budget) {
+/** The metrics of memory and of failed threads. They have no VPN label, because all VPNs share both. */
+record MemoryMetrics(PrometheusRegistry registry, MemoryBudget budget, BacklogMemory backlogs) {
     void register(ThreadFailures failures) {
         GaugeWithCallback.builder()
                 .name("reprise_memory_budget_bytes")
@@ -22,6 +23,16 @@ record MemoryMetrics(PrometheusRegistry registry, MemoryBudget budget) {
                 .labelNames("use")
                 .callback(callback ->
                         EnumSet.allOf(MemoryUse.class).forEach(use -> callback.call(budget.usedBytes(use), use.slug())))
+                .register(registry);
+        GaugeWithCallback.builder()
+                .name("reprise_memory_backlog_limit_bytes")
+                .help("Heap that stored messages may take before sends to the large holders are refused.")
+                .callback(callback -> callback.call(backlogs.limitBytes()))
+                .register(registry);
+        GaugeWithCallback.builder()
+                .name("reprise_memory_backlog_bytes")
+                .help("Heap that backlogs, keys and subjects take, counted by their known sizes.")
+                .callback(callback -> callback.call(backlogs.usedBytes()))
                 .register(registry);
         CounterWithCallback.builder()
                 .name("reprise_memory_shed_messages_total")

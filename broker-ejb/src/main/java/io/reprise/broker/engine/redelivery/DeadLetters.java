@@ -19,6 +19,7 @@ import io.reprise.broker.engine.log.DeadLetterEvent;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.ReplayScope;
+import io.reprise.broker.engine.room.Room;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.traffic.Traffic;
 import io.reprise.broker.model.delivery.DeadLetter;
@@ -26,7 +27,6 @@ import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.endpoint.OverflowPolicy;
 import io.reprise.broker.model.management.RetryObstacle;
 import java.util.HashSet;
 import java.util.List;
@@ -43,11 +43,13 @@ final class DeadLetters {
     private final EndpointDirectory directory;
     private final OverflowControl overflow;
     private final VpnDispatch dispatch;
+    private final Room room;
 
     DeadLetters(VpnCore core) {
         this.directory = core.directory();
         this.overflow = core.overflow();
         this.dispatch = core.dispatch();
+        this.room = core.room();
     }
 
     /**
@@ -74,7 +76,16 @@ final class DeadLetters {
             draft.remove(ref, toRemoval(reason));
             return true;
         }
-        if (target == null || target.id() == source.id() || tryAdmit(target, slot.sizeBytes(), true, draft) != null) {
+        if (target == null
+                || target.id() == source.id()
+                || tryAdmit(target, slot.sizeBytes(), true, draft) != null
+                || slot.sizeBytes()
+                        > shareBytes(
+                                source,
+                                target,
+                                reason,
+                                draft.added(target.id()).bytes,
+                                draft.added(source.id()).deadLetterBytes)) {
             recordDisposal(source, reason, Traffic.Disposal.MOVE_FAILED);
             return false;
         }
@@ -184,7 +195,33 @@ final class DeadLetters {
         boolean deletesIneligible = shouldDelete(source, reason, target, false);
         return target == null || target.id() == source.id()
                 ? new DeadLetterCapacity(-1, 0, deletesIneligible)
-                : new DeadLetterCapacity(freeBytes(target), target.settings().maxDeadLetterBytes(), deletesIneligible);
+                : new DeadLetterCapacity(
+                        Math.min(freeBytes(target), shareBytes(source, target, reason, 0, 0)),
+                        target.settings().maxDeadLetterBytes(),
+                        deletesIneligible);
+    }
+
+    /** Returns the size of the largest dead letter that leaves room for other endpoints, given what the entry being built adds. */
+    private long shareBytes(
+            EndpointConfig source, EndpointConfig target, DeathReason reason, long addedToTarget, long addedBySource) {
+        // A dead letter takes more heap than a held message, and a whole backlog can expire without a send to refuse.
+        if (isExpiry(reason) && room.checkHeap(source.id()) != null) {
+            return -1;
+        }
+        EndpointDispatch queue = dispatch.endpoint(target.id());
+        return queue == null || ignoresQuota(queue) || discardsOldest(queue)
+                ? Long.MAX_VALUE
+                : room.maxDeadLetterBytes(
+                        source.id(), target, queue.storedSummary().usedBytes() + addedToTarget, addedBySource);
+    }
+
+    private static boolean ignoresQuota(EndpointDispatch queue) {
+        return queue.config().settings().isLastValueQueue()
+                || queue.storedSummary().replay().state().holdsBack();
+    }
+
+    private static boolean discardsOldest(EndpointDispatch queue) {
+        return OverflowControl.discardsOld(queue.config().settings()) && queue.canDiscard();
     }
 
     private long freeBytes(EndpointConfig target) {
@@ -193,13 +230,13 @@ final class DeadLetters {
         if (targetDispatch == null || !settings.ingressEnabled()) {
             return -1;
         }
-        if (settings.isLastValueQueue()
-                || targetDispatch.storedSummary().replay().state().holdsBack()) {
+        if (ignoresQuota(targetDispatch)) {
             return Long.MAX_VALUE;
         }
-        boolean discardsOldest = settings.overflowPolicy() == OverflowPolicy.DISCARD_OLD && targetDispatch.canDiscard();
         return settings.maxSpoolBytes()
-                - (discardsOldest ? 0 : targetDispatch.storedSummary().usedBytes());
+                - (discardsOldest(targetDispatch)
+                        ? 0
+                        : targetDispatch.storedSummary().usedBytes());
     }
 
     private void place(MessageSlot moved, Draft draft) {

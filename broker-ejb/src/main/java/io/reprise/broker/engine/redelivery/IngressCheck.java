@@ -83,7 +83,10 @@ public record IngressCheck(VpnCore core, EndpointDispatch endpoint, EndpointSumm
             case QUEUE_QUOTA_EXCEEDED ->
                 last.settings().overflowPolicy() == settings().overflowPolicy()
                         && isFull(stored.usedBytes(), settings().maxSpoolBytes(), last);
-            case VPN_QUOTA_EXCEEDED -> isFull(vpnUsedBytes(), vpnQuotaBytes(), last);
+            case VPN_QUOTA_EXCEEDED ->
+                isFull(vpnUsedBytes(), vpnQuotaBytes(), last)
+                        || lackOfRoom(last).isPresent()
+                        || (core.room().isFullerThan(FULL_PERCENT) && ageMillis(last) < Refusals.GAP_MILLIS);
             case INGRESS_DISABLED -> last.settings().equals(settings());
             default -> isRecent(last);
         };
@@ -113,11 +116,14 @@ public record IngressCheck(VpnCore core, EndpointDispatch endpoint, EndpointSumm
                         last.messageBytes(),
                         AdmissionCheck.quotaSetting(settings()));
             case VPN_QUOTA_EXCEEDED ->
-                String.format(
-                        Locale.ROOT,
-                        "the VPN's quota had no room for %,d B; its maxMsgSpoolUsage allows %,d B",
-                        last.messageBytes(),
-                        vpnQuotaBytes());
+                lackOfRoom(last)
+                        .orElseGet(() -> core.room().usage().memory().isFullerThan(FULL_PERCENT)
+                                ? "the server's heap is nearly full; see the alarm heap-filling"
+                                : String.format(
+                                        Locale.ROOT,
+                                        "the VPN's quota had no room for %,d B; its maxMsgSpoolUsage allows %,d B",
+                                        last.messageBytes(),
+                                        vpnQuotaBytes()));
             case MESSAGE_TOO_BIG ->
                 String.format(
                         Locale.ROOT,
@@ -128,6 +134,10 @@ public record IngressCheck(VpnCore core, EndpointDispatch endpoint, EndpointSumm
             case INGRESS_DISABLED -> "ingressEnabled is false";
             default -> cause.slug();
         };
+    }
+
+    private Optional<String> lackOfRoom(Refusals.Moment last) {
+        return Optional.ofNullable(core.room().check(endpoint.config().id(), last.messageBytes(), 0, 0));
     }
 
     private long ageMillis(Refusals.Moment last) {

@@ -33,6 +33,7 @@ public class RedeliveryService extends Feature<RedeliverySpi> implements Redeliv
         core.dispatch().onChange(sweeper::changed);
         return List.of(
                 epoch.schedule("held dead messages", () -> releaseHeld(core)),
+                epoch.schedule("sources of dead letters", new DeadLetterCensus(core)),
                 epoch.schedule("expiry", sweeper),
                 epoch.schedule("age limits of queues", new AgeSweeper(core)),
                 epoch.schedule("overflow", evictor),

@@ -139,6 +139,16 @@ final class ImportOperation extends Operation {
                     settings.maxSpoolBytes(),
                     sizeBytes,
                     maxBytes);
+            if (rejection == null) {
+                rejection = AdmissionCheck.forLackOfRoom(
+                        endpoint,
+                        core.room()
+                                .check(
+                                        endpoint.id(),
+                                        sizeBytes,
+                                        draft.added(endpoint.id()).bytes + bytes,
+                                        draft.addedBytes() + bytes));
+            }
             if (rejection != null) {
                 return rejection.rejected();
             }

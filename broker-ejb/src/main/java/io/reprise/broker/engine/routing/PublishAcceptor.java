@@ -50,8 +50,7 @@ final class PublishAcceptor {
     PublishAcceptor(VpnCore core, VpnState state) {
         this.state = state;
         this.directory = core.directory();
-        this.planner = new PublishPlanner(
-                state, directory, core.dispatch(), core.routing(), core.overflow(), core.replayLogQuota());
+        this.planner = new PublishPlanner(core, state);
         this.counters = core.counters();
         this.parked = core.parked();
         this.maxOperationBytes = core.store().maxRowBytes() / 2;

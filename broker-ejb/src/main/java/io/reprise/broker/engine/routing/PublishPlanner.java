@@ -3,7 +3,6 @@ package io.reprise.broker.engine.routing;
 import io.reprise.broker.engine.commit.AdmissionCheck;
 import io.reprise.broker.engine.commit.AdmissionCheck.Rejection;
 import io.reprise.broker.engine.commit.Draft;
-import io.reprise.broker.engine.commit.DraftSubjects;
 import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.commit.OverflowControl;
 import io.reprise.broker.engine.commit.PartitionKey;
@@ -11,6 +10,7 @@ import io.reprise.broker.engine.commit.ReplayLogQuota;
 import io.reprise.broker.engine.commit.ReplayLogQuota.Verdict;
 import io.reprise.broker.engine.commit.RoutingDecision;
 import io.reprise.broker.engine.commit.SnapshotQuota;
+import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.VpnDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
@@ -24,6 +24,7 @@ import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.log.PublisherName;
 import io.reprise.broker.engine.match.RoutingTable;
+import io.reprise.broker.engine.room.Room;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.PublisherWindow;
 import io.reprise.broker.engine.state.StoredKeys;
@@ -57,22 +58,18 @@ final class PublishPlanner {
     private final RoutingTable routing;
     private final OverflowControl overflow;
     private final ReplayLogQuota log;
+    private final Room room;
     /** The round-robin counter for messages without a partition key. */
     private int nextPartition;
 
-    PublishPlanner(
-            VpnState state,
-            EndpointDirectory directory,
-            VpnDispatch dispatch,
-            RoutingTable routing,
-            OverflowControl overflow,
-            ReplayLogQuota log) {
+    PublishPlanner(VpnCore core, VpnState state) {
         this.state = state;
-        this.directory = directory;
-        this.dispatch = dispatch;
-        this.routing = routing;
-        this.overflow = overflow;
-        this.log = log;
+        this.directory = core.directory();
+        this.dispatch = core.dispatch();
+        this.routing = core.routing();
+        this.overflow = core.overflow();
+        this.log = core.replayLogQuota();
+        this.room = core.room();
     }
 
     /**
@@ -106,30 +103,27 @@ final class PublishPlanner {
         if (repeated != null) {
             return List.of(repeated);
         }
-        SnapshotQuota snapshots = countSnapshots(planned, draft);
-        if (snapshots != null && snapshots.isExceeded()) {
-            return List.of(new RoutingDecision.Refused(snapshots.refusal()));
+        Rejected bySubjects = checkSubjects(planned, draft);
+        if (bySubjects != null) {
+            return List.of(new RoutingDecision.Refused(bySubjects));
         }
-        Verdict room = log.check(totals.loggedBytes, draft);
-        if (room != Verdict.FITS) {
-            return List.of(new RoutingDecision.ReplayLogFull(room, totals.loggedBytes));
+        Verdict verdict = log.check(totals.loggedBytes, draft);
+        if (verdict != Verdict.FITS) {
+            return List.of(new RoutingDecision.ReplayLogFull(verdict, totals.loggedBytes));
         }
         totals.skipped.forEach(Runnable::run);
         return planned;
     }
 
-    /** Returns null if the unit stores no snapshot. */
-    private @Nullable SnapshotQuota countSnapshots(List<RoutingDecision> planned, Draft draft) {
-        SnapshotQuota snapshots = null;
+    /** Returns null if the unit's snapshots and delayed topic messages fit. */
+    private @Nullable Rejected checkSubjects(List<RoutingDecision> planned, Draft draft) {
+        SnapshotQuota snapshots = new SnapshotQuota(draft, room);
         for (RoutingDecision next : planned) {
-            if (next instanceof RoutingDecision.Accepted accepted && DraftSubjects.storesSnapshot(accepted)) {
-                if (snapshots == null) {
-                    snapshots = new SnapshotQuota(draft, directory.vpn().settings());
-                }
-                snapshots.add(accepted.message());
+            if (next instanceof RoutingDecision.Accepted accepted) {
+                snapshots.add(accepted);
             }
         }
-        return snapshots;
+        return snapshots.refusal();
     }
 
     /** The work unit's own additions so far, before it is known whether the unit will be stored. */
@@ -352,17 +346,8 @@ final class PublishPlanner {
         if (lastValue != null && encoded.message().deliveryTimeMillis() <= draft.nowMillis()) {
             totals.replace(lastValue, target);
         }
-        Draft.EndpointDelta added = draft.added(target);
         long placedBytes = (long) placements.size() * encoded.sizeBytes();
-        long addedBytes = added.bytes + totals.bytes(target);
-        Rejection refusal = AdmissionCheck.checkPublish(
-                endpoint,
-                endpointState,
-                added.messages + totals.messages(target),
-                addedBytes,
-                overflow.limitBytes(endpoint, endpointState, added.bytes),
-                freeVpnBytes(draft, totals) - placedBytes,
-                encoded);
+        Rejection refusal = admit(endpoint, endpointState, encoded, placedBytes, draft, totals);
         if (refusal != null) {
             if (refusal.code() == ErrorCode.MESSAGE_TOO_BIG && encoded.sizeBytes() > LargeBody.MAX_WHOLE_BYTES) {
                 totals.tooBig = refusal;
@@ -378,6 +363,48 @@ final class PublishPlanner {
         placements.add(AdmissionCheck.placement(
                 endpoint, partition, encoded.message().priority(), expirationMillis, draft.nowMillis()));
         return null;
+    }
+
+    /**
+     * Returns null if the endpoint accepts the message.
+     *
+     * @param placedBytes what the message has added to other endpoints
+     */
+    private @Nullable Rejection admit(
+            EndpointConfig endpoint,
+            EndpointState endpointState,
+            EncodedMessage encoded,
+            long placedBytes,
+            Draft draft,
+            UnitTotals totals) {
+        long id = endpoint.id();
+        Draft.EndpointDelta added = draft.added(id);
+        long addedBytes = added.bytes + totals.bytes(id);
+        Rejection refusal = AdmissionCheck.checkPublish(
+                endpoint,
+                endpointState,
+                added.messages + totals.messages(id),
+                addedBytes,
+                overflow.limitBytes(endpoint, endpointState, added.bytes),
+                freeVpnBytes(draft, totals) - placedBytes,
+                encoded);
+        if (refusal != null) {
+            return refusal.code() == ErrorCode.VPN_QUOTA_EXCEEDED
+                    ? new Rejection(refusal.code(), refusal.toSender(), refusal.text() + room.nameLargest())
+                    : refusal;
+        }
+        // A message needs no room if it takes the place of one that the unit replaces or acknowledges on this endpoint.
+        long freedBytes =
+                endpoint.settings().isLastValueQueue() ? endpointState.sizeBytes() + addedBytes : -totals.bytes(id);
+        String reason = freedBytes >= encoded.sizeBytes()
+                ? null
+                : room.checkReserve(
+                        id,
+                        encoded.sizeBytes(),
+                        addedBytes + added.deadLetterBytes,
+                        draft.addedBytes() + totals.allBytes + placedBytes);
+        return AdmissionCheck.forLackOfRoom(
+                endpoint, reason == null && totals.messages(id) >= 0 ? room.checkHeap(id) : reason);
     }
 
     private int partition(EndpointConfig endpoint, Message message) {

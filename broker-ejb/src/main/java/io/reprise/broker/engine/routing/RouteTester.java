@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -108,7 +109,9 @@ public final class RouteTester {
         EndpointSummary stored = dispatch.storedSummary();
         long typicalBytes = stored.usedBytes() / Math.max(1, stored.messages());
         boolean isFull = stored.usedBytes() + typicalBytes > settings.maxSpoolBytes();
-        return isFull && !stored.replay().state().holdsBack() ? "it has no room for a message of its average size" : "";
+        return isFull && !stored.replay().state().holdsBack()
+                ? "it has no room for a message of its average size"
+                : Objects.requireNonNullElse(core.room().check(endpoint.id(), typicalBytes, 0, 0), "");
     }
 
     private Optional<RouteView> missed(EndpointConfig endpoint) {

@@ -63,9 +63,7 @@ final class SnapshotOperation extends Operation {
             Head head = draft.subjects().head(snapshot.message().topic().text());
             if (head.retainedMsgId() > snapshot.afterMsgId()) {
                 skipped.add(item);
-            } else if (new SnapshotQuota(draft, core.directory().vpn().settings())
-                    .add(item.encoded())
-                    .isExceeded()) {
+            } else if (new SnapshotQuota(draft, core.room()).add(item.encoded()).refusal() != null) {
                 // The earlier snapshot is no longer the last value [MQTT 3.1.1 §3.3.1.3].
                 draft.subjects().removeSnapshot(head, Effect.Removal.PURGED, draft);
                 skipped.add(item);

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.collection.LaneBounds;
+import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.state.CheckpointKey.ChunkKey;
 import io.reprise.broker.engine.state.CheckpointKey.NoteKey;
 import java.util.Map;
@@ -26,6 +27,7 @@ final class Backlog {
     private final RowMarker dirty;
     private @Nullable LaneBounds bounds;
     private long messages;
+    private long expiringMessages;
 
     Backlog(long endpointId, int number, RowMarker dirty) {
         this.endpointId = endpointId;
@@ -36,6 +38,10 @@ final class Backlog {
 
     long messages() {
         return messages;
+    }
+
+    long expiringMessages() {
+        return expiringMessages;
     }
 
     boolean contains(long msgId) {
@@ -162,6 +168,7 @@ final class Backlog {
 
     private void resized(int lane, long added) {
         messages += added;
+        expiringMessages += Lanes.expires(lane) ? added : 0;
         if (bounds != null) {
             updateBounds(bounds, lane);
         } else if (lanes.size() > MAX_LANES_FOR_LINEAR_SEARCH) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -493,6 +494,24 @@ public final class EndpointState {
 
     void setStrikes(int generation, long msgId, int strikes, long commitNo) {
         changeNote(generation, msgId, commitNo, note -> note.withStrikes(strikes));
+    }
+
+    /** Returns how many messages, with any role, have a {@link Note}. */
+    public long noteCount() {
+        return sumOfBacklogs(backlog -> backlog.notes().size());
+    }
+
+    /** Returns how many messages, with any role, have a time to live. */
+    public long expiringCount() {
+        return sumOfBacklogs(Backlog::expiringMessages);
+    }
+
+    long sumOfBacklogs(ToLongFunction<Backlog> counter) {
+        long count = 0;
+        for (Backlog backlog : backlogs.all()) {
+            count += counter.applyAsLong(backlog);
+        }
+        return count;
     }
 
     public Note note(long msgId) {

@@ -35,6 +35,20 @@ public final class IndexPaging {
         this.state = state;
     }
 
+    /** Returns the number of entries whose blocks are in memory. Any thread. */
+    public long residentEntries() {
+        synchronized (index) {
+            return index.entries() - index.segments.entries();
+        }
+    }
+
+    /** Returns the number of entries that the segments' summaries list, because backlogs need them. Any thread. */
+    public long listedEntries() {
+        synchronized (index) {
+            return index.segments.heldEntries();
+        }
+    }
+
     /** Returns the number of segments. Any thread. */
     public int segments() {
         synchronized (index) {

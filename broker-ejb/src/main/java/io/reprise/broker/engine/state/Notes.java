@@ -25,6 +25,10 @@ final class Notes {
         notes.append(row(msgId, note));
     }
 
+    int size() {
+        return notes.size();
+    }
+
     Note get(long msgId) {
         long[] row = notes.isEmpty() ? null : notes.get(msgId);
         return row == null ? Note.NONE : note(row);

@@ -14,16 +14,31 @@ final class Segments {
     /** Those that must be paged in, because their summary is out of date, by message id. */
     private final TreeMap<Long, Segment> outdated = new TreeMap<>();
 
+    private long entries;
+    private long heldEntries;
+
+    long entries() {
+        return entries;
+    }
+
+    long heldEntries() {
+        return heldEntries;
+    }
+
     Collection<Segment> all() {
         return byCommit.values();
     }
 
     void add(Segment segment) {
+        entries += segment.summary.usage().entries();
+        heldEntries += segment.summary.held().size();
         byCommit.put(segment.firstCommitNo(), segment);
         byMsgId.put(segment.firstMsgId(), segment);
     }
 
     void remove(Segment segment) {
+        entries -= segment.summary.usage().entries();
+        heldEntries -= segment.summary.held().size();
         byCommit.remove(segment.firstCommitNo());
         byMsgId.remove(segment.firstMsgId());
         outdated.remove(segment.firstMsgId());

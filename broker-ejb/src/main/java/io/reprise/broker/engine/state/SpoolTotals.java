@@ -29,6 +29,10 @@ final class SpoolTotals {
         changed.add(endpoint);
     }
 
+    List<EndpointState> changed() {
+        return changed;
+    }
+
     /** Returns the endpoints that changed since the last call. */
     List<EndpointState> takeChanged() {
         if (changed.isEmpty()) {

@@ -77,6 +77,26 @@ public final class StoredKeys {
         return found[0];
     }
 
+    /** Returns how many of an endpoint's messages are ordered in a group. */
+    public long groupedCount(EndpointState endpoint) {
+        return count(Kind.GROUP, endpoint);
+    }
+
+    /** Returns how many of an endpoint's messages have a last-value or schedule key. */
+    public long replaceableCount(EndpointState endpoint) {
+        return count(Kind.REPLACEABLE, endpoint);
+    }
+
+    private long count(Kind kind, EndpointState endpoint) {
+        return endpoint.sumOfBacklogs(backlog ->
+                index.rows(new KeyTable(kind, endpoint.id, backlog.number)).size());
+    }
+
+    /** Returns how many schedule keys the replay log holds. */
+    public int loggedScheduleCount() {
+        return index.rows(KeyTable.LOGGED_SCHEDULES).size();
+    }
+
     public int duplicateIdCount() {
         return index.rows(KeyTable.DUPLICATE_IDS).size();
     }

@@ -312,6 +312,11 @@ public final class VpnState {
         return endpoint == null ? Holdings.NONE : endpoint.holdings();
     }
 
+    /** Returns the endpoints that the next {@link #reportChanged} will report. */
+    public Iterable<EndpointState> changedEndpoints() {
+        return totals.changed();
+    }
+
     /** Passes the summary of each endpoint that has changed since the last call to the listener. */
     public void reportChanged(BiConsumer<Long, EndpointSummary> listener) {
         for (EndpointState changed : totals.takeChanged()) {

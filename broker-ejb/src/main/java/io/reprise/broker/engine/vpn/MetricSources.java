@@ -12,7 +12,7 @@ import java.util.function.Function;
 /** Tells the metrics where a broker's values come from. They are read at each scrape. */
 record MetricSources(EngineBroker broker, VpnRegistry vpns) {
     void register(EngineMetrics metrics, OwnedVpn.EngineContext context, HistoryListMonitor history) {
-        metrics.registerMemory(context.memory(), context.failures());
+        metrics.registerMemory(context.memory(), context.backlogMemory(), context.failures());
         metrics.registerListeners(broker.shared(WireRegistry.class, WireRegistry::new));
         metrics.registerDatabaseHistory(history::length);
         metrics.registerCluster(() -> broker.forClients().cluster().nodes());

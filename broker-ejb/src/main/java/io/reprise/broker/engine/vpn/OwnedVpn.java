@@ -36,6 +36,7 @@ import io.reprise.broker.engine.redelivery.Settlements;
 import io.reprise.broker.engine.replay.AgingReplays;
 import io.reprise.broker.engine.replay.point.DeliveryPauses;
 import io.reprise.broker.engine.replay.recovery.RecoveryCatalog;
+import io.reprise.broker.engine.room.BacklogMemory;
 import io.reprise.broker.engine.routing.Publishing;
 import io.reprise.broker.engine.routing.SubscriptionChanges;
 import io.reprise.broker.engine.routing.TemporaryEndpoints;
@@ -144,7 +145,8 @@ final class OwnedVpn implements VpnEpoch {
                 listener,
                 Settlements::new,
                 instrumentation.maxFailurePause(settings.maxFailurePause()),
-                context.memory());
+                context.memory(),
+                context.backlogMemory());
         // Queue this first, so that interrupted deliveries are counted before they are delivered again.
         Settlements.countUnsettled(core);
         Publishing publishing = new Publishing(core, recovered.state(), recoveredSlots, background());
@@ -194,6 +196,7 @@ final class OwnedVpn implements VpnEpoch {
             FeatureHost features,
             Semaphore standbyPermit,
             MemoryBudget memory,
+            BacklogMemory backlogMemory,
             ThreadFailures failures) {
         /** How often readers that wait for memory are checked. */
         private static final long MEMORY_RETRY_MILLIS = 10;
@@ -206,6 +209,7 @@ final class OwnedVpn implements VpnEpoch {
                     features,
                     new Semaphore(1),
                     settings.newMemoryBudget(task -> threads.timer().schedule(MEMORY_RETRY_MILLIS, task)),
+                    new BacklogMemory(settings.backlogMemoryBytes()),
                     new ThreadFailures());
         }
     }

@@ -8,15 +8,16 @@ import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.redelivery.ConsumerPolicy;
 import io.reprise.broker.engine.redelivery.IngressCheck;
 import io.reprise.broker.engine.retention.LogReaches;
+import io.reprise.broker.engine.room.Reserve;
 import io.reprise.broker.engine.state.VpnSummary;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmCode;
-import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.spi.management.Alarms;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -67,15 +68,22 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
                             endpoint.label(),
                             "Message " + msgId + " has failed " + dispatch.attempts(msgId)
                                     + " times; set maxRedelivery to dead-letter it"));
+            long usedBytes = dispatch.storedSummary().usedBytes();
             if (deadMessageQueues.contains(endpoint.id())) {
-                check(
-                        AlarmCode.DEAD_MESSAGE_QUEUE_FILLING,
-                        DEAD_MESSAGE_QUEUE,
-                        endpoint,
-                        dispatch,
-                        fillingDeadMessageQueues);
-            } else {
-                check(AlarmCode.ENDPOINT_FILLING, SPOOL, endpoint, dispatch, filling);
+                describeFilling(
+                                AlarmCode.DEAD_MESSAGE_QUEUE_FILLING,
+                                endpoint.label(),
+                                usedBytes,
+                                core.room().reserveOf(endpoint))
+                        .ifPresent(usage -> fillingDeadMessageQueues.put(
+                                endpoint.label(), usage + core.room().nameLargestSourceOf(endpoint)));
+            } else if (usedBytes > 0) {
+                describeFilling(
+                                AlarmCode.ENDPOINT_FILLING,
+                                endpoint.label(),
+                                usedBytes,
+                                Reserve.none(endpoint.settings().maxSpoolBytes()))
+                        .ifPresent(usage -> filling.put(endpoint.label(), usage));
             }
         }
         setAlarms(AlarmCode.MESSAGES_HELD, held);
@@ -88,13 +96,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
         setAlarms(AlarmCode.REPLAY_STALLED, stalled);
         setAlarms(AlarmCode.ENDPOINT_FILLING, filling);
         setAlarms(AlarmCode.DEAD_MESSAGE_QUEUE_FILLING, fillingDeadMessageQueues);
-        VpnSettings settings = core.directory().vpn().settings();
-        VpnSummary summary = core.summary();
-        checkVpnQuota(
-                AlarmCode.VPN_SPOOL_FILLING,
-                summary.spooledBytes() + summary.reservedBytes(),
-                settings.maxSpoolBytes());
-        checkVpnQuota(AlarmCode.SNAPSHOTS_FILLING, summary.snapshotBytes(), settings.maxSnapshotUsageBytes());
+        checkVpnQuotas(core);
         setAlarms(AlarmCode.REPLAY_LOG_FILLING, replayLogDetails(core));
         setAlarms(AlarmCode.REPLAY_LOG_TOO_SMALL, shortReachDetails(core));
     }
@@ -113,26 +115,33 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
                 .collect(Collectors.toSet());
     }
 
-    private void check(
-            AlarmCode code,
-            AlarmThreshold threshold,
-            EndpointConfig endpoint,
-            EndpointDispatch dispatch,
-            Map<String, String> details) {
-        long usedBytes = dispatch.storedSummary().usedBytes();
-        if (usedBytes == 0) {
-            return;
-        }
-        long quotaBytes = endpoint.settings().maxSpoolBytes();
-        if (threshold.mayBeOver(usedBytes, quotaBytes)
-                && threshold.isOver(usedBytes, quotaBytes, alarms.isActive(code, supervisor.vpn(), endpoint.label()))) {
-            details.put(endpoint.label(), AlarmThreshold.describeUsage(usedBytes, quotaBytes));
-        }
+    private void checkVpnQuotas(VpnCore core) {
+        VpnSummary summary = core.summary();
+        Reserve reserve = core.room().vpnReserve();
+        long usedBytes =
+                reserve.exists() ? core.room().usage().sizeBytes() : summary.spooledBytes() + summary.reservedBytes();
+        setAlarms(
+                AlarmCode.VPN_SPOOL_FILLING,
+                describeFilling(AlarmCode.VPN_SPOOL_FILLING, "", usedBytes, reserve)
+                        .map(usage -> Map.of("", usage + core.room().nameLargest()))
+                        .orElse(Map.of()));
+        Reserve snapshots = Reserve.none(core.directory().vpn().settings().maxSnapshotUsageBytes());
+        setAlarms(
+                AlarmCode.SNAPSHOTS_FILLING,
+                describeFilling(AlarmCode.SNAPSHOTS_FILLING, "", summary.snapshotBytes(), snapshots)
+                        .map(usage -> Map.of("", usage))
+                        .orElse(Map.of()));
     }
 
-    private void checkVpnQuota(AlarmCode code, long usedBytes, long quotaBytes) {
-        boolean isOver = SPOOL.isOver(usedBytes, quotaBytes, alarms.isActive(code, supervisor.vpn(), ""));
-        setAlarms(code, isOver ? Map.of("", AlarmThreshold.describeUsage(usedBytes, quotaBytes)) : Map.of());
+    /** Refusals begin at the reserve, so the threshold applies to the rest of the quota. */
+    private Optional<String> describeFilling(AlarmCode code, String subject, long usedBytes, Reserve reserve) {
+        AlarmThreshold threshold = code == AlarmCode.DEAD_MESSAGE_QUEUE_FILLING ? DEAD_MESSAGE_QUEUE : SPOOL;
+        long limitBytes = reserve.unreservedBytes();
+        return threshold.mayBeOver(usedBytes, limitBytes)
+                        && threshold.isOver(usedBytes, limitBytes, alarms.isActive(code, supervisor.vpn(), subject))
+                ? Optional.of(AlarmThreshold.describeUsage(usedBytes, reserve.quotaBytes())
+                        + (reserve.exists() ? ", of which the last " + reserve.percent() + " % are reserved" : ""))
+                : Optional.empty();
     }
 
     /** Trimming keeps the log at or just below 90 %, so it counts as full while it is being trimmed. */

@@ -55,6 +55,7 @@ class ConfigurationTest {
                 entry("reprise.engine.answerTimeout", "9000"),
                 entry("reprise.engine.maxPublisherIds", "77"),
                 entry("reprise.engine.memoryBudget", "48"),
+                entry("reprise.engine.backlogMemory", "49"),
                 entry("reprise.engine.maxFailurePause", "11"),
                 entry("reprise.engine.stuckDeliveryAge", "1200"),
                 entry("reprise.engine.idleTransaction", "6")));
@@ -74,6 +75,7 @@ class ConfigurationTest {
                         Duration.ofMillis(400),
                         77,
                         48 << 20,
+                        49 << 20,
                         Duration.ofMillis(11),
                         Duration.ofMillis(1_200)));
         assertThat(DatabaseOptions.from(configuration))

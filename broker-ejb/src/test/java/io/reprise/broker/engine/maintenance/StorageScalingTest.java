@@ -168,6 +168,7 @@ class StorageScalingTest {
 
     @Test
     void subscribingTakesNoLongerWithAMillionSubjects() {
+        broker.configure(TestSettings.defaults("scaling").withBacklogMemoryBytes(700_000_000));
         long empty = heapBytes();
         double small = subjects(0, 100_000);
         snapshotP99(100_000);

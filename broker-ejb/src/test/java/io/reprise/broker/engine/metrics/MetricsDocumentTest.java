@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.CommitListener;
 import io.reprise.broker.engine.deliver.statistics.DispatchCounters;
+import io.reprise.broker.engine.room.BacklogMemory;
 import io.reprise.broker.engine.state.StorageUsage;
 import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.model.documentation.CheckedInDocument;
@@ -67,7 +68,7 @@ class MetricsDocumentTest {
                                 EndpointCondition.OK)),
                         0)));
         metrics.registerStorage(sink -> sink.accept("default", new StorageUsage(0, 0, 0)));
-        metrics.registerMemory(new MemoryBudget(0, task -> {}), new ThreadFailures());
+        metrics.registerMemory(new MemoryBudget(0, task -> {}), new BacklogMemory(0), new ThreadFailures());
         metrics.registerDatabaseHistory(() -> 7);
         metrics.registerCluster(List::of);
         metrics.registerListeners(new WireRegistry());

@@ -74,6 +74,7 @@ public record ConfigurationChanges(
     private List<?> samples(String name) {
         return switch (name) {
             case "maxMsgSpoolUsage", "maxSpoolUsage", "maxMsgHistoryUsage", "maxSnapshotUsage" -> List.of(0, 1, 2);
+            case "spoolReservePercent" -> List.of(10, 50);
             case "maxMsgSpoolBytes" -> List.of(250, 600, 5_000, 500_000);
             case "maxMsgSize", "maxSnapshotBytes", "maxCacheBytes" -> List.of(0, 1_000, 300_000);
             case "maxBindCount", "maxSnapshots", "maxCachedMessagesPerSubject" -> List.of(0, 1, 10);

@@ -18,11 +18,13 @@ final class Simulation {
 
     private Simulation(World world, EngineErrors errors, Trace.Mode mode) {
         this.world = world;
-        this.usesLedger = !mode.audited() && !mode.hasOutages();
+        this.usesLedger = !mode.audited() && !mode.hasOutages() && !mode.hasNeighbours();
         this.invariants = new ArrayList<>(usesLedger ? ledgerInvariants(errors) : List.of(errors));
         if (mode.audited()) {
             invariants.add(world.audit);
             world.audit.watch(world.deployment.store());
+        } else if (mode.hasNeighbours()) {
+            invariants.add(new NeighbourProgress());
         } else if (usesLedger) {
             replayLog.watch(world.deployment.store());
         }
@@ -62,7 +64,7 @@ final class Simulation {
 
     static Optional<Failure> run(Trace trace) {
         try (EngineErrors errors = EngineErrors.capture();
-                World world = new World(trace.mode().clustered())) {
+                World world = new World(trace.mode())) {
             Simulation simulation = new Simulation(world, errors, trace.mode());
             List<Step> steps = trace.steps();
             for (int i = 0; i < steps.size(); i++) {

@@ -24,6 +24,7 @@ class SimulationTest {
     private static final int CLUSTER_RUNS = Samples.of(5);
     private static final int AUDITED_RUNS = Samples.of(40);
     private static final int OUTAGE_RUNS = Samples.of(40);
+    private static final int NEIGHBOUR_RUNS = Samples.of(24);
 
     /** A run in a cluster takes far longer, because failover is timed by the real clock. */
     private static final int CLUSTER_EVERY = 12;
@@ -50,6 +51,12 @@ class SimulationTest {
     void probesKeepOrderAndCountsThroughOutages() {
         run(OUTAGE_RUNS, Trace.Mode.OUTAGE_SINGLE);
         run(1, Trace.Mode.OUTAGE_CLUSTER);
+    }
+
+    @Test
+    void aSmallQueueWorksWhateverItsNeighboursHold() {
+        run(NEIGHBOUR_RUNS, Trace.Mode.NEIGHBOUR_SINGLE);
+        run(1, Trace.Mode.NEIGHBOUR_CLUSTER);
     }
 
     /** The random traces rarely have a backlog of both kinds. */
@@ -254,6 +261,7 @@ class SimulationTest {
             search.run(Trace.of(seed, clustered ? Trace.Mode.CLUSTER : Trace.Mode.SINGLE));
             search.run(Trace.of(seed, clustered ? Trace.Mode.AUDITED_CLUSTER : Trace.Mode.AUDITED_SINGLE));
             search.run(Trace.of(seed, clustered ? Trace.Mode.OUTAGE_CLUSTER : Trace.Mode.OUTAGE_SINGLE));
+            search.run(Trace.of(seed, clustered ? Trace.Mode.NEIGHBOUR_CLUSTER : Trace.Mode.NEIGHBOUR_SINGLE));
         }
         search.assertClean();
     }

@@ -14,22 +14,23 @@ import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 /** One engine without a cluster. */
 final class SingleServer implements Deployment {
     private final SimulatedThreads threads;
     private final InMemoryVpnCatalog catalog;
+    private final EngineSettings settings;
     private EngineBroker engine;
 
-    SingleServer(SimulatedThreads threads) {
+    SingleServer(SimulatedThreads threads, UnaryOperator<TestSettings> change) {
+        this.settings = change.apply(TestSettings.defaults("single")).build();
         this.threads = threads;
         this.catalog = new InMemoryVpnCatalog(threads.clock());
         this.engine = open();
     }
 
     private EngineBroker open() {
-        EngineSettings settings =
-                Deployment.settings(TestSettings.defaults("single")).build();
         return EngineBroker.open(() -> catalog, threads.single(), settings, threads.clock());
     }
 

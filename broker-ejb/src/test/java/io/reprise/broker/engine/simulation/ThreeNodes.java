@@ -3,6 +3,7 @@ package io.reprise.broker.engine.simulation;
 import io.reprise.broker.engine.cluster.ClusterSteps;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.EngineInternals;
 import io.reprise.broker.model.compat.BrokerAdapter;
@@ -12,6 +13,7 @@ import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** An {@link InMemoryCluster} of three nodes. */
@@ -24,9 +26,9 @@ final class ThreeNodes implements Deployment {
     private final InMemoryCluster cluster;
     private InMemoryCluster.Node owner;
 
-    ThreeNodes(SimulatedThreads threads) {
+    ThreeNodes(SimulatedThreads threads, UnaryOperator<TestSettings> settings) {
         cluster = InMemoryCluster.start(
-                SIZE, settings -> Deployment.settings(settings).withPublishTimeout(DRAIN_LIMIT), threads);
+                SIZE, defaults -> settings.apply(defaults).withPublishTimeout(DRAIN_LIMIT), threads);
         owner = cluster.owner(Broker.DEFAULT_VPN);
     }
 

@@ -14,17 +14,23 @@ import java.util.stream.Stream;
 record Trace(long seed, Mode mode, List<Step> all, List<Integer> kept) {
     static final String PROPERTY = "simulation.trace";
 
-    /** Where a trace runs, and whether the {@link Ledger}, the {@link Audit} or the {@link OutageLedger} checks it. */
+    /** Where a trace runs, and whether the {@link Ledger}, the {@link Audit}, the {@link OutageLedger} or {@link NeighbourProgress} checks it. */
     enum Mode {
         SINGLE,
         CLUSTER,
         AUDITED_SINGLE,
         AUDITED_CLUSTER,
         OUTAGE_SINGLE,
-        OUTAGE_CLUSTER;
+        OUTAGE_CLUSTER,
+        NEIGHBOUR_SINGLE,
+        NEIGHBOUR_CLUSTER;
+
+        boolean hasNeighbours() {
+            return this == NEIGHBOUR_SINGLE || this == NEIGHBOUR_CLUSTER;
+        }
 
         boolean clustered() {
-            return this == CLUSTER || this == OUTAGE_CLUSTER || this == AUDITED_CLUSTER;
+            return this == NEIGHBOUR_CLUSTER || this == CLUSTER || this == OUTAGE_CLUSTER || this == AUDITED_CLUSTER;
         }
 
         boolean hasOutages() {
@@ -42,6 +48,9 @@ record Trace(long seed, Mode mode, List<Step> all, List<Integer> kept) {
     }
 
     static Trace of(long seed, Mode mode) {
+        if (mode.hasNeighbours()) {
+            return of(seed, mode, NeighbourSteps.draw(seed));
+        }
         if (mode.hasOutages()) {
             return of(seed, mode, OutageSteps.draw(seed));
         }
@@ -60,7 +69,7 @@ record Trace(long seed, Mode mode, List<Step> all, List<Integer> kept) {
 
     /** Parses {@code single:7} or {@code audited-cluster:7}, optionally followed by the kept steps, as in {@code single:7:0,3,4}. */
     static Trace parse(String id) {
-        if (!id.matches("(audited-|outage-)?(single|cluster):-?\\d+(:\\d+(,\\d+)*)?")) {
+        if (!id.matches("(audited-|outage-|neighbour-)?(single|cluster):-?\\d+(:\\d+(,\\d+)*)?")) {
             throw new IllegalArgumentException(
                     PROPERTY + " must look like single:7 or cluster:7:0,3,4, but is '" + id + "'");
         }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.access.ClientIdentity;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The broker under test, its clients, and the ledger of its expected state. Used only by the simulation's thread. */
@@ -46,8 +48,10 @@ final class World implements AutoCloseable {
     /** Checks the invariants in the middle of a step, whose remainder then counts as the next step. */
     Runnable checkWithinStep = () -> {};
 
-    World(boolean clustered) {
-        deployment = clustered ? new ThreeNodes(threads) : new SingleServer(threads);
+    World(Trace.Mode mode) {
+        UnaryOperator<TestSettings> settings = defaults -> Deployment.settings(defaults)
+                .withBacklogMemoryBytes(mode.hasNeighbours() ? NeighbourSteps.BACKLOG_MEMORY_BYTES : 0);
+        deployment = mode.clustered() ? new ThreeNodes(threads, settings) : new SingleServer(threads, settings);
         VpnAdministration vpn = administration();
         ReplaySteps.createLog(vpn);
         createEndpoint(EndpointKind.QUEUE, Ledger.PARK, Map.of("deadMsgQueue", ""), List.of());

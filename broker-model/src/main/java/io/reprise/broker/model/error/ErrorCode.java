@@ -129,7 +129,7 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             503,
             Retry.YES,
-            "The VPN's spool, or its quota for snapshots, is full."),
+            "The VPN's spool or its quota for snapshots is full, or the rest of the spool or of the server's heap is kept for endpoints that hold little."),
     LOW_PRIORITY_REJECTED(
             "low-priority-rejected",
             NACK,

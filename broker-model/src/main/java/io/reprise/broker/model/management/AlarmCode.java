@@ -10,12 +10,12 @@ import java.util.Locale;
 public enum AlarmCode {
     MESSAGES_HELD(
             "endpoint",
-            "Messages are held because they are corrupt, or their dead message queue is missing, disabled or full.",
+            "Messages are held because they are corrupt, or their dead message queue is missing, disabled or full. Expired messages are also held while `heap-filling` refuses sends to their endpoint.",
             "Check `heldReason` on the messages in state `held`. Create, enable or drain the dead message"
                     + " queue, and they move automatically. Corrupt messages can only be deleted."),
     DEAD_MESSAGE_QUEUE_FILLING(
             "queue",
-            "A dead message queue uses more than 80 % of its quota.",
+            "A dead message queue uses more than 80 % of its quota, not counting the part that `spoolReservePercent` reserves.",
             "Check `deathReason` and `deathEndpointName`, then use `retryMsgs` or `deleteMsgs`, or raise "
                     + "the quota (`maxMsgSpoolBytes` if set, else `maxMsgSpoolUsage`). When the queue is full, dead messages are held on their source "
                     + "endpoints."),
@@ -26,8 +26,8 @@ public enum AlarmCode {
                     + "endpoint rejects new messages or dead-letters its oldest, depending on its settings."),
     VPN_SPOOL_FILLING(
             "VPN",
-            "The VPN uses more than 90 % of its quota.",
-            "Find the large endpoints with `where=spooledBytes%3E…` and check their consumers, or raise "
+            "The VPN uses more than 90 % of its quota, not counting the part that `spoolReservePercent` reserves.",
+            "Check the consumers and dead letters of the endpoint that the detail names, find other large ones with `where=spooledBytes%3E…`, or raise "
                     + "the VPN's `maxMsgSpoolUsage`. A full VPN stores no new messages on any endpoint."),
     REPLAY_LOG_FILLING(
             "replay log",
@@ -273,7 +273,12 @@ public enum AlarmCode {
     TASK_FAILING(
             "background task",
             "A background task, such as expiry or reclaiming, has failed at every attempt for a minute, although the database is reachable. The default VPN also reports the tasks of the whole server.",
-            "Fix the cause that the detail and the server log name. The broker keeps trying, and the alarm clears when the task succeeds.");
+            "Fix the cause that the detail and the server log name. The broker keeps trying, and the alarm clears when the task succeeds."),
+    @SinceLevel(6)
+    HEAP_FILLING(
+            "VPN",
+            "Backlogs, keys and subjects take more than 80 % of the heap that `reprise.engine.backlogMemory` allows. At 100 %, sends to the large holders are refused.",
+            "Consume or delete the messages and dead letters of the holder that the detail names, or restart the server with the heap that the detail gives.");
 
     private final String scope;
     private final String text;

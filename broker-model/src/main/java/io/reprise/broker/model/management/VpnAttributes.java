@@ -153,5 +153,13 @@ public final class VpnAttributes {
             .unlimitedAtZero()
             .since(FormatLevel.FIVE);
 
+    public static final Attribute<Long> SPOOL_RESERVE_PERCENT = ALL.declare(
+                    "spoolReservePercent",
+                    new AttributeType.Whole(0, 50),
+                    "%",
+                    0L,
+                    "The last part of the VPN's quota, and of each dead message queue's, that only endpoints that hold little may use; 0 reserves nothing.")
+            .since(FormatLevel.SIX);
+
     private VpnAttributes() {}
 }

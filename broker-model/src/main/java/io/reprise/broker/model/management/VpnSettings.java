@@ -47,6 +47,11 @@ public record VpnSettings(AttributeValues values) {
         return values.get(VpnAttributes.MAX_SPOOL_USAGE) * BYTES_PER_MB;
     }
 
+    /** Returns how much of the VPN's quota, and of a dead message queue's, is kept for endpoints that hold little. */
+    public long spoolReservePercent() {
+        return values.get(VpnAttributes.SPOOL_RESERVE_PERCENT);
+    }
+
     /** Returns the quota for stored snapshots, or 0 for no limit. */
     public long maxSnapshotUsageBytes() {
         return values.get(VpnAttributes.MAX_SNAPSHOT_USAGE) * BYTES_PER_MB;

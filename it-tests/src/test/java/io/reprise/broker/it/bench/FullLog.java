@@ -52,7 +52,7 @@ final class FullLog {
     /** Must precede the queues, which take their retry defaults from the VPN. */
     void configure() {
         server.client().changeVpn(ProductionVpn.vpnAttributes());
-        server.client().changeVpn(Map.of("maxSnapshotUsage", ProductionVpn.SNAPSHOT_QUOTA_MEGABYTES));
+        server.client().changeVpn(Map.of("spoolReservePercent", ProductionVpn.SPOOL_RESERVE_PERCENT));
         server.client().createReplayLog(ProductionVpn.REPLAY_LOG_NAME, Map.of("maxSpoolUsage", MEGABYTES));
     }
 

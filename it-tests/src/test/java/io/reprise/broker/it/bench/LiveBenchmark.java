@@ -1,6 +1,7 @@
 package io.reprise.broker.it.bench;
 
 import io.reprise.broker.engine.configuration.Configuration;
+import io.reprise.broker.engine.configuration.EngineKeys;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
@@ -34,6 +35,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Random;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -105,7 +107,7 @@ public final class LiveBenchmark {
                 () -> Database.connect(
                         database.jdbcUrl(), database.user(), database.password(), DatabaseOptions.defaults()),
                 new EngineThreads(Thread::new, threads, threads),
-                EngineSettings.from(Configuration.read(System.getProperties()), "bench"),
+                settings(),
                 InstantSource.system()));
     }
 
@@ -212,6 +214,15 @@ public final class LiveBenchmark {
                 LockSupport.parkNanos(pauseNanos);
             }
         }
+    }
+
+    /** Nothing else runs in this JVM, so the subjects may take all its heap. */
+    private static EngineSettings settings() {
+        Properties properties = (Properties) System.getProperties().clone();
+        properties.putIfAbsent(
+                EngineKeys.BACKLOG_MEMORY.name(),
+                Long.toString(Runtime.getRuntime().maxMemory() >> 20));
+        return EngineSettings.from(Configuration.read(properties), "bench");
     }
 
     // ---- many subjects ----

@@ -85,6 +85,9 @@ class SecondTeamIT {
         assertThat(admin.rows("vpn list"))
                 .extracting(vpn -> vpn.getInt("maxSnapshotUsage"))
                 .containsExactly(5_000, 0, 5_000);
+        assertThat(admin.rows("vpn list"))
+                .extracting(vpn -> vpn.getInt("spoolReservePercent"))
+                .containsExactly(10, 0, 10);
         assertThat(admin.object("queue show in --vpn hr").getBoolean("redeliveryDelayEnabled"))
                 .isTrue();
         admin.run("log show --vpn hr").ok();

@@ -142,7 +142,11 @@ class ProductionInstallIT {
 
     private void assertSettings() throws Exception {
         assertThat(config("default"))
-                .contains("\"maxMsgSpoolUsage\":60000", "\"defaultMaxRedelivery\":40", "\"maxSnapshotUsage\":5000");
+                .contains(
+                        "\"maxMsgSpoolUsage\":60000",
+                        "\"defaultMaxRedelivery\":40",
+                        "\"maxSnapshotUsage\":5000",
+                        "\"spoolReservePercent\":10");
         assertThat(config("default/queues/orders")).contains("\"maxRedelivery\":3,", "\"redeliveryDelayEnabled\":true");
         assertThat(config("hr")).contains("\"maxMsgSpoolUsage\":77", "\"defaultMaxRedelivery\":7", "\"closed\":true");
         assertThat(config("hr/replayLogs/own")).contains("\"maxSpoolUsage\":12");

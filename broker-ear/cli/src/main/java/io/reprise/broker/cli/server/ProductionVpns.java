@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 record ProductionVpns(Session session, ServerTarget target, ServerState state, KnownClients clients) {
     private static final String QUOTA = VpnAttributes.MAX_SPOOL_USAGE.name();
     private static final String SNAPSHOT_QUOTA = VpnAttributes.MAX_SNAPSHOT_USAGE.name();
+    private static final String RESERVE = VpnAttributes.SPOOL_RESERVE_PERCENT.name();
     private static final String CLOSED = VpnAttributes.CLOSED.name();
     private static final long BYTES_PER_MEGABYTE = 1_000_000;
     private static final long MAX_QUOTA_MEGABYTES = 6_000_000;
@@ -39,7 +40,7 @@ record ProductionVpns(Session session, ServerTarget target, ServerState state, K
         target.begin(
                 "Production",
                 "give " + session.vpnOption().map(name -> "VPN '" + name + "'").orElse("each VPN")
-                        + " the retry defaults, quota and replay log that it lacks, and close it");
+                        + " the retry defaults, quota, reserve and replay log that it lacks, and close it");
         if (target.runningAt().isPresent() && state.hasBroker() && state.hasHttpListener()) {
             try (BrokerHttp http = administrator.connectTo(target.runningAt().get())) {
                 if (!deployed) {
@@ -83,18 +84,14 @@ record ProductionVpns(Session session, ServerTarget target, ServerState state, K
             setQuota(vpn);
             createReplayLog(vpn);
         }
-        if (new Semp(http, Broker.DEFAULT_VPN).hasFormatLevel(FormatLevel.FIVE.number())) {
-            vpns.forEach(this::setSnapshotQuota);
+        vpns.forEach(this::setSnapshotQuota);
+        if (new Semp(http, Broker.DEFAULT_VPN).hasFormatLevel(FormatLevel.SIX.number())) {
+            vpns.forEach(this::setReserve);
         } else {
-            target.leave("quotas for snapshots need 'reprise upgrade finalize'. Run this command again after it");
+            target.leave("reserves for small queues need 'reprise upgrade finalize'. Run this command again after it");
         }
-        if (new Semp(http, Broker.DEFAULT_VPN).hasFormatLevel(FormatLevel.FOUR.number())) {
-            vpns.forEach(this::setRetryDefaults);
-            close(open(vpns));
-        } else {
-            target.leave(
-                    "retry defaults and closed VPNs need 'reprise upgrade finalize'. Run this command again after it");
-        }
+        vpns.forEach(this::setRetryDefaults);
+        close(open(vpns));
     }
 
     /** The operator's list stays, but may have been written for the database alone. */
@@ -150,6 +147,15 @@ record ProductionVpns(Session session, ServerTarget target, ServerState state, K
             keep(vpn, "its snapshot quota of " + Fields.number(current, SNAPSHOT_QUOTA) + " MB");
         } else if (give(vpn, "a snapshot quota of " + megabytes + " MB")) {
             vpn.change("", Map.of(SNAPSHOT_QUOTA, megabytes));
+        }
+    }
+
+    private void setReserve(Semp vpn) {
+        long percent = Fields.number(vpn.config(""), RESERVE);
+        if (percent > 0) {
+            keep(vpn, "its reserve of " + percent + " %");
+        } else if (give(vpn, "a reserve of " + ProductionVpn.SPOOL_RESERVE_PERCENT + " % for small queues")) {
+            vpn.change("", Map.of(RESERVE, ProductionVpn.SPOOL_RESERVE_PERCENT));
         }
     }
 

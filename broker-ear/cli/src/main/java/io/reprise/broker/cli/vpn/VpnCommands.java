@@ -37,12 +37,12 @@ public record VpnCommands(Session session) {
         refuseOtherSpelling(name);
         Map<String, Object> attributes = ProductionVpn.vpnAttributes();
         attributes.putAll(Map.of("msgVpnName", name, "enabled", true, "maxMsgSpoolUsage", quotaMegabytes));
-        if (session.semp().hasFormatLevel(FormatLevel.FIVE.number())) {
-            attributes.put(VpnAttributes.MAX_SNAPSHOT_USAGE.name(), ProductionVpn.SNAPSHOT_QUOTA_MEGABYTES);
+        if (session.semp().hasFormatLevel(FormatLevel.SIX.number())) {
+            attributes.put(VpnAttributes.SPOOL_RESERVE_PERCENT.name(), ProductionVpn.SPOOL_RESERVE_PERCENT);
         } else {
             session.terminal()
                     .note(
-                            "Warning: a quota for snapshots needs 'reprise upgrade finalize'. Set maxSnapshotUsage after it.");
+                            "Warning: a reserve for small queues needs 'reprise upgrade finalize'. Set spoolReservePercent after it.");
         }
         JsonObject created = session.warn(session.http().send("POST", "/SEMP/v2/config/msgVpns", attributes));
         try {

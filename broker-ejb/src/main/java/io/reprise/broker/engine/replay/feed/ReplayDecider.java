@@ -23,6 +23,7 @@ import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.log.Redo;
 import io.reprise.broker.engine.log.ReplayScope;
+import io.reprise.broker.engine.room.Room;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
@@ -212,7 +213,7 @@ public final class ReplayDecider {
     /** Adds as much of a batch as fits, and returns how many messages it has added or skipped. */
     private int copy(ReplayBatch feed, EndpointConfig endpoint, EndpointState endpointState, Draft draft) {
         EndpointReplay replay = endpointState.replay();
-        Copies copies = new Copies(endpoint, endpointState, draft);
+        Copies copies = new Copies(endpoint, endpointState, core.room(), draft);
         for (MessageSlot message : feed.messages()) {
             if (!copies.add(message)) {
                 break;
@@ -238,7 +239,7 @@ public final class ReplayDecider {
     }
 
     /** Adds a batch of a replay in the order of consumption, or joins when its feeder asks for that. */
-    private static void redo(ReplayBatch feed, EndpointConfig endpoint, EndpointState endpointState, Draft draft) {
+    private void redo(ReplayBatch feed, EndpointConfig endpoint, EndpointState endpointState, Draft draft) {
         draft.markReplayTouched(endpoint.id());
         ReplayBatch.Redone redone = feed.redone();
         if (redone != null) {
@@ -248,7 +249,7 @@ public final class ReplayDecider {
         if (endpoint.settings().isLastValueQueue()) {
             keepNewestOfAll(endpointState, draft);
         }
-        join(endpointState, new Copies(endpoint, endpointState, draft), draft);
+        join(endpointState, new Copies(endpoint, endpointState, core.room(), draft), draft);
     }
 
     private void addCopies(EndpointState endpointState, long cursorMsgId, Copies copies, Draft draft) {
@@ -331,6 +332,7 @@ public final class ReplayDecider {
         private final EndpointSettings settings;
         private final EndpointState endpointState;
         private final Draft draft;
+        private final long shareBytes;
         private final List<Copy> copies = new ArrayList<>();
         private long bytes;
         /** Whether every message so far has fitted. */
@@ -343,7 +345,8 @@ public final class ReplayDecider {
         /** The ids of the messages that were skipped because they are erased. */
         final List<Long> erased = new ArrayList<>(0);
 
-        Copies(EndpointConfig endpoint, EndpointState endpointState, Draft draft) {
+        Copies(EndpointConfig endpoint, EndpointState endpointState, Room room, Draft draft) {
+            this.shareBytes = room.maxReplayBytes(endpointState.sizeBytes(), draft.addedBytes());
             this.endpoint = endpoint;
             this.settings = endpoint.settings();
             this.endpointState = endpointState;
@@ -364,9 +367,11 @@ public final class ReplayDecider {
             }
             long quota = settings.isLastValueQueue() ? Long.MAX_VALUE : settings.maxSpoolBytes();
             rejected = message.sizeBytes() > settings.maxMsgSizeBytes() || message.sizeBytes() > quota;
-            complete = !rejected
-                    && endpointState.sizeBytes() + draft.added(endpointState.id()).bytes + bytes + message.sizeBytes()
-                            <= quota;
+            long usedBytes = endpointState.sizeBytes() + draft.added(endpointState.id()).bytes + bytes;
+            // One copy is always allowed, so the VPN's reserve can only slow a replay down.
+            boolean leavesReserve =
+                    usedBytes == 0 || settings.isLastValueQueue() || bytes + message.sizeBytes() <= shareBytes;
+            complete = !rejected && usedBytes + message.sizeBytes() <= quota && leavesReserve;
             if (complete) {
                 copies.add(new Copy(message, placement(message)));
                 bytes += message.sizeBytes();

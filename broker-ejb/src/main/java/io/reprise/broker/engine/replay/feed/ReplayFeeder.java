@@ -256,8 +256,17 @@ final class ReplayFeeder {
                         || ReplayJoin.disturbsRedo(dispatch, state));
     }
 
-    private static long freeBytes(EndpointSettings settings, FeederState feederState) {
-        return settings.isLastValueQueue() ? Long.MAX_VALUE : settings.maxSpoolBytes() - feederState.sizeBytes();
+    private long freeBytes(EndpointSettings settings, FeederState feederState) {
+        return settings.isLastValueQueue()
+                ? Long.MAX_VALUE
+                : Math.min(settings.maxSpoolBytes() - feederState.sizeBytes(), shareBytes(feederState));
+    }
+
+    /** Returns what the VPN's reserve leaves to the replay. An empty endpoint always gets the next message. */
+    private long shareBytes(FeederState feederState) {
+        return Math.max(
+                core.room().maxReplayBytes(feederState.sizeBytes(), 0),
+                feederState.sizeBytes() == 0 ? refusedBytes : 0);
     }
 
     /** A message that can never fit, or was trimmed, does not wait: it fails the replay. */
@@ -284,9 +293,11 @@ final class ReplayFeeder {
         } else if (window.stats().activeFlows() == 0) {
             reportStall("the endpoint has no active consumer; " + window.describe(), BLOCKED_ALARM_DELAY);
         } else if (overQuota != null) {
+            String limit = refusedBytes > shareBytes(last)
+                    ? " its share of the VPN's reserve" + core.room().nameLargest()
+                    : " the quota maxMsgSpoolUsage=" + window.settings().maxSpoolBytes() + " B";
             reportStall(
-                    overQuota + " the quota maxMsgSpoolUsage="
-                            + window.settings().maxSpoolBytes() + " B; " + window.describe(),
+                    overQuota + limit + "; " + window.describe(),
                     window.starved() ? BLOCKED_ALARM_DELAY : SLOW_ALARM_DELAY);
         } else {
             reportStall("the consumers do not receive or acknowledge messages; " + window.describe(), SLOW_ALARM_DELAY);

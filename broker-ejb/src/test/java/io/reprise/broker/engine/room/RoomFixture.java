@@ -1,0 +1,109 @@
+package io.reprise.broker.engine.room;
+
+import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointName;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.AlarmView;
+import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageBuilder;
+import io.reprise.broker.model.publish.CommitOutcome.Rejected;
+import io.reprise.broker.model.topic.TopicName;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+
+/** A VPN with the queue {@code invoices}, whose consumer is down, and {@code alerts}, whose consumer keeps up. Each subscribes to its name. */
+abstract class RoomFixture {
+    static final String STALLED = "invoices";
+    static final String SMALL = "alerts";
+    static final String DMQ = EndpointName.DEAD_MESSAGE_QUEUE.text();
+    static final Duration TTL = Duration.ofMinutes(1);
+
+    TestVpn broker;
+
+    RoomFixture(TestVpn broker) {
+        this.broker = broker;
+        createStalled(STALLED);
+        broker.createQueue(SMALL, SMALL);
+    }
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    final void createStalled(String queue) {
+        broker.createQueue(queue, EndpointSettings.standard(QUEUE), queue);
+    }
+
+    void change(String queue, Map<String, ?> attributes) {
+        EndpointView view = broker.administration.endpoint(QUEUE, queue).orElseThrow();
+        broker.administration.changeEndpoint(QUEUE, queue, view.settings().with(attributes), -1);
+    }
+
+    static MessageBuilder message(String topic, int sizeBytes) {
+        return Message.to(TopicName.of(topic)).dmqEligible(true).bytes(new byte[sizeBytes - topic.length()]);
+    }
+
+    /** Sends numbered messages until one is refused, and returns the refusal. */
+    Rejected fill(IntFunction<MessageBuilder> messages) {
+        for (int i = 0; i < 20_000; i++) {
+            if (broker.publish(messages.apply(i).build()) instanceof Rejected rejected) {
+                return rejected;
+            }
+        }
+        throw new AssertionError("No send was refused");
+    }
+
+    /** Lets a time to live pass, and runs the background tasks until no more messages are dead-lettered. */
+    void expire() {
+        broker.clock.advance(TTL.plusSeconds(1));
+        long before;
+        do {
+            before = broker.spooled(DMQ);
+            broker.backgroundTasks.runAll();
+            broker.awaitIdle();
+        } while (broker.spooled(DMQ) != before);
+    }
+
+    /** The small queue must take two messages, and get past the first when its consumer rejects it. */
+    void assertSmallQueueWorks() {
+        String poison = "poison".repeat(200);
+        broker.publish(SMALL, poison).orThrow();
+        broker.publish(SMALL, "good").orThrow();
+        try (Flow flow = broker.bind(SMALL)) {
+            DeliverySession session = flow.openSession();
+            long deadLetters = broker.spooled(DMQ);
+            broker.vpn.reject(TestVpn.next(session)).await().orThrow();
+            assertThat(broker.spooled(DMQ)).isEqualTo(deadLetters + 1);
+            assertThat(broker.drain(session)).containsExactly("good");
+        }
+    }
+
+    long purge(String queue) {
+        return broker.administration.messages(QUEUE, queue).delete("");
+    }
+
+    /** Returns the alarm's detail, or an empty text. */
+    String alarm(AlarmCode code) {
+        broker.awaitCommitter();
+        return broker.checkAlarms().stream()
+                .filter(alarm -> alarm.code() == code)
+                .map(AlarmView::detail)
+                .collect(Collectors.joining());
+    }
+
+    VpnUsage usage() {
+        broker.awaitCommitter();
+        return broker.core().room().usage();
+    }
+}
