@@ -26,6 +26,8 @@ test("a queue that one message blocks is unblocked from the overview in three ac
   await expect(ui.main.locator(".heading .badge")).toHaveText("OK");
   await expect.poll(() => monitor("queues/bookings")).toMatchObject({ acknowledgedMsgs: 20, deadLetteredMsgs: 1 });
   await ui.link("Dead letters").click();
+  await expect(ui.card("By cause")).toContainText(/at BookingBean\.\w+\(BookingBean\.java:\d+\)/);
+  await ui.inspect("causes", { phone: true });
   await ui.button(/Open message/).click();
   await ui.dialog.getByText("Stack trace").click();
   await expect(ui.dialog).toContainText(/BookingBean\.onMessage.*Caused by: java\.sql\.SQLException/s);

@@ -12,7 +12,14 @@ type Tone = "good" | "warning" | "bad" | "info" | "neutral";
 type Loaded<T> = { data?: T; error?: import("./api/http.js").ApiError };
 
 /** One page of a list. `count` is absent where counting would scan too much. A search that `timedOut` can continue. */
-type ListPage = { rows: Row[]; count?: number; nextCursor?: string; timedOut?: boolean; warnings?: string[] };
+type ListPage = {
+  rows: Row[];
+  count?: number;
+  nextCursor?: string;
+  timedOut?: boolean;
+  uncounted?: number;
+  warnings?: string[];
+};
 
 /** A column with a `sort` value can be chosen as the list's order. */
 type Column = {

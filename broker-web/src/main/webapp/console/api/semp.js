@@ -18,7 +18,23 @@ export const read = async (path, query, api = "monitor") =>
 export const list = async (path, query, api = "monitor") => {
   const { data, meta } = await requestJson("GET", `SEMP/v2/${api}/${path}`, { query: { count: 100, ...query } });
   const next = meta.paging && new URL(meta.paging.nextPageUri).searchParams.get("cursor");
-  return { rows: data, count: meta.count, nextCursor: next, timedOut: meta.timeLimitReached, warnings: meta.warnings };
+  const { count, timeLimitReached: timedOut, uncountedMsgCount: uncounted, warnings } = meta;
+  return { rows: data, count, nextCursor: next, timedOut, uncounted, warnings };
+};
+
+/**
+ * Reads every page of a list.
+ * @type {(path: string, query?: Query, api?: string) => Promise<Row[]>}
+ */
+export const listAll = async (path, query, api) => {
+  const rows = [];
+  let cursor;
+  do {
+    const page = await list(path, { ...query, cursor }, api);
+    rows.push(...page.rows);
+    cursor = page.nextCursor;
+  } while (cursor);
+  return rows;
 };
 
 /** @type {(path: string, action: string, body?: Row) => Promise<Row>} */

@@ -19,10 +19,10 @@ export function refresh() {
  * @template T
  * @param {() => Promise<T>} load
  * @param {unknown} identity what is being loaded; data of an earlier identity is never returned
- * @param {{once?: boolean}} options `once` stops after the first success
+ * @param {{once?: boolean, isPartial?: (data: T) => boolean}} options `once` stops after the first success. Partial data is reloaded without the pause for slow requests
  * @returns {Loaded<T>}
  */
-export function usePolling(load, identity, { once = false } = {}) {
+export function usePolling(load, identity, { once = false, isPartial } = {}) {
   const key = JSON.stringify(identity);
   const [state, setState] = useState(/** @type {Loaded<T> & {key?: string}} */ ({}));
   const current = useStore(revision);
@@ -40,7 +40,8 @@ export function usePolling(load, identity, { once = false } = {}) {
       if (!active) return;
       setState((before) => ({ ...(before.key === key && before), ...result, key }));
       if (once && !result.error?.isOutage) return;
-      const idle = Math.min(MAX_INTERVAL_MS, IDLE_FACTOR * (performance.now() - started));
+      const hurries = "data" in result && isPartial?.(result.data);
+      const idle = hurries ? 0 : Math.min(MAX_INTERVAL_MS, IDLE_FACTOR * (performance.now() - started));
       timer = setTimeout(pollIfVisible, Math.max(INTERVAL_MS, idle));
     }
     poll();

@@ -86,7 +86,9 @@ export function usePagedList(path, query, api) {
   const [paging, setPaging] = useState({ identity, cursors: /** @type {string[]} */ ([]) });
   const cursors = paging.identity === identity ? paging.cursors : [];
   const cursor = cursors.at(-1);
-  const loaded = usePolling(() => list(path, { count: PAGE_SIZE, ...query, cursor }, api), [identity, cursor]);
+  const loaded = usePolling(() => list(path, { count: PAGE_SIZE, ...query, cursor }, api), [identity, cursor], {
+    isPartial: (page) => Boolean(page.uncounted),
+  });
   /** @param {string[]} next */
   const setCursors = (next) => setPaging({ identity, cursors: next });
   return { ...loaded, cursors, setCursors };

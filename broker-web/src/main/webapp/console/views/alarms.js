@@ -3,9 +3,11 @@ import { list } from "../api/semp.js";
 import { usePolling } from "../state/polling.js";
 import { link, route } from "../state/route.js";
 import { age, plural, words } from "../ui/format.js";
-import { notice, withCode } from "../ui/layout.js";
+import { hint, notice, withCode } from "../ui/layout.js";
 import { SEVERITY_TONES } from "./endpoints/status.js";
 
+/** A full replay log is normal, and the Replay page shows it. */
+const NOTEWORTHY = "active==true,alarmName!=replay-log-filling";
 const ALWAYS_SHOWN = 3;
 const ORDER = ["critical", "warning", "info"];
 
@@ -23,7 +25,7 @@ const VIEWS = {
 
 /** Returns one page of alarms, and the critical ones beyond it. */
 async function loadAlarms() {
-  const { rows, count, nextCursor } = await list("alarms", { where: "active==true" });
+  const { rows, count, nextCursor } = await list("alarms", { where: NOTEWORTHY });
   const all = nextCursor
     ? [
         ...(await list("alarms", { where: "active==true,severity==critical" })).rows,
@@ -49,6 +51,7 @@ export function Alarms() {
         null,
         h("summary", null, plural(total - ALWAYS_SHOWN, "more alarm")),
         h("div", { class: "alarms" }, all.slice(ALWAYS_SHOWN).map(alarm)),
+        total > all.length && hint(`${all.length} of ${total} are shown. The command reprise status lists all.`),
       ),
   );
 }

@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { useErrorBoundary, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { request } from "../api/http.js";
-import { list, read } from "../api/semp.js";
+import { listAll, read } from "../api/semp.js";
 import { can, canOnServer, ownVpns, roleHere, session, signOut } from "../api/session.js";
 import { usePolling } from "../state/polling.js";
 import { link, route } from "../state/route.js";
@@ -21,7 +21,7 @@ const isAllowed = ({ needs = "monitor", serverWide }) => (serverWide ? canOnServ
 /** A client may not list VPNs, so its request only checks that the server responds. */
 async function loadVpnNames() {
   if (!can("monitor")) return request("GET", "health/live").then(() => []);
-  const { rows } = await list("msgVpns", { select: "msgVpnName" });
+  const rows = await listAll("msgVpns", { select: "msgVpnName" });
   return rows.map((row) => String(row.msgVpnName));
 }
 

@@ -4,13 +4,14 @@ import { child, inVpn, list, read } from "../../api/semp.js";
 import { usePolling } from "../../state/polling.js";
 import { link } from "../../state/route.js";
 import { linkButton } from "../../ui/controls.js";
-import { withLocalTimes } from "../../ui/format.js";
+import { number, plural, withLocalTimes } from "../../ui/format.js";
 import { Card, hint, notice, toolbar } from "../../ui/layout.js";
+import { whenLoaded } from "../../ui/states.js";
 import { numberColumn, Table } from "../../ui/table.js";
 import { messageActions } from "../messages/actions.js";
 import { failureSummary } from "../messages/failure.js";
 import { ResumeBeans } from "./consumers.js";
-import { conditionBadge, SEVERITY_TONES } from "./status.js";
+import { conditionBadge, NEEDS_ATTENTION, SEVERITY_TONES } from "./status.js";
 
 const MAX_LISTED = 10;
 
@@ -44,22 +45,26 @@ function Cause({ path }) {
 /** @param {string} vpn its path */
 async function loadTroubled(vpn) {
   const select = "condition,conditionSeverity,conditionReason,totalMsgCount";
-  const lists = [QUEUES, TOPIC_ENDPOINTS].map(async ({ collection, key }) => {
+  const lists = [QUEUES, TOPIC_ENDPOINTS].map(async (kind) => {
+    const { collection, key } = kind;
     /** @param {string} where */
-    const load = (where) => list(`${vpn}/${collection}`, { where, select: `${key},${select}`, count: MAX_LISTED + 1 });
-    const { rows, nextCursor } = await load("conditionSeverity!=ok,conditionSeverity!=info");
+    const load = (where) => list(`${vpn}/${collection}`, { where, select: `${key},${select}`, count: MAX_LISTED });
+    const { rows, count = 0, nextCursor } = await load(NEEDS_ATTENTION);
     // Warnings must not crowd out what is critical.
     const critical = nextCursor ? (await load("conditionSeverity==critical")).rows : [];
     const rest = rows.filter((row) => !critical.some((other) => other[key] === row[key]));
-    return [...critical, ...rest].map((row) => ({
+    const first = [...critical, ...rest].map((row) => ({
       ...row,
       name: row[key],
       href: link(row.queueName === DEFAULT_DEAD_MESSAGE_QUEUE ? ["dead-letters"] : [collection, row[key]]),
     }));
+    return { kind, count, first };
   });
   /** @param {Row} row */
   const rank = (row) => Number(row.conditionSeverity !== "critical");
-  return (await Promise.all(lists)).flat().sort((a, b) => rank(a) - rank(b));
+  const kinds = (await Promise.all(lists)).filter(({ count }) => count > 0);
+  const rows = kinds.flatMap(({ first }) => first).sort((a, b) => rank(a) - rank(b));
+  return { kinds, rows: rows.slice(0, MAX_LISTED) };
 }
 
 /** @type {Column[]} */
@@ -73,13 +78,19 @@ const COLUMNS = [
 /** The endpoints whose condition is a warning or critical, worst first. */
 export function NeedsAttention() {
   const vpn = inVpn();
-  const { data: rows = [] } = usePolling(() => loadTroubled(vpn), vpn);
-  return (
-    rows.length > 0 &&
-    h(
-      Card,
-      { title: "Needs attention", actions: rows.length > MAX_LISTED && hint(`Only the first ${MAX_LISTED} are shown`) },
-      h(Table, { columns: COLUMNS, rows: rows.slice(0, MAX_LISTED), rowKey: "href" }),
-    )
+  const loaded = usePolling(() => loadTroubled(vpn), vpn);
+  const kinds = loaded.data?.kinds ?? [];
+  if (loaded.data && !loaded.error && kinds.length === 0) return null;
+  const total = kinds.reduce((sum, { count }) => sum + count, 0);
+  const actions = total > MAX_LISTED && [
+    hint(`${MAX_LISTED} of ${number(total)} are shown`),
+    kinds.map(({ kind, count }) =>
+      h("a", { href: link([kind.collection], { condition: "attention" }) }, `List ${plural(count, kind.noun)}`),
+    ),
+  ];
+  return h(
+    Card,
+    { title: "Needs attention", actions },
+    whenLoaded(loaded, ({ rows }) => rows.length > 0 && h(Table, { columns: COLUMNS, rows, rowKey: "href" })),
   );
 }

@@ -3,7 +3,7 @@ import { inVpn, list, literal } from "../../api/semp.js";
 import { usePolling } from "../../state/polling.js";
 import { button } from "../../ui/controls.js";
 import { duration } from "../../ui/format.js";
-import { Card } from "../../ui/layout.js";
+import { Card, hint } from "../../ui/layout.js";
 import { Dialog, openDialog } from "../../ui/overlays.js";
 import { placeholder, whenLoaded } from "../../ui/states.js";
 import { buttonColumn, numberColumn, Table, textColumn } from "../../ui/table.js";
@@ -33,7 +33,11 @@ export function SlowDeliveries({ where }) {
   return (
     data &&
     data.rows.length > 0 &&
-    h(Card, { title: "Slow deliveries" }, h(Table, { columns: COLUMNS, rows: data.rows }))
+    h(
+      Card,
+      { title: "Slow deliveries", actions: data.nextCursor && hint(`${data.rows.length} of ${data.count} are shown`) },
+      h(Table, { columns: COLUMNS, rows: data.rows }),
+    )
   );
 }
 

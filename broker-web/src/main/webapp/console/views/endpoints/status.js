@@ -5,6 +5,9 @@ import { badge, bar, hint } from "../../ui/layout.js";
 /** @type {Record<string, Tone>} */
 export const SEVERITY_TONES = { ok: "good", info: "info", warning: "warning", critical: "bad" };
 
+/** The `where` for the endpoints whose condition is a warning or critical. */
+export const NEEDS_ATTENTION = "conditionSeverity!=ok,conditionSeverity!=info";
+
 /** @param {Row} endpoint */
 export const isReplaying = (endpoint) => ["initializing", "active", "pending-complete"].includes(endpoint.replayState);
 

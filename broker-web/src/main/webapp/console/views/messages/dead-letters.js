@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
 import { DEFAULT_DEAD_MESSAGE_QUEUE, QUEUES, TOPIC_ENDPOINTS } from "../../api/kinds.js";
-import { act, child, inVpn, list, literal } from "../../api/semp.js";
+import { act, child, inVpn, listAll, literal } from "../../api/semp.js";
 import { can, roleHere } from "../../api/session.js";
 import { usePolling } from "../../state/polling.js";
 import { route, setQuery } from "../../state/route.js";
@@ -11,7 +11,8 @@ import { badge, Card, hint, notice, Page } from "../../ui/layout.js";
 import { confirmChange, perform } from "../../ui/overlays.js";
 import { placeholder } from "../../ui/states.js";
 import { buttonColumn, numberColumn, PagedTable, timeColumn, usePagedList } from "../../ui/table.js";
-import { Causes, confirmRetry } from "./causes.js";
+import { confirmDeletion, confirmRetry } from "./bulk.js";
+import { Causes } from "./causes.js";
 import { deathReason, ID_COLUMN, openMessage } from "./detail.js";
 import { EXCEPTION_COLUMN } from "./failure.js";
 import { retryActions } from "./retry.js";
@@ -20,16 +21,8 @@ import { MessageSearch, searchQuery } from "./search.js";
 /** Any queue is a dead message queue if an endpoint names it as such. */
 async function loadDeadMessageQueues() {
   const query = { select: "deadMsgQueue", where: `deadMsgQueue!=${DEFAULT_DEAD_MESSAGE_QUEUE},deadMsgQueue!=` };
-  const names = [];
-  for (const path of [inVpn(QUEUES.collection), inVpn(TOPIC_ENDPOINTS.collection)]) {
-    let cursor;
-    do {
-      const page = await list(path, { ...query, cursor }, "config");
-      names.push(...page.rows.map((row) => row.deadMsgQueue));
-      cursor = page.nextCursor;
-    } while (cursor);
-  }
-  return names;
+  const lists = [QUEUES, TOPIC_ENDPOINTS].map((kind) => listAll(inVpn(kind.collection), query, "config"));
+  return (await Promise.all(lists)).flat().map((row) => row.deadMsgQueue);
 }
 
 export function DeadLettersPage() {
@@ -53,12 +46,12 @@ export function DeadLettersPage() {
 /** @param {{queue: string, origin?: string}} props `origin` limits the list and its actions to one endpoint */
 export function DeadLetters({ queue, origin }) {
   const path = inVpn("queues", queue);
-  const { cause, find } = route.value.query;
+  const { cause, find, order } = route.value.query;
   const query = searchQuery(
     origin && `deathEndpointName==${literal(origin)}`,
     cause && `deadLetterGroupId==${literal(cause)}`,
   );
-  const page = usePagedList(`${path}/msgs`, query);
+  const page = usePagedList(`${path}/msgs`, { ...query, order });
   const [ticked, setTicked] = useState(/** @type {number[]} */ ([]));
   const ids = page.data?.rows.map((row) => row.msgId) ?? [];
   const selected = ids.filter((id) => ticked.includes(id));
@@ -66,12 +59,18 @@ export function DeadLetters({ queue, origin }) {
   const actions =
     selected.length > 0
       ? actionsOnSome(path, selected, ` ${selected.length} selected`)
-      : total > 0 && !cause && !find && actionsOnAll(path, total, origin);
+      : total > 0 && !cause && !find && actionsOnAll(path, origin);
   const messages = h(
     Card,
     {
       title: total > 0 ? plural(total, "dead letter") : "Dead letters",
-      actions: [cause && button("Show all causes", () => setQuery({ cause: undefined })), can("operate") && actions],
+      actions: [
+        cause && button("Show all causes", () => setQuery({ cause: undefined })),
+        button("Newest first", () => setQuery({ order: order ? undefined : "desc" }), {
+          "aria-pressed": order === "desc",
+        }),
+        can("operate") && actions,
+      ],
     },
     can("browse") && h(MessageSearch, null),
     page.data?.rows.some((row) => row.twinMsgId) &&
@@ -161,16 +160,13 @@ function actionsOnSome(path, ids, suffix) {
 
 /**
  * @param {string} path
- * @param {number} total
  * @param {string} [origin]
  */
-function actionsOnAll(path, total, origin) {
-  const selection = origin ? { selector: `JMS_Reprise_DeathQueue = '${origin}'` } : {};
-  const subject = plural(total, "dead letter") + (origin ? ` from ${origin}` : "");
-  const remove = async () =>
-    `Deleted ${plural((await act(path, "deleteMsgs", selection)).deletedMsgCount, "message")}.`;
+function actionsOnAll(path, origin) {
+  const selection = origin ? { selector: `JMS_Reprise_DeathQueue = '${origin.replaceAll("'", "''")}'` } : {};
+  const letters = { path, origin, where: origin && `deathEndpointName==${literal(origin)}`, selection };
   return [
-    button("Retry all", () => confirmRetry(path, subject, selection), { class: "primary" }),
-    deletion("Delete all", `Delete ${subject}?`, remove),
+    button("Retry all", () => confirmRetry(letters), { class: "primary" }),
+    button("Delete all", () => confirmDeletion(letters), { class: "danger" }),
   ];
 }

@@ -4,6 +4,9 @@ import { hint, notice } from "../../ui/layout.js";
 /** @param {string} className */
 const simpleName = (className) => className.split(".").at(-1);
 
+/** @param {string} frame */
+const withoutPackage = (frame) => frame.replace(/^[^(]*\.(?=[^.(]+\.[^.(]+\()/, "");
+
 /** @param {Row} row a message, or a group of dead letters */
 export const hasFailure = (row) => Boolean(row.lastExceptionClass || row.lastExceptionMessage);
 
@@ -22,6 +25,7 @@ export function failureSummary(row) {
       type && h("strong", null, simpleName(type)),
       hint(message),
       isWrapped && hint(`Caused by ${simpleName(lastRootCauseClass)}: ${lastRootCauseMessage}`),
+      row.thrownAt && hint(`at ${withoutPackage(row.thrownAt)}`),
       row.lastHttpResponse && hint(row.lastHttpResponse),
     )
   );

@@ -8,6 +8,7 @@ import { confirmChange, perform } from "../../ui/overlays.js";
 import { placeholder } from "../../ui/states.js";
 import { numberColumn, PagedTable, textColumn, timeColumn, usePagedList } from "../../ui/table.js";
 import { messageActions } from "./actions.js";
+import { aboutNewcomers, canBoundActions } from "./bulk.js";
 import { ID_COLUMN, openMessage } from "./detail.js";
 import { EXCEPTION_COLUMN, hasFailure } from "./failure.js";
 import { retryActions } from "./retry.js";
@@ -24,17 +25,28 @@ const TONES = { "in-flight": "info", delayed: "warning", "in-doubt": "warning", 
 export function Messages({ path, name, endpoint }) {
   const page = usePagedList(`${path}/msgs`, searchQuery());
   const release = async () => `Released ${plural((await act(path, "releaseMsgs")).releasedMsgCount, "message")}.`;
-  const purge = () =>
+  async function purge() {
+    // Staged messages can be newer than the newest on the queue.
+    const throughMsgId = endpoint.stagedMsgCount === 0 && (await canBoundActions()) ? endpoint.newestMsgId : undefined;
     confirmChange({
       title: `Purge ${name}?`,
-      body: `It holds ${plural(endpoint.totalMsgCount, "message")}. They are deleted permanently, except those that a consumer is processing for the first time, or that wait for a replay or a prepared transaction.`,
+      body: [
+        h(
+          "p",
+          null,
+          `It holds ${plural(endpoint.totalMsgCount, "message")}. They are deleted permanently, except those that a consumer is processing for the first time, or that wait for a replay or a prepared transaction.`,
+        ),
+        aboutNewcomers(throughMsgId),
+      ],
       submit: "Purge",
       danger: true,
-      run: async () => `Deleted ${plural((await act(path, "deleteMsgs")).deletedMsgCount, "message")}.`,
+      run: async () =>
+        `Deleted ${plural((await act(path, "deleteMsgs", { throughMsgId })).deletedMsgCount, "message")}.`,
     });
+  }
   const actions = can("operate") && [
     endpoint.delayedMsgCount > 0 && button("Deliver delayed messages now", () => perform(release)),
-    endpoint.totalMsgCount > 0 && button("Purge", purge, { class: "danger" }),
+    endpoint.totalMsgCount > 0 && button("Purge", () => perform(purge), { class: "danger" }),
   ];
   const send = endpoint.queueName && can("message") && button("Send a message", () => openSendDialog(endpoint));
   return h(

@@ -28,12 +28,14 @@ const logs = () => ({ kind: REPLAY_LOGS, path: inVpn(REPLAY_LOGS.collection) });
 const pathOf = (log) => inVpn(REPLAY_LOGS.collection, log.replayLogName);
 
 /**
- * Loads the log, if there is one, and adds the reason why it is not recording.
+ * Loads the log, if there is one, and adds whether it is full, and why it is not recording.
  * @param {string} path
  */
 async function loadLog(path) {
   const [log] = (await list(path)).rows;
-  return { log: log && { ...log, notRecording: await whyNotRecording(log) } };
+  const full =
+    log && (await list(inVpn("alarms"), { where: "active==true,alarmName==replay-log-filling" })).rows.length > 0;
+  return { log: log && { ...log, full, notRecording: await whyNotRecording(log) } };
 }
 
 /** @param {Row} log */
@@ -93,6 +95,7 @@ function usage(log) {
     log.notRecording
       ? badge("warning", "Not recording")
       : badge("good", log.topicFilterEnabled ? "Recording filtered topics" : "Recording"),
+    log.full && badge("info", "Full: trimming the oldest"),
     !log.egressEnabled && badge("warning", "Replays disabled"),
     can("operate") && button("Trim", () => openDialog(h(Trim, { path: pathOf(log) }))),
     editButton(logs(), log),

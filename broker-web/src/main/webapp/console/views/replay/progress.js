@@ -1,6 +1,6 @@
 import { h } from "preact";
 import { QUEUES, TOPIC_ENDPOINTS } from "../../api/kinds.js";
-import { act, inVpn, list, read } from "../../api/semp.js";
+import { act, inVpn, listAll, read } from "../../api/semp.js";
 import { can } from "../../api/session.js";
 import { usePolling } from "../../state/polling.js";
 import { link } from "../../state/route.js";
@@ -86,7 +86,7 @@ async function loadRunning(vpn) {
   if ((await read(vpn, { select: "runningReplays" })).runningReplays === 0) return [];
   const where = "replayState!=n/a,replayState!=complete,replayState!=failed";
   const lists = [QUEUES, TOPIC_ENDPOINTS].map(async (kind) => {
-    const { rows } = await list(`${vpn}/${kind.collection}`, { where });
+    const rows = await listAll(`${vpn}/${kind.collection}`, { where });
     return rows.map((endpoint) => ({ key: `${kind.collection}/${endpoint[kind.key]}`, kind, endpoint }));
   });
   return (await Promise.all(lists)).flat();

@@ -2,7 +2,7 @@ import { h } from "preact";
 import { useState } from "preact/hooks";
 import { serverNow } from "../../api/http.js";
 import { QUEUES, TOPIC_ENDPOINTS } from "../../api/kinds.js";
-import { act, inVpn, list, read } from "../../api/semp.js";
+import { act, inVpn, list } from "../../api/semp.js";
 import { can } from "../../api/session.js";
 import { usePolling } from "../../state/polling.js";
 import { link, route, setQuery } from "../../state/route.js";
@@ -10,7 +10,6 @@ import { button, Field, Form, valueOf } from "../../ui/controls.js";
 import { localInput, number, plural, time } from "../../ui/format.js";
 import { Card, code, facts, notice, stats } from "../../ui/layout.js";
 import { confirmChange } from "../../ui/overlays.js";
-import { isReplaying } from "../endpoints/status.js";
 import { acceptGapField } from "./gap.js";
 import { Timeline } from "./timeline.js";
 
@@ -185,8 +184,9 @@ function EndpointPicker() {
 async function preview({ collection, name }, request) {
   const path = inVpn(collection, name);
   const progress = link([collection, name, "replay"], route.value.query);
-  const [counts, endpoint] = await Promise.all([act(path, "startReplay", { ...request, dryRun: true }), read(path)]);
+  const counts = await act(path, "startReplay", { ...request, dryRun: true });
   const lost = counts.discardedMsgCount;
+  const removes = lost > 0 || counts.replacedMsgCount > 0;
   const { consumedAfter, consumedBefore } = request;
   const byConsumption = Boolean(consumedAfter || consumedBefore);
   const body = [
@@ -196,8 +196,14 @@ async function preview({ collection, name }, request) {
         : { "In the range": number(counts.loggedMsgCount) }),
       "To be replayed": number(counts.matchingMsgCount),
       ...(request.keepBacklog ? { Kept: number(counts.keptMsgCount) } : { "Never delivered": number(lost) }),
+      ...(counts.replacedMsgCount > 0 && { "Removed with the earlier replay": number(counts.replacedMsgCount) }),
     }),
-    notice(lost > 0 || counts.hasGap || counts.brokenRestorePointNames?.length > 0 ? "bad" : "neutral", counts.summary),
+    notice(
+      lost > 0 || counts.replacesReplay || counts.hasGap || counts.brokenRestorePointNames?.length > 0
+        ? "bad"
+        : "neutral",
+      counts.summary,
+    ),
     facts({
       "First message": time(counts.fromTime),
       End: !byConsumption && (request.toTime ? time(request.toTime) : "The newest message"),
@@ -212,7 +218,6 @@ async function preview({ collection, name }, request) {
         `No message in this range matches the endpoint's subscriptions${request.selector ? " and the selector" : ""}` +
           (counts.keptMsgCount > 0 ? ", apart from any that are still waiting." : "."),
       ),
-    isReplaying(endpoint) && notice("warning", "This cancels the replay that is running."),
     counts.topicFilterRemark && notice("info", counts.topicFilterRemark),
     counts.hasGap && acceptGapField(),
     lost > 0 && h(Field, { type: "checkbox", required: true, label: `Discard ${plural(lost, "message")}` }),
@@ -222,5 +227,5 @@ async function preview({ collection, name }, request) {
     location.assign(progress);
     return `Started a replay to ${name}.`;
   }
-  confirmChange({ title: `Replay to ${name}?`, body, submit: "Start replay", danger: lost > 0, run });
+  confirmChange({ title: `Replay to ${name}?`, body, submit: "Start replay", danger: removes, run });
 }
