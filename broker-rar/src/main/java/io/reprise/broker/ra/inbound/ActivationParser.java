@@ -6,6 +6,7 @@ import static io.reprise.broker.ra.inbound.ActivationProperty.FAILURE_PAUSE_INTE
 import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_MESSAGES_PER_TRANSACTION;
 import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_REDELIVERY;
 import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_SEQUENTIAL_DELIVERY_FAILURES;
+import static io.reprise.broker.ra.inbound.ActivationProperty.MIRROR;
 import static io.reprise.broker.ra.inbound.ActivationProperty.OUTAGE_EXCEPTIONS;
 import static io.reprise.broker.ra.inbound.ActivationProperty.PREFETCH;
 import static io.reprise.broker.ra.inbound.ActivationProperty.REDELIVERY_DELAY_ENABLED;
@@ -199,12 +200,15 @@ final class ActivationParser {
 
     /** Returns the live (queueless) topic subscription, if any. Setting any of its properties makes the bean a live subscriber. */
     private Optional<LiveSubscriptionSpec> live() {
-        boolean liveOptionSet = rawProperties.text(SNAPSHOT).isPresent()
+        boolean mirror = rawProperties.flag(MIRROR, false);
+        boolean liveOptionSet = mirror
+                || rawProperties.text(SNAPSHOT).isPresent()
                 || rawProperties.text(HISTORY).isPresent()
                 || rawProperties.text(CONFLATE).isPresent();
         Optional<Boolean> direct = rawProperties.oneOf(TOPIC_DELIVERY, DIRECT);
         if (liveOptionSet && direct.equals(Optional.of(false))) {
-            rawProperties.addConflict(TOPIC_DELIVERY, firstLiveOption(), "it applies only to live subscribers");
+            rawProperties.addConflict(
+                    TOPIC_DELIVERY, mirror ? MIRROR : firstLiveOption(), "it applies only to live subscribers");
         }
         boolean snapshot = rawProperties.flag(SNAPSHOT, true);
         int history = rawProperties.number(HISTORY, 0, Integer.MAX_VALUE, 0);
@@ -217,7 +221,23 @@ final class ActivationParser {
             return Optional.empty();
         }
         rejectEndpointOnlyProperties();
+        if (mirror) {
+            rejectConflictsWithMirror(history, snapshot);
+            return Optional.of(LiveSubscriptionSpec.ofMirror(conflation));
+        }
         return Optional.of(LiveSubscriptionSpec.of(history, snapshot, conflation));
+    }
+
+    private void rejectConflictsWithMirror(int history, boolean snapshot) {
+        if (history > 0 || !snapshot) {
+            rawProperties.addConflict(snapshot ? HISTORY : SNAPSHOT, MIRROR, "a mirror starts with the snapshots");
+        }
+        if (rawProperties.text(MESSAGE_SELECTOR).isPresent()) {
+            rawProperties.addConflict(MESSAGE_SELECTOR, MIRROR, LiveSubscriptionSpec.NO_SELECTOR);
+        }
+        if (rawProperties.number(MAX_SESSION, 1, MAX_SESSIONS, 1) > 1) {
+            rawProperties.addConflict(MAX_SESSION, MIRROR, "several sessions would apply the changes out of order");
+        }
     }
 
     private ActivationProperty firstLiveOption() {

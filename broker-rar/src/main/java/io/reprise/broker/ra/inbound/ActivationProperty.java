@@ -211,7 +211,7 @@ public enum ActivationProperty {
     TOPIC_DELIVERY(
             LiveSubscriptionSpec.TOPIC_DELIVERY,
             "`guaranteed`, `direct`",
-            "guaranteed; direct with `snapshot`, `history` or `conflate`",
+            "guaranteed; direct with `snapshot`, `history`, `conflate` or `mirror=true`",
             "`guaranteed` uses a temporary endpoint. `direct` makes the bean a live subscriber, with "
                     + "snapshots and recovery but no acknowledgement or redelivery."),
     SNAPSHOT(
@@ -230,6 +230,12 @@ public enum ActivationProperty {
             "milliseconds, or a duration such as `0.5s`; 0 disables it",
             "0",
             "A live subscriber gets at most the newest message of each subject in each such interval."),
+    MIRROR(
+            LiveSubscriptionSpec.MIRROR,
+            "`true`, `false`",
+            "false",
+            "A live subscriber gets only retained messages, and the messages `DELETED` and `RESET`, so that it can keep "
+                    + "a copy of the snapshots. It has one session, and no selector or history."),
     PARTITION_COUNT("partitionCount", Support.NOT_BUILT),
 
     PROVIDER_ADAPTER_JNDI("providerAdapterJNDI", Support.LEGACY),

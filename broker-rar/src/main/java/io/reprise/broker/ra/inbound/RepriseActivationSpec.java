@@ -207,6 +207,10 @@ public class RepriseActivationSpec extends RemoteActivationProperties implements
         putProperty("conflate", value);
     }
 
+    public void setMirror(String value) {
+        putProperty("mirror", value);
+    }
+
     public void setReplayFrom(String value) {
         putProperty("replayFrom", value);
     }

@@ -1,9 +1,7 @@
 package io.reprise.broker.ra.live;
 
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessage;
-import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import org.jspecify.annotations.Nullable;
@@ -11,25 +9,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * A message delivered to a live subscriber (a topic subscriber without a queue). It is never acknowledged or redelivered. Immutable.
  *
+ * @param type the value of {@code JMS_Reprise_MessageType}
+ * @param live the message with its position in its topic's sequence
  * @param discardedBefore the number of direct messages that this consumer lost since the previous message
  * @param recoveryComplete whether the catch-up after a reconnect, just before this message, delivered all missed messages; null if
  *     there was none
  */
 public record LiveDelivery(
         long deliveryNumber,
-        LiveEvent.Received received,
+        String type,
+        LiveMessage live,
+        boolean isMirrored,
         long discardedBefore,
         @Nullable Boolean recoveryComplete,
-        PositionTracker.TrackedEvent trackedEvent)
+        PositionTracker<?>.TrackedEvent trackedEvent)
         implements Delivery {
-    public LiveMessageType type() {
-        return received.type();
-    }
-
-    /** Returns the message with its position in its topic's sequence. */
-    public LiveMessage live() {
-        return received.message();
-    }
 
     /** Returns a negative token, which cannot collide with that of an endpoint's delivery. */
     @Override

@@ -4,12 +4,6 @@ import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.Expiry;
-import io.reprise.broker.model.live.LiveEvent;
-import io.reprise.broker.model.live.LiveRequest;
-import io.reprise.broker.model.live.LiveStart;
-import io.reprise.broker.model.live.LiveSubscription;
-import io.reprise.broker.model.message.DeliveryMode;
-import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.spi.VpnSpi;
@@ -22,9 +16,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,26 +26,12 @@ import org.jspecify.annotations.Nullable;
  * flow subscribes again and recovers the missed messages. If that fails, the flow ends. Thread-safe.
  */
 public final class LiveFlow implements ConsumerFlow {
-    private final VpnSpi vpn;
     private final InstantSource clock;
-    private final LiveRequest initialRequest;
-    private final @Nullable Predicate<Message> selectorMatches;
-    private final ResumePosition resumePosition;
-    private final PositionTracker tracker;
-    /** Lets one thread poll at a time, and guards the polling state below. */
+    private final LiveSource source;
+    /** Lets one thread poll at a time, and guards the source and the released deliveries. */
     private final Object pollLock = new Object();
 
     private final ArrayDeque<LiveDelivery> released = new ArrayDeque<>();
-    private long lastDeliveryNumber;
-    private long discarded;
-    private boolean receivedSinceSubscribe;
-    /** The last message id read from the stream. The flow still delivers the messages up to it, so it resubscribes after this id. */
-    private OptionalLong takenThrough = OptionalLong.empty();
-
-    /** The result of a recovery, to be reported with the next message. */
-    private @Nullable Boolean recoveryComplete;
-
-    private volatile LiveSubscription subscription;
 
     private final List<Runnable> wakeUps = new ArrayList<>();
     private final CompletableFuture<Boolean> finished = new CompletableFuture<>();
@@ -60,19 +39,9 @@ public final class LiveFlow implements ConsumerFlow {
     private boolean closed;
     private String endReason = "";
 
-    private LiveFlow(
-            VpnSpi vpn,
-            LiveRequest initialRequest,
-            String selector,
-            ResumePosition resumePosition,
-            InstantSource clock) {
+    private LiveFlow(Function<Runnable, LiveSource> subscribe, InstantSource clock) {
         this.clock = clock;
-        this.vpn = vpn;
-        this.initialRequest = initialRequest;
-        this.selectorMatches = selector.isBlank() ? null : vpn.selector(selector);
-        this.resumePosition = resumePosition;
-        this.tracker = new PositionTracker(resumePosition);
-        this.subscription = subscribe();
+        this.source = subscribe.apply(this::signal);
     }
 
     /**
@@ -91,27 +60,21 @@ public final class LiveFlow implements ConsumerFlow {
             String clientName,
             ResumePosition resumePosition,
             InstantSource clock) {
-        LiveRequest initialRequest = new LiveRequest(
-                List.of(topic),
-                spec.start(),
-                spec.conflation(),
-                LiveRequest.DEFAULT_BUFFER_MESSAGES,
-                LiveRequest.DEFAULT_BUFFER_BYTES,
-                clientName);
-        return new LiveFlow(vpn, initialRequest, selector, resumePosition, clock);
-    }
-
-    private LiveSubscription subscribe() {
-        LiveRequest request = new LiveRequest(
-                initialRequest.filters(),
-                takenThrough.isPresent()
-                        ? new LiveStart.AfterMessage(takenThrough.getAsLong())
-                        : resumePosition.start(initialRequest.start()),
-                initialRequest.conflation(),
-                initialRequest.bufferMessages(),
-                initialRequest.bufferBytes(),
-                initialRequest.clientName());
-        return vpn.live().subscribe(request, this::signal);
+        if (spec.mirror() && !selector.isBlank()) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER,
+                    "selector of a mirror",
+                    "'" + selector + "'",
+                    "none, because " + LiveSubscriptionSpec.NO_SELECTOR);
+        }
+        return new LiveFlow(
+                ready -> {
+                    LiveSubscriber subscriber = new LiveSubscriber(vpn, topic, clientName, resumePosition, ready);
+                    return spec.mirror()
+                            ? new MirrorSource(subscriber, spec.conflation(), clock)
+                            : new MessageSource(subscriber, spec, selector);
+                },
+                clock);
     }
 
     @Override
@@ -143,7 +106,7 @@ public final class LiveFlow implements ConsumerFlow {
         synchronized (this) {
             closed = true;
         }
-        subscription.close();
+        source.close();
         signal();
     }
 
@@ -157,90 +120,43 @@ public final class LiveFlow implements ConsumerFlow {
         synchronized (pollLock) {
             LiveDelivery next = isFinished() ? null : takeReleased();
             while (next == null && !isFinished()) {
-                LiveEvent event = subscription.poll();
-                if (event == null) {
-                    advanceIdlePosition();
-                }
-                if (event == null && !resubscribeIfEnded()) {
+                next = source.next();
+                if (next == null && !resubscribeIfEnded()) {
                     return null;
                 }
-                next = event == null ? null : processEvent(event);
             }
             return next;
         }
     }
 
-    private void advanceIdlePosition() {
-        OptionalLong position = subscription.idlePosition();
-        if (position.orElse(-1) > takenThrough.orElse(-1)) {
-            tracker.markDone(track(position));
-        }
-    }
-
-    /** Skips expired messages. What they would have reported is reported with the next new one. */
+    /** Skips expired messages. */
     private @Nullable LiveDelivery takeReleased() {
         LiveDelivery next = released.poll();
         while (next != null && Expiry.hasPassed(next.expirationMillis(), clock.millis())) {
-            tracker.markDone(next.trackedEvent());
-            discarded += next.discardedBefore();
-            recoveryComplete = recoveryComplete == null ? next.recoveryComplete() : recoveryComplete;
+            source.skip(next);
             next = released.poll();
         }
         return next;
     }
 
-    private @Nullable LiveDelivery processEvent(LiveEvent event) {
-        receivedSinceSubscribe = true;
-        if (event instanceof LiveEvent.Received received) {
-            discarded += received.discardedBefore();
-            PositionTracker.TrackedEvent trackedEvent = track(received.covers());
-            if (selects(received.message().message())) {
-                LiveDelivery delivery =
-                        new LiveDelivery(++lastDeliveryNumber, received, discarded, recoveryComplete, trackedEvent);
-                discarded = 0;
-                recoveryComplete = null;
-                return delivery;
-            }
-            tracker.markDone(trackedEvent);
-        } else if (event instanceof LiveEvent.Recovered recovery) {
-            recoveryComplete = recovery.complete();
-        } else if (event instanceof LiveEvent.Begun begun) {
-            tracker.markDone(track(OptionalLong.of(begun.covers())));
-        }
-        return null;
-    }
-
-    /** The selector sees the delivery mode that the subscriber sees, which is direct however the message was published. */
-    private boolean selects(Message message) {
-        return selectorMatches == null || selectorMatches.test(message.withDeliveryMode(DeliveryMode.DIRECT));
-    }
-
-    private PositionTracker.TrackedEvent track(OptionalLong throughMsgId) {
-        if (throughMsgId.isPresent()) {
-            takenThrough = throughMsgId;
-        }
-        return tracker.track(throughMsgId);
-    }
-
     /** Resubscribes if the broker ended the subscription, and returns whether it did. Ends the flow if that one had no events. */
     private boolean resubscribeIfEnded() {
-        if (!subscription.isEnded()) {
+        if (!source.isEnded()) {
             return false;
         }
-        String reason = subscription.endReason();
-        if (!receivedSinceSubscribe) {
+        String reason = source.endReason();
+        if (!source.hasReceived()) {
             end(reason);
             return false;
         }
-        receivedSinceSubscribe = false;
         try {
-            subscription = subscribe();
+            source.resubscribe();
         } catch (BrokerException e) {
             end(reason + "; " + e.getMessage());
             return false;
         }
         if (isFinished()) {
-            subscription.close();
+            source.close();
         }
         return !isFinished();
     }
@@ -253,7 +169,7 @@ public final class LiveFlow implements ConsumerFlow {
     }
 
     void markPresented(LiveDelivery delivery) {
-        tracker.markDone(delivery.trackedEvent());
+        delivery.trackedEvent().markDone();
     }
 
     /** Puts back a delivery that the application has not seen. It is taken again before any later message. */

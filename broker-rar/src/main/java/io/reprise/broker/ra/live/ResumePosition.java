@@ -1,19 +1,11 @@
 package io.reprise.broker.ra.live;
 
-import io.reprise.broker.model.live.LiveStart;
-import java.util.OptionalLong;
+import io.reprise.broker.model.live.MirrorPosition;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
-/** The position from which a subscriber without a queue resumes after it resubscribes. Thread-safe. */
+/** The position up to which the application has received a live subscription, if any. A new flow resumes there. Thread-safe. */
 public final class ResumePosition {
-    private OptionalLong throughMsgId = OptionalLong.empty();
-
-    /** Records that the application has received all messages up to and including this id. */
-    synchronized void advanceTo(long msgId) {
-        throughMsgId = OptionalLong.of(msgId);
-    }
-
-    /** Returns the start after the last delivered message, or {@code initialStart} if there is none yet. */
-    synchronized LiveStart start(LiveStart initialStart) {
-        return throughMsgId.isPresent() ? new LiveStart.AfterMessage(throughMsgId.getAsLong()) : initialStart;
-    }
+    final AtomicReference<@Nullable Long> throughMsgId = new AtomicReference<>();
+    final AtomicReference<@Nullable MirrorPosition> ofMirror = new AtomicReference<>();
 }

@@ -237,6 +237,7 @@ class ActivationPropertiesTest {
         "snapshot, false, Nothing",
         "history, 5, newest=5",
         "history, 0, Snapshot",
+        "mirror, TRUE, mirror=true",
         "conflate, PT0.5S, PT0.5S",
         "conflate, 500, PT0.5S"
     })
@@ -255,6 +256,7 @@ class ActivationPropertiesTest {
                         .maxSession())
                 .isEqualTo(4);
         assertThat(parse(Map.of("topicDelivery", "guaranteed")).flow().live()).isEmpty();
+        assertThat(parse(Map.of("mirror", "false")).flow().live()).isEmpty();
         assertThat(parse(Map.of()).flow().live()).isEmpty();
     }
 
@@ -274,6 +276,11 @@ class ActivationPropertiesTest {
     @ParameterizedTest
     @CsvSource({
         "topicDelivery, guaranteed, history, 5, topicDelivery = 'guaranteed': contradicts history = '5'",
+        "mirror, true, history, 5, history = '5': contradicts mirror",
+        "mirror, true, snapshot, false, snapshot = 'false': contradicts mirror",
+        "mirror, true, maxSession, 2, maxSession = '2': contradicts mirror",
+        "mirror, true, messageSelector, a = 1, messageSelector = 'a = 1': contradicts mirror",
+        "mirror, true, topicDelivery, guaranteed, topicDelivery = 'guaranteed': contradicts mirror",
         "snapshot, false, history, 5, snapshot = 'false': contradicts history = '5'",
         "topicDelivery, direct, prefetch, 5, prefetch = '5': contradicts topicDelivery = 'direct'",
         "topicDelivery, direct, maxRedelivery, 5, maxRedelivery = '5': contradicts topicDelivery = 'direct'",

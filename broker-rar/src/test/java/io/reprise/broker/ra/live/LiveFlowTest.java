@@ -104,7 +104,7 @@ class LiveFlowTest {
         LiveDelivery first = (LiveDelivery) Objects.requireNonNull(new SynchronousReceiver(session).receiveNow());
         LiveDelivery second = (LiveDelivery) Objects.requireNonNull(new SynchronousReceiver(session).receiveNow());
 
-        assertThat(first.type()).isEqualTo(LiveMessageType.SNAPSHOT);
+        assertThat(first.type()).isEqualTo("SNAPSHOT");
         assertThat(text(second)).isEqualTo("b");
         assertThat(second.discardedBefore()).isEqualTo(7);
         assertThat(second.msgId()).isGreaterThan(first.msgId());

@@ -10,6 +10,7 @@ import io.reprise.broker.model.message.TraceContext;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -29,13 +30,20 @@ sealed interface ClientFrame {
             @Nullable SubjectPosition subjectPosition)
             implements ClientFrame {
 
-        StreamStart start(long origin) {
+        FrameSource.Request request(long origin) {
+            return StreamFrames.request(List.of(filter), start(origin), conflation, origin);
+        }
+
+        private StreamStart start(long origin) {
             if (position != null) {
                 return StreamStart.after(position, origin);
             }
             return subjectPosition == null ? StreamStart.history(history) : StreamStart.after(subjectPosition);
         }
     }
+
+    /** Subscribes with {@code "mirror":true}. */
+    record Mirror(String subject, FrameSource.Request request) implements ClientFrame {}
 
     record Unsubscribe(String subject) implements ClientFrame {}
 

@@ -2,6 +2,7 @@ package io.reprise.broker.web.live;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.live.MirrorPosition;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.MessageText;
@@ -11,6 +12,7 @@ import io.reprise.broker.web.request.JsonFields;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,7 +21,7 @@ import java.util.function.Consumer;
 /** Parses the frames that WebSocket clients send, and rejects unknown types and fields. Stateless. */
 final class ClientFrames {
     private static final Set<String> SUBSCRIBE =
-            Set.of("type", "id", "subject", "history", "conflate", "epoch", "seq", "position");
+            Set.of("type", "id", "subject", "history", "conflate", "epoch", "seq", "position", "mirror");
     private static final Set<String> UNSUBSCRIBE = Set.of("type", "id", "subject");
     private static final Set<String> PUBLISH = Set.of(
             "type",
@@ -55,6 +57,9 @@ final class ClientFrames {
         long history = number(fields, "history", Integer.MAX_VALUE).orElse(0L);
         long conflationMillis = fields.quantity("conflate", "ms", 0, StreamQuery.MAX_CONFLATION_MILLIS)
                 .orElse(0L);
+        if (fields.flag("mirror").orElse(false)) {
+            return mirror(fields, subject, history, Duration.ofMillis(conflationMillis));
+        }
         Optional<String> position = text(fields, "position");
         position.ifPresent(text -> fields.problems().check(() -> ReplicationGroupMsgId.parse(text)));
         Optional<SubjectPosition> subjectPosition = subjectPosition(fields);
@@ -67,6 +72,18 @@ final class ClientFrames {
                 Duration.ofMillis(conflationMillis),
                 position.map(ReplicationGroupMsgId::parse).orElse(null),
                 subjectPosition.orElse(null));
+    }
+
+    private static ClientFrame mirror(JsonFields fields, String subject, long history, Duration conflation) {
+        if (history > 0 || fields.has("epoch") || fields.has("seq")) {
+            fields.problems().addInvalid("field mirror", "with history, epoch or seq", "with position or conflate");
+        }
+        MirrorPosition after = text(fields, "position")
+                .flatMap(text -> fields.problems().parse(() -> MirrorPosition.parse(text)))
+                .orElse(null);
+        fields.problems().throwIfAny();
+        return new ClientFrame.Mirror(
+                subject, MirrorFrames.request(List.of(SubjectText.filter(subject)), after, conflation));
     }
 
     private static Optional<SubjectPosition> subjectPosition(JsonFields fields) {

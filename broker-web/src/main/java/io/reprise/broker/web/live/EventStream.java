@@ -1,8 +1,6 @@
 package io.reprise.broker.web.live;
 
-import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveSubjects;
-import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.work.SerialWork;
 import io.reprise.broker.web.undertow.ClientConnection;
@@ -22,30 +20,28 @@ import org.jspecify.annotations.Nullable;
 final class EventStream implements LiveConnection, WriteListener {
     private static final System.Logger LOG = SafeLogger.of(EventStream.class);
 
-    private final StreamFrames frames;
     private final LiveConnections connections;
     private final SerialWork work;
     private final StreamMemory memory;
     private volatile boolean started;
     private volatile boolean heartbeatDue = true;
-    private @Nullable LiveSubscription subscription;
+    private @Nullable FrameSource subscription;
     private @Nullable AsyncContext context;
     private @Nullable ServletOutputStream out;
     private boolean unflushed;
     private boolean closed;
 
-    EventStream(StreamFrames frames, LiveConnections connections, Executor executor, StreamMemory.Client client) {
-        this.frames = frames;
+    EventStream(LiveConnections connections, Executor executor, StreamMemory.Client client) {
         this.connections = connections;
         this.work = new SerialWork(executor, this::step, () -> close("the server is stopping"));
         this.memory = new StreamMemory(client, this::close, work::signal);
     }
 
     /** Writes nothing before {@link #start}. A rejection, such as TOO_MANY_CONNECTIONS, changes nothing. */
-    void subscribe(LiveSubjects live, LiveRequest request) {
+    void subscribe(LiveSubjects live, FrameSource.Request request, String clientName) {
         try {
             connections.add(this);
-            attachSubscription(live.subscribe(request, work::signal));
+            attachSubscription(request.open(live, clientName, work::signal));
         } catch (RuntimeException refused) {
             connections.remove(this);
             memory.end();
@@ -63,7 +59,7 @@ final class EventStream implements LiveConnection, WriteListener {
         }
     }
 
-    private synchronized void attachSubscription(LiveSubscription newSubscription) {
+    private synchronized void attachSubscription(FrameSource newSubscription) {
         subscription = newSubscription;
         if (closed) {
             newSubscription.close();
@@ -93,7 +89,7 @@ final class EventStream implements LiveConnection, WriteListener {
     }
 
     private void step() {
-        LiveSubscription source;
+        FrameSource source;
         ServletOutputStream sink;
         synchronized (this) {
             source = subscription;
@@ -113,7 +109,7 @@ final class EventStream implements LiveConnection, WriteListener {
         }
     }
 
-    private void write(LiveSubscription source, ServletOutputStream sink) throws IOException {
+    private void write(FrameSource source, ServletOutputStream sink) throws IOException {
         if (!isReady(source, sink)) {
             return;
         }
@@ -135,7 +131,7 @@ final class EventStream implements LiveConnection, WriteListener {
     }
 
     /** Returns whether the connection has taken all that was written. If not, the container calls {@link #onWritePossible} later. */
-    private boolean isReady(LiveSubscription source, ServletOutputStream sink) {
+    private boolean isReady(FrameSource source, ServletOutputStream sink) {
         if (!sink.isReady()) {
             closeIf(!source.endReason().isEmpty(), source);
             return false;
@@ -144,12 +140,12 @@ final class EventStream implements LiveConnection, WriteListener {
         return true;
     }
 
-    private byte @Nullable [] next(LiveSubscription source) {
+    private byte @Nullable [] next(FrameSource source) {
         if (heartbeatDue) {
             heartbeatDue = false;
-            return EventText.heartbeat();
+            return source.heartbeat();
         }
-        StreamFrame frame = memory.hasRoom() ? frames.next(source) : null;
+        StreamFrame frame = memory.hasRoom() ? source.next() : null;
         return frame == null ? null : frame.asEvent();
     }
 
@@ -161,7 +157,7 @@ final class EventStream implements LiveConnection, WriteListener {
     }
 
     /** Closes the stream if the subscription has ended. The client recovers the unwritten events when it reconnects. */
-    private void closeIf(boolean ended, LiveSubscription source) {
+    private void closeIf(boolean ended, FrameSource source) {
         if (ended) {
             close(source.endReason());
         }

@@ -12,11 +12,6 @@ final class EventText {
     private EventText() {}
 
     static byte[] of(StreamFrame frame) {
-        if (frame.name().equals(StreamFrame.ALIVE)) {
-            // Without data, a browser keeps the id and dispatches no event. Jakarta REST clients do dispatch it,
-            // and their listeners recognise a heartbeat by its comment.
-            return (":\nid: " + frame.position() + "\n\n").getBytes(StandardCharsets.UTF_8);
-        }
         StringBuilder head = new StringBuilder("event: ").append(frame.name()).append('\n');
         if (frame.position() != null) {
             head.append("id: ").append(frame.position()).append('\n');
@@ -31,5 +26,13 @@ final class EventText {
 
     static byte[] heartbeat() {
         return HEARTBEAT;
+    }
+
+    /**
+     * Without data, a browser keeps the id and dispatches no event. Jakarta REST clients do dispatch it, and their listeners recognise a
+     * heartbeat by its comment.
+     */
+    static byte[] heartbeatAt(String position) {
+        return (":\nid: " + position + "\n\n").getBytes(StandardCharsets.UTF_8);
     }
 }

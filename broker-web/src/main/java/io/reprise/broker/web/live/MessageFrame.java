@@ -35,6 +35,21 @@ final class MessageFrame {
         return json;
     }
 
+    /** Returns the form for a stream, which can have several subjects. */
+    static Map<String, Object> withSubject(LiveMessageType type, LiveMessage message) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("subject", message.message().topic().text());
+        json.putAll(of(type, message));
+        return json;
+    }
+
+    static Map<String, Object> deleted(String subject) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("subject", subject);
+        json.put("message_type", StreamFrame.DELETED);
+        return json;
+    }
+
     private static void putContent(Map<String, Object> json, Message published) {
         BodyKind kind = published.bodyKind();
         if (kind == BodyKind.TEXT || kind == BodyKind.NONE) {

@@ -10,6 +10,7 @@ import jakarta.websocket.CloseReason;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,8 +77,11 @@ final class SocketConnection implements LiveConnection {
 
     private void apply(ClientFrame frame, JsonFields fields) {
         if (frame instanceof ClientFrame.Subscribe subscribe) {
-            subscribe(subscribe);
+            subscribe(subscribe.subject(), false, () -> subscribe.request(vpn.origin()));
             reply(ServerFrames.of(fields, subscribe.subject(), "SUBSCRIBED"));
+        } else if (frame instanceof ClientFrame.Mirror mirror) {
+            subscribe(mirror.subject(), true, mirror::request);
+            reply(ServerFrames.of(fields, mirror.subject(), "SUBSCRIBED"));
         } else if (frame instanceof ClientFrame.Unsubscribe unsubscribe) {
             unsubscribe(unsubscribe.subject());
             reply(ServerFrames.of(fields, unsubscribe.subject(), "UNSUBSCRIBED"));
@@ -87,15 +91,12 @@ final class SocketConnection implements LiveConnection {
     }
 
     /** Subscribing twice to a subject is a no-op. */
-    private synchronized void subscribe(ClientFrame.Subscribe frame) {
-        if (closed || subscriptions.has(frame.subject())) {
+    private synchronized void subscribe(String subject, boolean isMirror, Supplier<FrameSource.Request> request) {
+        if (closed || subscriptions.has(subject, isMirror)) {
             return;
         }
         subscriptions.requireRoom();
-        long origin = vpn.origin();
-        StreamStart start = frame.start(origin);
-        subscriptions.add(new SocketSubscription(
-                frame.subject(), vpn.subscribe(frame, start, work::signal), new StreamFrames(origin, start.status())));
+        subscriptions.add(new SocketSubscription(subject, isMirror, vpn.subscribe(request.get(), work::signal)));
         work.signal();
     }
 

@@ -1,13 +1,12 @@
 package io.reprise.broker.web.live;
 
-import io.reprise.broker.model.live.LiveSubscription;
 import org.jspecify.annotations.Nullable;
 
 /** One subscription of a WebSocket client, with its subject or filter as the client wrote it. */
-record SocketSubscription(String subject, LiveSubscription events, StreamFrames frames) {
+record SocketSubscription(String subject, boolean isMirror, FrameSource events) {
 
     byte @Nullable [] next() {
-        StreamFrame frame = frames.next(events);
+        StreamFrame frame = events.next();
         return frame == null ? null : frame.asSocketFrame(subject);
     }
 }

@@ -10,9 +10,19 @@ import org.jspecify.annotations.Nullable;
 final class SocketSubscriptions {
     private final Deque<SocketSubscription> subscriptions = new ArrayDeque<>();
 
-    boolean has(String subject) {
-        return subscriptions.stream()
-                .anyMatch(subscription -> subscription.subject().equals(subject));
+    /** Throws if the subject has the other kind of subscription, whose events the client would misread. */
+    boolean has(String subject, boolean isMirror) {
+        for (SocketSubscription subscription : subscriptions) {
+            if (subscription.subject().equals(subject)) {
+                if (subscription.isMirror() != isMirror) {
+                    throw new BrokerException(
+                            ErrorCode.INVALID_PARAMETER,
+                            "'" + subject + "' is already subscribed with mirror=" + !isMirror + "; unsubscribe first");
+                }
+                return true;
+            }
+        }
+        return false;
     }
 
     void requireRoom() {

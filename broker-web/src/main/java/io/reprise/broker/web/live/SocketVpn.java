@@ -1,15 +1,12 @@
 package io.reprise.broker.web.live;
 
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.live.LiveRequest;
-import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.web.broker.BrokerSource;
-import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -24,15 +21,8 @@ record SocketVpn(BrokerSource source, String name, ClientIdentity client, String
         return source.broker().administration(name).vpn().origin();
     }
 
-    LiveSubscription subscribe(ClientFrame.Subscribe frame, StreamStart start, Runnable ready) {
-        LiveRequest request = new LiveRequest(
-                List.of(frame.filter()),
-                start.start(),
-                frame.conflation(),
-                LiveRequest.DEFAULT_BUFFER_MESSAGES,
-                LiveRequest.DEFAULT_BUFFER_BYTES,
-                client.username() + ", WebSocket " + id);
-        return vpn().live().subscribe(request, ready);
+    FrameSource subscribe(FrameSource.Request request, Runnable ready) {
+        return request.open(vpn().live(), client.username() + ", WebSocket " + id, ready);
     }
 
     /**

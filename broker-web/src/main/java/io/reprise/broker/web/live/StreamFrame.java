@@ -11,6 +11,8 @@ final class StreamFrame {
     /** The status that only advances the position. */
     static final String ALIVE = "ALIVE";
 
+    static final String DELETED = "DELETED";
+
     private final String name;
     private final @Nullable String position;
     private final Map<String, Object> data;
@@ -26,12 +28,23 @@ final class StreamFrame {
         this.data = data;
     }
 
+    static StreamFrame status(String name, @Nullable String position) {
+        return new StreamFrame(name, position, Map.of());
+    }
+
+    /** Returns an {@link #ALIVE} status whose server-sent event has no name and no data. */
+    static StreamFrame idle(String position) {
+        StreamFrame frame = status(ALIVE, position);
+        frame.event = EventText.heartbeatAt(position);
+        return frame;
+    }
+
     /** Returns the message's type, or the status. */
     String name() {
         return name;
     }
 
-    /** Returns the {@code replicationGroupMsgId} up to which the stream is complete after this frame; null if unknown. */
+    /** Returns the position up to which the stream is complete after this frame; null if unknown. */
     @Nullable
     String position() {
         return position;

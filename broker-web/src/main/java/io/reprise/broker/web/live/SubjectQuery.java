@@ -82,6 +82,10 @@ final class SubjectQuery {
         return parameters.quantity(name, "ms", 0, max, problems);
     }
 
+    boolean flag(String name) {
+        return parameters.flag(name, problems);
+    }
+
     /** Reads a parameter with two allowed values. Returns true if it is absent or equals {@code first}. */
     boolean isFirstChoice(String name, String first, String second) {
         return parameters.oneOf(name, problems, first, second).orElse(first).equals(first);

@@ -2,7 +2,6 @@ package io.reprise.broker.web.live;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.web.broker.BrokerSource;
@@ -78,13 +77,11 @@ final class SubscribeServlet extends HttpServlet {
 
     private void open(StreamQuery query, HttpServletRequest request, HttpServletResponse response) throws IOException {
         LiveSubjects live = Callers.vpn(source, query.vpn(), request).live();
-        LiveRequest liveRequest = query.request(request.getRemoteUser() + "@" + request.getRemoteAddr());
         EventStream stream = new EventStream(
-                new StreamFrames(query.origin(), query.start().status()),
                 connections,
                 executor,
                 new StreamMemory.Client(MemoryBudget.of(source.broker()), ClientConnection.current()));
-        stream.subscribe(live, liveRequest);
+        stream.subscribe(live, query.subscription(), request.getRemoteUser() + "@" + request.getRemoteAddr());
         response.setBufferSize(NO_BUFFER_BYTES);
         setStreamHeaders(response);
         AsyncContext context = request.startAsync();

@@ -30,6 +30,13 @@ class RestClientTest {
                 .containsExactly("LIVE", "UPDATE");
     }
 
+    @Test
+    void everyEventOfAMirrorHasAName() throws Exception {
+        assertThat(eventsOfAQuietStream("&mirror=true"))
+                .extracting(InboundSseEvent::getName)
+                .containsOnly("ALIVE", "RESET", "LIVE", "UPDATE");
+    }
+
     private List<InboundSseEvent> eventsOfAQuietStream(String options) throws Exception {
         List<InboundSseEvent> events = new CopyOnWriteArrayList<>();
         var user = server.as("client");

@@ -362,6 +362,8 @@ class SubscribeTest {
             rest/subscribe?subject=/a&conflate=2h      | 400 invalid-parameter
         rest/subscribe?subject=/a&conflate=3600001 | 400 invalid-parameter
             rest/subscribe?subject=/a&epoch=1          | 400 invalid-parameter
+            rest/subscribe?subject=/a&mirror=maybe     | 400 invalid-parameter
+            rest/subscribe?subject=/a&mirror=true&history=1 | 400 invalid-parameter
             rest/subscribe?subject=/a&vpn=none         | 404 not-found
             """)
     void invalidRequestIsRejectedWithAProblemDocument(String path, String problem) {

@@ -24,6 +24,7 @@ final class StreamOperations {
                     ErrorCode.UNAUTHORIZED,
                     ErrorCode.ACCESS_DENIED,
                     ErrorCode.NOT_FOUND,
+                    ErrorCode.NOT_SUPPORTED,
                     ErrorCode.TOO_MANY_CONNECTIONS,
                     ErrorCode.VPN_DOWN,
                     ErrorCode.VPN_STARTING),
@@ -53,6 +54,11 @@ final class StreamOperations {
                 "conflate",
                 Parameters.integer(0, 3_600_000, 0),
                 "Conflation interval in milliseconds. Only each subject's newest message per interval is sent."));
+        parameters.add(
+                Parameters.query(
+                        "mirror",
+                        Parameters.flag(false),
+                        "Follow the snapshots: only retained messages are sent, DELETED removes a subject, and RESET removes all."));
         parameters.add(Parameters.header(
                 "Last-Event-ID", Parameters.text(), "The position to recover from. Missed messages are sent first."));
         Operation operation = operation(

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.suite.SharedBroker;
 import io.reprise.broker.it.suite.SuiteUsers;
@@ -362,6 +363,19 @@ class CliIT {
 
         assertThat(watch.join().ok()).isEqualTo("SNAPSHOT    /cli/price  142\nUPDATE      /cli/price  143\n");
         assertThat(cli.run("snapshot /cli/price --history 2").ok()).isEqualTo("142\n143\n");
+    }
+
+    @Test
+    void watchOfAMirrorPrintsDeletions() {
+        cli.run("publish --retain /listed/tea 3.09").ok();
+        cli.run("watch /listed/* --mirror --history 2").failed(2);
+
+        var out = new ByteArrayOutputStream();
+        var watch = CompletableFuture.supplyAsync(() -> cli.run(new byte[0], out, "watch /listed/* --mirror -n 2"));
+        eventually(() -> assertThat(out.toByteArray()).asString().contains("SNAPSHOT"));
+        Api.as("client").delete("rest/snapshot?subject=/listed/tea");
+
+        assertThat(watch.join().ok()).isEqualTo("RESET\nSNAPSHOT    /listed/tea  3.09\nDELETED     /listed/tea\n");
     }
 
     @Test

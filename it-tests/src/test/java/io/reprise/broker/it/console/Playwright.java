@@ -18,6 +18,22 @@ public final class Playwright {
 
     /** Asserts that the tests of a configuration pass. */
     public static void test(String configuration, Map<String, String> variables) throws IOException {
+        install();
+        assertThat(run(variables, "node", PROGRAM, "test", "--config", configuration))
+                .containsPattern("\\d+ passed");
+    }
+
+    /** Starts a script that drives the browser. The caller must end it. */
+    static Process start(String script, Map<String, String> variables) throws IOException {
+        install();
+        ProcessBuilder builder = new ProcessBuilder("node", script)
+                .directory(WEB.toFile())
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.environment().putAll(variables);
+        return builder.start();
+    }
+
+    private static void install() throws IOException {
         // Another test JVM may be installing the packages.
         try (FileChannel guard =
                 FileChannel.open(Path.of("target", "npm.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -26,8 +42,6 @@ public final class Playwright {
                 run(Map.of(), "npm", "ci", "--ignore-scripts");
             }
         }
-        assertThat(run(variables, "node", PROGRAM, "test", "--config", configuration))
-                .containsPattern("\\d+ passed");
     }
 
     private static String run(Map<String, String> variables, String... command) throws IOException {

@@ -34,11 +34,14 @@ public final class PageClasses {
             import jakarta.jms.*;
             import jakarta.persistence.*;
             import java.io.*;
+            import java.nio.charset.StandardCharsets;
             import java.nio.file.*;
             import java.sql.*;
             import java.sql.Connection;
             import java.time.*;
             import java.util.List;
+            import java.util.Map;
+            import java.util.concurrent.ConcurrentHashMap;
             import javax.sql.DataSource;
             import org.jboss.arquillian.container.test.api.*;
             import org.jboss.shrinkwrap.api.ShrinkWrap;

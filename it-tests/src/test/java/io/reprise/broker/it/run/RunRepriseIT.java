@@ -54,7 +54,7 @@ class RunRepriseIT {
         JavaProcess second = start(DATA.resolve("twice"), "-Drun.verbose", "-Drun.management.port=" + managementPort);
         String mosquittoSub = second.awaitLine("  prices      ");
         second.awaitLine("Press Ctrl-C to stop.");
-        Process prices = new ProcessBuilder("sh", "-c", mosquittoSub + " -C 5 -W 60")
+        Process prices = new ProcessBuilder("sh", "-c", mosquittoSub + " -C 4 -W 60")
                 .redirectErrorStream(true)
                 .start();
         List<String> priceLines = prices.inputReader(UTF_8).lines().toList();
@@ -66,7 +66,7 @@ class RunRepriseIT {
             interrupt(second);
         }
         assertDemonstration(second.outputLines());
-        assertThat(priceLines).hasSize(5).contains("/Stocks/NYSE/IBM Mar 1 2010: 125.55");
+        assertThat(priceLines).hasSize(4).contains("/Stocks/NYSE/IBM Mar 1 2010: 125.55");
         assertThat(second.outputLines()).anyMatch(line -> line.matches("  AMQP +amqp://127.0.0.1:[1-9]\\d*"));
         assertThat(second.outputLines())
                 .contains("messages from earlier runs replayed to the late joiner: 1768")
@@ -197,7 +197,8 @@ class RunRepriseIT {
                 .anyMatch(line -> line.matches("posted after the outage +39 +39"))
                 .contains(
                         "  /Stocks/NYSE/IBM  SNAPSHOT Feb 1 2010: 127.16",
-                        "  /Stocks/NYSE/IBM  UPDATE Mar 1 2010: 125.55")
+                        "  /Stocks/NYSE/IBM  UPDATE Mar 1 2010: 125.55",
+                        "  /Stocks/NASDAQ/AMZN  DELETED")
                 .anyMatch(line -> line.matches("snapshots received by a late subscriber +5 +5"))
                 .anyMatch(line -> line.matches("shares with a retained last price +5 +5"));
     }

@@ -3,12 +3,14 @@ package io.reprise.broker.cli.receive;
 import io.reprise.broker.cli.argument.Count;
 import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Session;
+import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.topic.TopicFilter;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -37,6 +39,12 @@ public final class WatchCommand implements Runnable {
             description = "Start with the last N messages of each topic.")
     private @Nullable Integer history;
 
+    @Option(
+            names = "--mirror",
+            description =
+                    "Print only retained messages, and also DELETED for a removed snapshot and RESET before all snapshots.")
+    private boolean mirror;
+
     @Mixin
     private PayloadOutput output = new PayloadOutput();
 
@@ -51,18 +59,24 @@ public final class WatchCommand implements Runnable {
     public void run() {
         filters.forEach(this::warnOfMistake);
         output.validate(session);
+        if (mirror && (history != null || output.isRaw())) {
+            throw ExitCode.USAGE.failure("--mirror cannot be combined with --history or --raw.");
+        }
         String subjects = filters.stream()
                 .map(filter -> "&subject=" + BrokerHttp.encode(filter))
                 .collect(Collectors.joining());
         session.http().stream(
                 "/rest/subscribe?vpn=" + BrokerHttp.encode(session.vpn()) + subjects
-                        + (history == null ? "" : "&history=" + history),
+                        + (history == null ? "" : "&history=" + history) + (mirror ? "&mirror=true" : ""),
                 line -> {
                     // The broker writes the JSON of each event on one line.
                     if (line.startsWith("data:")) {
                         Fields.parse(line.substring("data:".length()))
                                 .filter(event -> event.containsKey("message_type"))
                                 .ifPresent(this::print);
+                    }
+                    if (line.equals("event: RESET")) {
+                        session.print(Fields.object(Map.of("message_type", "RESET")), "RESET");
                     }
                     if (line.equals("event: DATA_RESYNC")) {
                         session.terminal()
@@ -84,13 +98,8 @@ public final class WatchCommand implements Runnable {
             output.print(message, "content", session.terminal());
             return;
         }
-        session.print(
-                message,
-                "%-10s  %s  %s"
-                        .formatted(
-                                Fields.text(message, "message_type"),
-                                Fields.text(message, "subject"),
-                                Fields.text(message, "content")));
+        String event = "%-10s  %s".formatted(Fields.text(message, "message_type"), Fields.text(message, "subject"));
+        session.print(message, message.containsKey("content") ? event + "  " + Fields.text(message, "content") : event);
     }
 
     private void warnOfMistake(String filter) {

@@ -10,6 +10,7 @@ import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.ra.jms.message.CoreEnvelope;
 import io.reprise.broker.ra.jms.message.CorrelationId;
 import io.reprise.broker.ra.jms.message.ReceivedProperties;
+import io.reprise.broker.ra.live.LiveDelivery;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -45,7 +46,7 @@ public record CoreEncoder(CoreNames names, boolean prefixed) {
         CoreMessage core = new CoreMessage(0, 512);
         core.setType(CoreBodies.type(message.bodyKind()))
                 .setDurable(message.deliveryMode() == DeliveryMode.PERSISTENT)
-                .setPriority((byte) message.priority())
+                .setPriority((byte) priority(stored))
                 .setTimestamp(message.senderTimestampMillis())
                 .setExpiration(expirationMillis(stored, envelope, nowMillis))
                 .setAddress(names.address(message.topic(), prefixed));
@@ -103,5 +104,12 @@ public record CoreEncoder(CoreNames names, boolean prefixed) {
         return replyTo == null || (sent instanceof String text && replyTo.equals(names.replyTo(text)))
                 ? sent
                 : names.replyAddress(replyTo, prefixed);
+    }
+
+    /** The client sorts its buffer by priority, so a mirror's urgent value would overtake the {@code RESET} before it. */
+    private static int priority(StoredMessage stored) {
+        return stored instanceof LiveDelivery live && live.isMirrored()
+                ? Message.DEFAULT_PRIORITY
+                : stored.message().priority();
     }
 }

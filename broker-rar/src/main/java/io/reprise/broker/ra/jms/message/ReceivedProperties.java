@@ -73,7 +73,7 @@ public record ReceivedProperties(StoredMessage delivery) {
         LiveMessage live = delivery.live();
         return switch (property) {
             case DELIVERY_MODE -> DeliveryMode.DIRECT.name();
-            case MESSAGE_TYPE -> delivery.type().name();
+            case MESSAGE_TYPE -> delivery.type();
             case QOS -> live.guaranteed() ? "GUARANTEED" : "STANDARD";
             case EPOCH -> live.position().epoch();
             case SEQ -> live.position().seq();

@@ -6,6 +6,7 @@ import static io.reprise.broker.ra.live.LiveSubscriptionSpec.DIRECT;
 import static io.reprise.broker.ra.live.LiveSubscriptionSpec.EPOCH;
 import static io.reprise.broker.ra.live.LiveSubscriptionSpec.GUARANTEED;
 import static io.reprise.broker.ra.live.LiveSubscriptionSpec.HISTORY;
+import static io.reprise.broker.ra.live.LiveSubscriptionSpec.MIRROR;
 import static io.reprise.broker.ra.live.LiveSubscriptionSpec.SEQ;
 import static io.reprise.broker.ra.live.LiveSubscriptionSpec.SNAPSHOT;
 import static io.reprise.broker.ra.live.LiveSubscriptionSpec.TOPIC_DELIVERY;
@@ -22,23 +23,34 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses the destination options that make a consumer a live subscriber (one without a queue). Not thread-safe. */
 record LiveOptions(String address, Map<String, String> options) {
-    static final List<String> NAMES = List.of(TOPIC_DELIVERY, SNAPSHOT, HISTORY, CONFLATE, EPOCH, SEQ);
+    static final List<String> NAMES = List.of(TOPIC_DELIVERY, SNAPSHOT, HISTORY, CONFLATE, EPOCH, SEQ, MIRROR);
 
     /** Returns the requested live subscription; empty without live options, or for guaranteed delivery. */
     static Optional<LiveSubscriptionSpec> read(String address, Map<String, String> options) {
-        return NAMES.stream().anyMatch(options::containsKey)
-                ? new LiveOptions(address, options).read()
-                : Optional.empty();
+        LiveOptions given = new LiveOptions(address, options);
+        return NAMES.stream().anyMatch(given::isSet) ? given.read() : Optional.empty();
+    }
+
+    /** {@code mirror=false} is the same as no such option. */
+    private boolean isSet(String name) {
+        return name.equals(MIRROR) ? flag(MIRROR, false) : options.containsKey(name);
     }
 
     private Optional<LiveSubscriptionSpec> read() {
         boolean direct = isDirect();
-        boolean snapshot = wantsSnapshot();
+        boolean snapshot = flag(SNAPSHOT, true);
         int history = (int) number(HISTORY, Integer.MAX_VALUE);
         Duration conflation = conflation();
         Optional<SubjectPosition> position = position();
         if (!direct) {
             return Optional.empty();
+        }
+        if (isSet(MIRROR)) {
+            if (!snapshot || history > 0 || position.isPresent()) {
+                throw invalidOption(
+                        address, MIRROR + " with " + SNAPSHOT + "=false, " + HISTORY + " or " + EPOCH, "one of them");
+            }
+            return Optional.of(LiveSubscriptionSpec.ofMirror(conflation));
         }
         if (!snapshot && (history > 0 || position.isPresent())) {
             throw invalidOption(address, SNAPSHOT + "=false with " + HISTORY + " or " + EPOCH, "one of them");
@@ -48,7 +60,7 @@ record LiveOptions(String address, Map<String, String> options) {
         }
         LiveSubscriptionSpec withoutPosition = LiveSubscriptionSpec.of(history, snapshot, conflation);
         return Optional.of(
-                position.map(after -> new LiveSubscriptionSpec(new LiveStart.AfterPosition(after), conflation))
+                position.map(after -> new LiveSubscriptionSpec(new LiveStart.AfterPosition(after), conflation, false))
                         .orElse(withoutPosition));
     }
 
@@ -67,7 +79,7 @@ record LiveOptions(String address, Map<String, String> options) {
         if (!mode.equals(GUARANTEED)) {
             throw invalidValue(TOPIC_DELIVERY, mode, GUARANTEED + ", " + DIRECT);
         }
-        if (options.keySet().stream().anyMatch(name -> NAMES.contains(name) && !name.equals(TOPIC_DELIVERY))) {
+        if (NAMES.stream().anyMatch(name -> isSet(name) && !name.equals(TOPIC_DELIVERY))) {
             throw invalidOption(
                     address, TOPIC_DELIVERY + "=" + mode + " with options for live subscribers", "one of them");
         }
@@ -85,10 +97,10 @@ record LiveOptions(String address, Map<String, String> options) {
                 : Optional.of(new SubjectPosition(number(EPOCH, Long.MAX_VALUE), number(SEQ, Long.MAX_VALUE)));
     }
 
-    private boolean wantsSnapshot() {
-        String value = options.getOrDefault(SNAPSHOT, "true");
+    private boolean flag(String name, boolean byDefault) {
+        String value = options.getOrDefault(name, String.valueOf(byDefault));
         if (!value.equals("true") && !value.equals("false")) {
-            throw invalidValue(SNAPSHOT, value, "true, false");
+            throw invalidValue(name, value, "true, false");
         }
         return value.equals("true");
     }

@@ -63,8 +63,15 @@ final class LiveConsumerTest extends ClientFixture {
     }
 
     @Test
-    void guaranteedTopicDeliveryUsesATemporaryEndpoint() throws JMSException {
-        consumer(session, "topicDelivery=guaranteed");
+    void mirrorRefusesASelector() {
+        assertThatThrownBy(() -> session.createConsumer(session.createTopic("s?mirror=true"), "size > 1"))
+                .hasMessageContaining("selector of a mirror");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"topicDelivery=guaranteed", "mirror=false"})
+    void guaranteedTopicDeliveryUsesATemporaryEndpoint(String option) throws JMSException {
+        consumer(session, option);
 
         assertThat(vpn.live().requests()).isEmpty();
         assertThat(vpn.temporaries()).hasSize(1);
@@ -81,6 +88,10 @@ final class LiveConsumerTest extends ClientFixture {
                 "snapshot=yes | snapshot='yes'; allowed: true, false",
                 "topicDelivery=live | topicDelivery='live'; allowed: guaranteed, direct",
                 "topicDelivery=guaranteed&history=2 | topicDelivery=guaranteed with options",
+                "mirror=yes | mirror='yes'; allowed: true, false",
+                "mirror=true&history=2 | mirror with",
+                "mirror=true&epoch=1&seq=1 | mirror with",
+                "mirror=true&topicDelivery=guaranteed | topicDelivery=guaranteed with options",
                 "epoch=1 | seq is missing",
                 "seq=1 | epoch is missing",
                 "epoch=1&seq=1&history=2 | history with epoch",

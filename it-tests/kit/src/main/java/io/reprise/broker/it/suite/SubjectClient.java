@@ -69,6 +69,17 @@ public final class SubjectClient {
         return LiveStream.open(root.resolve("subscribe?subject=" + urlEncode(filter)), authorization);
     }
 
+    /** As {@link #stream}, with {@code mirror=true}: the stream also has the events {@code RESET}, {@code DELETED} and {@code ALIVE}. */
+    public LiveStream mirror(String filter) {
+        return LiveStream.open(root.resolve("subscribe?mirror=true&subject=" + urlEncode(filter)), authorization);
+    }
+
+    /** Deletes the subject's snapshot, and returns whether it had one. */
+    public boolean deleteSnapshot(String subject) {
+        return exchange("DELETE", "snapshot?subject=" + urlEncode(subject), BodyPublishers.noBody())
+                .getBoolean("deleted");
+    }
+
     private JsonObject exchange(String method, String path, BodyPublisher body) {
         HttpRequest request = HttpRequest.newBuilder(root.resolve(path))
                 .timeout(REQUEST_TIMEOUT)

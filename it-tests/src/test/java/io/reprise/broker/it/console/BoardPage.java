@@ -1,0 +1,54 @@
+package io.reprise.broker.it.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.reprise.broker.it.suite.SuiteUsers;
+import io.reprise.broker.model.json.StrictJson;
+import jakarta.json.JsonString;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The manual's price board in Chromium. */
+final class BoardPage implements AutoCloseable {
+    private final Process browser;
+
+    BoardPage(URI address) throws IOException {
+        browser = Playwright.start(
+                "src/test/browser/price-board.js",
+                Map.of(
+                        "BOARD_URL",
+                        address.toString(),
+                        "BOARD_USER",
+                        SuiteUsers.CLIENT.name(),
+                        "BOARD_PASSWORD",
+                        SuiteUsers.CLIENT.password()));
+    }
+
+    /** Returns the text of each row. */
+    List<String> rows() throws IOException {
+        return StrictJson.parseTrusted(ask("read")).getJsonArray("rows").getValuesAs(JsonString::getString);
+    }
+
+    /** Breaks the page's connections, and refuses new ones until {@link #connect}. */
+    void disconnect() throws IOException {
+        ask("disconnect");
+    }
+
+    void connect() throws IOException {
+        ask("connect");
+    }
+
+    private String ask(String command) throws IOException {
+        browser.outputWriter(UTF_8).append(command).append('\n').flush();
+        return Objects.requireNonNull(browser.inputReader(UTF_8).readLine(), "The browser has ended");
+    }
+
+    @Override
+    public void close() {
+        browser.descendants().forEach(ProcessHandle::destroyForcibly);
+        browser.destroyForcibly();
+    }
+}
