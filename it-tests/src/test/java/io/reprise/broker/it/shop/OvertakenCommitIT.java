@@ -123,7 +123,7 @@ class OvertakenCommitIT {
         broker.changeQueue(Counter.GROUPED, Map.of("groupOrderEnabled", partitions == 0, "partitionCount", partitions));
         shop.shop
                 .command()
-                .run("publish --queue " + Counter.GROUPED + " count --property JMSXGroupID=ann --count " + messages)
+                .pipe("count\n".repeat(messages), "publish --queue " + Counter.GROUPED + " --property JMSXGroupID=ann")
                 .ok();
     }
 
