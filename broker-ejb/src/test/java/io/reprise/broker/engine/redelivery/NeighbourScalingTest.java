@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.fixture.ScalingBroker;
+import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -14,7 +15,6 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
-import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.topic.TopicName;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -73,12 +73,14 @@ class NeighbourScalingTest {
     private void operate(Map<String, Object> settings, BiFunction<MessageBuilder, Integer, MessageBuilder> keyed) {
         ReplayLogs.enable(administration, 5_000);
         broker.engine().createQueue("neighbour");
-        broker.engine().createQueue("dead");
+        // The messages on queue a expire at once, and are held until the dead message queue has room.
+        broker.engine().createQueue("dead", TestVpn.queue().with(EndpointAttributes.MAX_SPOOL_BYTES, 1L));
         EndpointSettings large = EndpointSettings.standard(QUEUE)
                 .with(settings)
                 .with(Map.of("deadMsgQueue", "dead", "respectTtlEnabled", false));
         for (String queue : List.of("a", "b", "c")) {
-            broker.engine().createQueue(queue, large, "t");
+            broker.engine()
+                    .createQueue(queue, large.with(EndpointAttributes.RESPECT_TTL_ENABLED, queue.equals("a")), "t");
         }
         broker.publish(
                 MESSAGES,
@@ -88,25 +90,31 @@ class NeighbourScalingTest {
         ReplayRequest all = ReplayRequest.from(new ReplayStart.Beginning());
 
         measure("delete", () -> administration.deleteEndpoint(QUEUE, "c", -1));
-        measure("start a replay", () -> administration.replays().start(QUEUE, "a", all));
-        measure("cancel it", () -> administration.replays().cancel(QUEUE, "a"));
-        measure("expire", () -> changeUntil("a", large.with(EndpointAttributes.RESPECT_TTL_ENABLED, true), 0));
+        measure("start a replay", () -> administration.replays().start(QUEUE, "b", all));
+        measure("cancel it", () -> administration.replays().cancel(QUEUE, "b"));
+        measure("expire", () -> {
+            administration.changeEndpoint(
+                    QUEUE, "dead", TestVpn.queue().with(EndpointAttributes.MAX_SPOOL_BYTES, 2_000_000_000L), -1);
+            awaitAtMost("a", 0);
+        });
         administration.changeEndpoint(QUEUE, "a", large, -1);
         measure("retry", () -> administration.messages(QUEUE, "dead").retry(""));
         measure("replay beside the backlog", () -> {
             administration.replays().start(QUEUE, "a", new ReplayRequest(all.from(), all.to(), 0, "", true));
-            await(() -> administration.replays().status(QUEUE, "a").state() == ReplayState.COMPLETE);
+            await(() -> !administration.replays().status(QUEUE, "a").state().holdsBack());
         });
         measure("purge", () -> administration.messages(QUEUE, "a").delete(""));
         long halfBytes =
                 broker.core().holdings(broker.core().endpoint(QUEUE, "b")).sizeBytes() / 2;
-        measure(
-                "overflow",
-                () -> changeUntil(
-                        "b",
-                        large.with(EndpointAttributes.OVERFLOW_POLICY, OverflowPolicy.DISCARD_OLD)
-                                .with(EndpointAttributes.MAX_SPOOL_BYTES, halfBytes),
-                        MESSAGES * 6L / 10));
+        measure("overflow", () -> {
+            administration.changeEndpoint(
+                    QUEUE,
+                    "b",
+                    large.with(EndpointAttributes.OVERFLOW_POLICY, OverflowPolicy.DISCARD_OLD)
+                            .with(EndpointAttributes.MAX_SPOOL_BYTES, halfBytes),
+                    -1);
+            awaitAtMost("b", MESSAGES * 6L / 10);
+        });
         measure("move", () -> administration.messages(QUEUE, "b").deadLetter(""));
         measure("delete the log", () -> administration.deleteReplayLog(ReplayLogs.NAME, -1));
 
@@ -115,8 +123,7 @@ class NeighbourScalingTest {
                         (operation, millis) -> assertThat(millis).as(operation).isLessThan(100));
     }
 
-    private void changeUntil(String queue, EndpointSettings settings, long messages) {
-        administration.changeEndpoint(QUEUE, queue, settings, -1);
+    private void awaitAtMost(String queue, long messages) {
         await(() -> broker.core().holdings(broker.core().endpoint(QUEUE, queue)).total() <= messages);
     }
 

@@ -11,7 +11,9 @@ import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.log.TestSlots;
 import io.reprise.broker.engine.store.VpnStore;
-import io.reprise.broker.model.store.LogEntry;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 
@@ -45,7 +47,7 @@ final class SyntheticBacklog {
         List.of("a", "b", "c").forEach(broker::createQueue);
     }
 
-    void fill(Shape shape, int size) {
+    void fill(Shape shape, int size, Connection connection) throws SQLException {
         for (int i = 0; i < (shape == Shape.FAILED ? size / 10 : size); i++) {
             long msgId = state.lastMsgId() + 1;
             long queueId = firstQueueId + i % 2;
@@ -70,20 +72,20 @@ final class SyntheticBacklog {
         }
         copier.saveOpenBlock();
         checkpoint();
-        // An old entry with a message ends the search for recent messages, which does not depend on the backlog.
-        long last = state.lastMsgId();
-        store.append(new LogEntry(
-                store.vpn(),
-                state.lastCommitNo() + 1,
-                store.epoch(),
-                1,
-                last,
-                last,
-                0,
-                0,
-                0,
-                EntryCodec.emptyHead(),
-                new byte[0]));
+        insertLastEntry(connection);
+    }
+
+    /** An old entry with a message ends the search for recent messages, which does not depend on the backlog. */
+    private void insertLastEntry(Connection connection) throws SQLException {
+        try (PreparedStatement insert = connection.prepareStatement(
+                "INSERT INTO log_entry (vpn, commit_no, epoch, nonce, first_msg_id, last_msg_id, first_time, last_time,"
+                        + " body_bytes, head, body) VALUES (?, ?, ?, 1, 1, 1, 0, 0, 0, ?, '')")) {
+            insert.setString(1, store.vpn());
+            insert.setLong(2, state.lastCommitNo() + 1);
+            insert.setLong(3, store.epoch());
+            insert.setBytes(4, EntryCodec.emptyHead());
+            insert.executeUpdate();
+        }
     }
 
     /** Sizes vary, and ten messages arrive in a second. */

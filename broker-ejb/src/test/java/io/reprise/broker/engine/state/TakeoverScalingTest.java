@@ -12,6 +12,9 @@ import io.reprise.broker.model.vpn.Broker;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +74,7 @@ public class TakeoverScalingTest {
         return output;
     }
 
-    public static void main(String[] args) {
+    public static void main(String[] args) throws SQLException {
         Function<String, Database> connect = url -> Database.connect(
                 url, args[1], args[2], DatabaseOptions.defaults().withOwnerSilence(Duration.ofHours(1)));
         if (args[3].equals("fill")) {
@@ -79,8 +82,10 @@ public class TakeoverScalingTest {
                 SyntheticBacklog.configure(broker);
             }
             try (Database database = connect.apply(args[0]);
-                    VpnStore store = database.openVpn(Broker.DEFAULT_VPN, "filler")) {
-                new SyntheticBacklog(store).fill(SyntheticBacklog.Shape.valueOf(args[4]), Integer.parseInt(args[5]));
+                    VpnStore store = database.openVpn(Broker.DEFAULT_VPN, "filler");
+                    Connection connection = DriverManager.getConnection(args[0], args[1], args[2])) {
+                new SyntheticBacklog(store)
+                        .fill(SyntheticBacklog.Shape.valueOf(args[4]), Integer.parseInt(args[5]), connection);
             }
         } else {
             open(args[4], connect.apply(args[4])); // loads the classes, as a standby has
