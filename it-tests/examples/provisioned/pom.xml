@@ -182,6 +182,8 @@
             <artifactId>wildfly-maven-plugin</artifactId>
             <configuration>
               <skipDeployment>true</skipDeployment>
+              <!-- Otherwise wildfly:dev builds the server again, without the scripts -->
+              <overwrite-provisioned-server>false</overwrite-provisioned-server>
               <debugHost>127.0.0.1</debugHost>
               <startup-timeout>300</startup-timeout>
               <env>
