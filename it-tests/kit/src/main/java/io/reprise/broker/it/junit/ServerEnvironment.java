@@ -29,6 +29,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 final class ServerEnvironment {
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
     private static final String CONTAINER = "reprise";
+    private static final String CONTAINER_MODE = "arq.container." + CONTAINER + ".mode";
 
     /** The system property with further options for the server's JVM. */
     private static final String JAVA_OPTIONS = "reprise.test.javaOptions";
@@ -40,6 +41,9 @@ final class ServerEnvironment {
 
     static TestEnvironment startForArquillian() {
         InContainerSupport.requireNoOtherServer();
+        // If the start fails, Arquillian must not start the WildFly of JBOSS_HOME in its place.
+        System.setProperty("arquillian.launch", CONTAINER);
+        System.setProperty(CONTAINER_MODE, "manual");
         ServerAccess server = KeeperSettings.isKeepingRequested()
                 ? KeptServer.claim().orElseGet(ServerEnvironment::bootUntilExit)
                 : bootUntilExit();
@@ -144,7 +148,7 @@ final class ServerEnvironment {
                         new StringAsset("Manifest-Version: 1.0\nDependencies: deployment." + BrokerEar.NAME + "\n"));
     }
 
-    /** Arquillian reads these properties when it starts, right after this. They select a container of their own. */
+    /** Arquillian reads these properties when it starts, right after this. */
     private static void pointArquillianAt(ServerAccess server) {
         Map.of(
                         "jbossHome",
@@ -157,6 +161,6 @@ final class ServerEnvironment {
                         "true")
                 .forEach((name, value) ->
                         System.setProperty("arq.container." + CONTAINER + ".configuration." + name, value));
-        System.setProperty("arquillian.launch", CONTAINER);
+        System.clearProperty(CONTAINER_MODE);
     }
 }
