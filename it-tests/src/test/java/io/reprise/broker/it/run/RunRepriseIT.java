@@ -2,7 +2,10 @@ package io.reprise.broker.it.run;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.manual.ManualPage;
+import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.portable.RemoteClient;
 import io.reprise.broker.it.portable.RemoteProgram;
 import io.reprise.broker.it.process.FileTree;
@@ -16,6 +19,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -24,6 +28,7 @@ import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -61,7 +66,7 @@ class RunRepriseIT {
         try {
             assertAcceptsUnescapedUrls(second.outputLines());
             assertServesARemoteClient(second.outputLines());
-            assertDeploysPlainPersistenceUnit(managementPort);
+            assertDeploysPlainPersistenceUnit(DATA.resolve("twice"), managementPort);
         } finally {
             interrupt(second);
         }
@@ -120,15 +125,27 @@ class RunRepriseIT {
     }
 
     /** The unit uses the default datasource and WildFly's default second-level cache. */
-    private static void assertDeploysPlainPersistenceUnit(int managementPort) {
-        try (ServerManagement management = ServerManagement.connect(managementPort)) {
-            management.deploy(ShrinkWrap.create(WebArchive.class, "plain.war")
-                    .addAsResource(new StringAsset("""
+    private static void assertDeploysPlainPersistenceUnit(Path data, int managementPort) throws Exception {
+        Path project = DATA.resolve("project");
+        Files.createDirectories(project.resolve("target"));
+        ShrinkWrap.create(WebArchive.class, "shop.war")
+                .addAsResource(new StringAsset("""
                     <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
                       <persistence-unit name="plain"/>
                     </persistence>
-                    """), "META-INF/persistence.xml"));
-            assertThat(management.isDeployed("plain.war")).isTrue();
+                    """), "META-INF/persistence.xml")
+                .as(ZipExporter.class)
+                .exportTo(project.resolve("target/shop.war").toFile());
+
+        new PageShell(project)
+                .run(ManualPage.named("testing.md")
+                        .commands("deployments")
+                        .replace("~/.local/share/reprise", "'" + data + "'"));
+
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> Files.exists(data.resolve("server/deployments/shop.war.deployed")));
+        try (ServerManagement management = ServerManagement.connect(managementPort)) {
+            assertThat(management.isDeployed("shop.war")).isTrue();
         }
     }
 
