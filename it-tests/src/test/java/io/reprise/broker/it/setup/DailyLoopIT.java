@@ -98,7 +98,7 @@ class DailyLoopIT {
                             "change-me"))
                     .with(Map.of("SHOP_DB_URL", database.jdbcUrl("shop"), "SHOP_DB_PASSWORD", "change-me-too"));
             try (PageShell.Running maven = shell.start(PAGE.commands("-Pdev").strip() + ports)) {
-                awaitSales(maven, server, "");
+                awaitSales(maven, server);
                 RepriseClient broker = new RepriseClient(server, "admin", "secret");
                 broker.awaitReady(TIMEOUT);
                 broker.publish("orders/web", "tea");
@@ -108,12 +108,12 @@ class DailyLoopIT {
 
                 awaitSales(maven, server, "TEA");
                 broker.publish("orders/web", "milk");
-                awaitSales(maven, server, "MILK\nTEA");
+                awaitSales(maven, server, "MILK", "TEA");
             }
         }
     }
 
-    private static void awaitSales(PageShell.Running maven, URI server, String expected) {
+    private static void awaitSales(PageShell.Running maven, URI server, String... expected) {
         await().atMost(TIMEOUT)
                 .failFast(() ->
                         assertThat(maven.process().isAlive()).as(maven::output).isTrue())
@@ -121,8 +121,8 @@ class DailyLoopIT {
                 .untilAsserted(() -> {
                     try (InputStream page =
                             server.resolve("/shop/sales").toURL().openStream()) {
-                        assertThat(new String(page.readAllBytes(), UTF_8).strip())
-                                .isEqualTo(expected);
+                        assertThat(new String(page.readAllBytes(), UTF_8).lines())
+                                .containsExactly(expected);
                     }
                 });
     }
