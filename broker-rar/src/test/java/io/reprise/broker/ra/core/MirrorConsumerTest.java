@@ -7,7 +7,9 @@ import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.jms.TextMessage;
 import jakarta.jms.Topic;
+import org.apache.activemq.artemis.jms.client.ActiveMQTopic;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,8 +21,8 @@ class MirrorConsumerTest extends CoreFixture {
     void consumerGetsResetAndDeletedInOrderWithoutWaitingForAnotherPrice(boolean remote) throws JMSException {
         prices.set("tea", "3.09", 9);
         JMSContext context = remote ? context() : local();
-        JMSConsumer consumer =
-                context.createConsumer(context.createTopic(remote ? "prices/*;mirror=true" : "prices/*?mirror=true"));
+        JMSConsumer consumer = context.createConsumer(
+                remote ? new ActiveMQTopic("prices/*;mirror=true") : context.createTopic("prices/*?mirror=true"));
 
         assertThat(describe(consumer.receive(WAIT_MILLIS))).isEqualTo("RESET prices/* null");
         Message snapshot = consumer.receive(WAIT_MILLIS);
@@ -32,6 +34,7 @@ class MirrorConsumerTest extends CoreFixture {
 
     private static String describe(Message message) throws JMSException {
         return message.getStringProperty("JMS_Reprise_MessageType") + " "
-                + ((Topic) message.getJMSDestination()).getTopicName() + " " + message.getBody(String.class);
+                + ((Topic) message.getJMSDestination()).getTopicName() + " "
+                + (message instanceof TextMessage text ? text.getText() : null);
     }
 }
