@@ -8,6 +8,7 @@ import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.RejectToSender;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import org.jspecify.annotations.Nullable;
@@ -144,6 +145,15 @@ public final class AdmissionCheck {
     /** Turns an answer of {@link io.reprise.broker.engine.room.Room} into a rejection; null if it gives no reason. */
     public static @Nullable Rejection forLackOfRoom(EndpointConfig endpoint, @Nullable String reason) {
         return reason == null ? null : rejection(endpoint, ErrorCode.VPN_QUOTA_EXCEEDED, reason);
+    }
+
+    /** Nobody chose the heap's limit for this endpoint, so a persistent send fails even if the endpoint is skipped when it is full. */
+    public static @Nullable Rejection forLackOfHeap(
+            EndpointConfig endpoint, @Nullable String reason, EncodedMessage encoded) {
+        Rejection rejection = forLackOfRoom(endpoint, reason);
+        return rejection != null && encoded.message().deliveryMode() == DeliveryMode.PERSISTENT
+                ? new Rejection(rejection.code(), /* toSender= */ true, rejection.text())
+                : rejection;
     }
 
     private static Rejection rejection(EndpointConfig endpoint, ErrorCode code, String actual, String allowed) {

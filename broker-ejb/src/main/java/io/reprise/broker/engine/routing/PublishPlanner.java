@@ -403,8 +403,9 @@ final class PublishPlanner {
                         encoded.sizeBytes(),
                         addedBytes + added.deadLetterBytes,
                         draft.addedBytes() + totals.allBytes + placedBytes);
-        return AdmissionCheck.forLackOfRoom(
-                endpoint, reason == null && totals.messages(id) >= 0 ? room.checkHeap(id) : reason);
+        return reason == null && totals.messages(id) >= 0
+                ? AdmissionCheck.forLackOfHeap(endpoint, room.checkHeap(id), encoded)
+                : AdmissionCheck.forLackOfRoom(endpoint, reason);
     }
 
     private int partition(EndpointConfig endpoint, Message message) {

@@ -9,6 +9,7 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -114,12 +115,15 @@ class BacklogMemoryTest extends RoomFixture {
     }
 
     @Test
-    void anEndpointThatNeverRefusesItsSenderIsSkippedWithAnAlarm() {
+    void anEndpointThatIsSkippedWhenFullMissesNoPersistentMessage() {
         fill(BacklogMemoryTest::grouped);
         change(STALLED, Map.of("rejectMsgToSenderOnDiscardBehavior", "never"));
 
-        broker.publish(grouped(0).build()).orThrow();
+        assertThat(broker.publish(grouped(0).build())).isInstanceOf(Rejected.class);
+        assertThat(alarm(AlarmCode.MESSAGES_DISCARDED)).isEmpty();
 
+        broker.publish(grouped(0).deliveryMode(DeliveryMode.NON_PERSISTENT).build())
+                .orThrow();
         assertThat(alarm(AlarmCode.MESSAGES_DISCARDED)).contains("reprise.engine.backlogMemory");
     }
 
