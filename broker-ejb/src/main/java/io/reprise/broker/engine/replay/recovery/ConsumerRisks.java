@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * Names the consumers whose restart, order or sends a recovery cannot control [LOG.md L50]. It judges by how their work since the point was
@@ -134,8 +133,7 @@ final class ConsumerRisks {
         String bound = core.dispatchOf(work.endpoint).flows().stream()
                 .map(flow -> "'" + ErrorText.truncate(flow.clientName()) + "'")
                 .distinct()
-                .limit(MAX_NAMES)
-                .collect(Collectors.joining(", "));
+                .collect(ErrorText.joiningFirst(MAX_NAMES, ", "));
         return "A consumer of " + work.endpoint.label() + (bound.isEmpty() ? "" : " (now " + bound + ")");
     }
 }
