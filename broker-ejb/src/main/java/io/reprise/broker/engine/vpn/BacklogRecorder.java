@@ -2,9 +2,9 @@ package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
-import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.management.BacklogFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,15 +13,13 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the server's {@link BacklogFile} up to date. The broker works without the file, so failures are only logged. Thread-safe. */
+/** Keeps the server's {@link BacklogFile} up to date. A failed write throws, and the next run repeats it. Thread-safe. */
 final class BacklogRecorder {
     static final int MAX_ENDPOINTS_PER_VPN = 100;
-    private static final System.Logger LOG = SafeLogger.of(BacklogRecorder.class);
 
     private final BacklogFile file;
     private final Supplier<Collection<VpnSupervisor>> vpns;
     private @Nullable Map<String, String> written;
-    private boolean failing;
     private boolean stopped;
 
     BacklogRecorder(BacklogFile file, Supplier<Collection<VpnSupervisor>> vpns) {
@@ -52,8 +50,11 @@ final class BacklogRecorder {
 
     /** Called after the last delivery and before the VPNs close. */
     synchronized void runLast() {
-        runOnce();
-        stopped = true;
+        try {
+            runOnce();
+        } finally {
+            stopped = true;
+        }
     }
 
     private static Map<String, Long> deepest(VpnCore core) {
@@ -77,12 +78,8 @@ final class BacklogRecorder {
         try {
             file.write(backlogs);
             written = backlogs;
-            failing = false;
         } catch (IOException e) {
-            LOG.log(
-                    failing ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
-                    "Cannot write " + file.path() + ": " + e);
-            failing = true;
+            throw new UncheckedIOException("Cannot write " + file.path(), e);
         }
     }
 }

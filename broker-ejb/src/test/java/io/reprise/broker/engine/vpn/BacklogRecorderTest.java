@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -11,6 +12,7 @@ import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.spi.management.BacklogFile;
 import io.reprise.broker.model.topic.TopicName;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,7 +55,7 @@ class BacklogRecorderTest {
         BacklogFile file = BacklogFile.in(folder.resolve("late"));
         BacklogRecorder recorder = new BacklogRecorder(file, () -> List.of(broker.supervisor));
 
-        recorder.runOnce();
+        assertThatThrownBy(recorder::runOnce).isInstanceOf(UncheckedIOException.class);
         Files.createDirectory(folder.resolve("late"));
         recorder.runLast();
         publish("t");
