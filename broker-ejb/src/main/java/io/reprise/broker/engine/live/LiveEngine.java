@@ -302,8 +302,9 @@ public final class LiveEngine implements LiveFeed {
     private void requireServed() {
         String reason = endReason;
         if (reason != null) {
+            String notServed = "VPN '" + context.vpn() + "' is not served here now";
             throw new BrokerException(
-                    ErrorCode.VPN_DOWN, "VPN '" + context.vpn() + "' is not served here now: " + reason);
+                    ErrorCode.VPN_DOWN, reason.equals(notServed) ? reason : notServed + ": " + reason);
         }
     }
 

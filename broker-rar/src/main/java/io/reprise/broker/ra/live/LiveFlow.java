@@ -152,7 +152,7 @@ public final class LiveFlow implements ConsumerFlow {
         try {
             source.resubscribe();
         } catch (BrokerException e) {
-            end(reason + "; " + e.getMessage());
+            end(reason.equals(e.getMessage()) ? reason : reason + "; " + e.getMessage());
             return false;
         }
         if (isFinished()) {

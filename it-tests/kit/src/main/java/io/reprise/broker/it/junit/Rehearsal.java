@@ -32,7 +32,7 @@ record Rehearsal(BrokerDriver driver, RestorableDatabase database, List<String> 
         if (!findings.isEmpty()) {
             throw new AssertionError(
                     "The recovery did not reproduce the original work:\n  " + String.join("\n  ", findings)
-                            + "\nLook for generated keys, the clock, random numbers, and rows that are written without a message, by a timer or at deployment.");
+                            + "\nLook for generated keys, the clock, random numbers, and rows that are written without a message, by a timer or at deployment. Check that deployment does not recreate the tables.");
         }
     }
 
