@@ -30,7 +30,7 @@ import org.mariadb.jdbc.MariaDbDataSource;
 @NullMarked
 class L37FormatLevelTest {
 
-    private static final long PREVIOUS_VERSION = 27;
+    private static final long PREVIOUS_VERSION = 29;
     private static final DatabaseOptions IMPATIENT =
             DatabaseOptions.defaults().withUpgrade(UpgradePolicy.ROLLING).withLiveOwnerWait(Duration.ZERO);
 
