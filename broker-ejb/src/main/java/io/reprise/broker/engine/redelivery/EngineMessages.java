@@ -106,10 +106,9 @@ public record EngineMessages(CallScope scope, EndpointKind kind, String name) im
     }
 
     @Override
-    public ActionCounts deleteSelected(MessageSelection selection, Duration wait) {
+    public ActionCounts actOnSelected(MessageSelection selection, MessageAction action, Duration wait) {
         Selector compiled = compile(selection.selector());
-        MessageAction delete = new MessageAction.Delete();
-        return withSingleActions(delete, rangeOf(selection), actions -> actions.actOnAll(compiled, delete, wait));
+        return withSingleActions(action, rangeOf(selection), actions -> actions.actOnAll(compiled, action, wait));
     }
 
     private ActionRange rangeOf(MessageSelection selection) {

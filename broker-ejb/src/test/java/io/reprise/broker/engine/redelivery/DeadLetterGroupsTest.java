@@ -20,6 +20,7 @@ import io.reprise.broker.model.management.DeadLetterCounts;
 import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageMatches;
 import io.reprise.broker.model.management.MessageSelection;
 import io.reprise.broker.model.management.MessageView;
@@ -157,7 +158,8 @@ class DeadLetterGroupsTest extends QueueFixture {
         deadLetterMany(7);
 
         assertThat(messages(DMQ)
-                        .deleteSelected(new MessageSelection("", "", newest - 2_000), Duration.ZERO)
+                        .actOnSelected(
+                                new MessageSelection("", "", newest - 2_000), new MessageAction.Delete(), Duration.ZERO)
                         .done())
                 .isEqualTo(2_500);
         assertThat(counts("", Duration.ZERO).groups())
@@ -261,7 +263,10 @@ class DeadLetterGroupsTest extends QueueFixture {
             assertThat(dead.countDeadLetters(DeadLetterFilter.NONE, ENOUGH).groups())
                     .extracting(DeadLetterGroup::id)
                     .containsExactly(id);
-            assertThat(dead.deleteSelected(new MessageSelection("", id, Long.MAX_VALUE), Duration.ZERO)
+            assertThat(dead.actOnSelected(
+                                    new MessageSelection("", id, Long.MAX_VALUE),
+                                    new MessageAction.Delete(),
+                                    Duration.ZERO)
                             .done())
                     .isEqualTo(2);
         }

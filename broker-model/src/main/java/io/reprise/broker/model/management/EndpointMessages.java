@@ -169,11 +169,11 @@ public interface EndpointMessages {
         throw new UnsupportedOperationException("retrySelected");
     }
 
-    /** Deletes a selection, as {@link #actOnAll} does. */
+    /** Like {@link #actOnAll}, for a selection. */
     @Forwarded(CHANGE)
     @SinceLevel(6)
-    default ActionCounts deleteSelected(MessageSelection selection, Duration wait) {
-        throw new UnsupportedOperationException("deleteSelected");
+    default ActionCounts actOnSelected(MessageSelection selection, MessageAction action, Duration wait) {
+        throw new UnsupportedOperationException("actOnSelected");
     }
 
     /** Removes the matching messages that are not in flight, and returns the number removed. */

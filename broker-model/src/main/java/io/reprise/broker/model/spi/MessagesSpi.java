@@ -59,5 +59,5 @@ public interface MessagesSpi extends EndpointMessages {
     RetryResult retrySelected(MessageSelection selection);
 
     @Override
-    ActionCounts deleteSelected(MessageSelection selection, Duration wait);
+    ActionCounts actOnSelected(MessageSelection selection, MessageAction action, Duration wait);
 }

@@ -195,7 +195,7 @@ final class ActionOperations {
     static Map<String, Schema<?>> schemas() {
         Map<String, Schema<?>> schemas = new LinkedHashMap<>();
         schemas.put("Nothing", Fields.of("An object without attributes.").schema());
-        schemas.put("Selection", selection("The messages to act on. deadLetterMsgs takes only a selector."));
+        schemas.put("Selection", selection("The messages to act on."));
         putMessageActions(schemas);
         putRepair(schemas);
         schemas.put("EraseMsgs", eraseMsgs());

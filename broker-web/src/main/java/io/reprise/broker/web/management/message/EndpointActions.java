@@ -86,12 +86,7 @@ public final class EndpointActions extends EngineResource {
     @Path(ENDPOINT + "/deleteMsgs")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response deleteMsgs(@BeanParam EndpointCall call, InputStream json) {
-        MessageSelection selection = readSelection(call, json);
-        EndpointMessages messages = call.messages(routing, redelivery);
-        ActionCounts counts = selection.groupId().isEmpty() && selection.throughMsgId() == Long.MAX_VALUE
-                ? messages.actOnAll(selection.selector(), new MessageAction.Delete(), ATTEMPT_WAIT)
-                : messages.deleteSelected(selection, ATTEMPT_WAIT);
-        return respond(call, counts, "deletedMsgCount");
+        return actOnAll(call, json, new MessageAction.Delete(), "deletedMsgCount");
     }
 
     /** Dead-letters messages, except those in their first attempt, and returns their number. */
@@ -99,13 +94,15 @@ public final class EndpointActions extends EngineResource {
     @Path(ENDPOINT + "/deadLetterMsgs")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response deadLetterMsgs(@BeanParam EndpointCall call, InputStream json) {
-        String selector = readSelector(JsonFields.ofBody(call.semp().uri(), json, Set.of(SELECTOR)));
-        ActionCounts counts =
-                call.messages(routing, redelivery).actOnAll(selector, new MessageAction.DeadLetter(), ATTEMPT_WAIT);
-        return respond(call, counts, "deadLetteredMsgCount");
+        return actOnAll(call, json, new MessageAction.DeadLetter(), "deadLetteredMsgCount");
     }
 
-    private static Response respond(EndpointCall call, ActionCounts counts, String countName) {
+    private Response actOnAll(EndpointCall call, InputStream json, MessageAction action, String countName) {
+        MessageSelection selection = readSelection(call, json);
+        EndpointMessages messages = call.messages(routing, redelivery);
+        ActionCounts counts = selection.groupId().isEmpty() && selection.throughMsgId() == Long.MAX_VALUE
+                ? messages.actOnAll(selection.selector(), action, ATTEMPT_WAIT)
+                : messages.actOnSelected(selection, action, ATTEMPT_WAIT);
         return SempResponses.done(call.semp(), Map.of(countName, counts.done(), "pendingMsgCount", counts.pending()));
     }
 

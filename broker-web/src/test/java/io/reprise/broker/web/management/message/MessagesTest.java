@@ -166,6 +166,14 @@ class MessagesTest {
     }
 
     @Test
+    void deadLettersNoMoreThanWasCounted() {
+        putAction("queues/q/deadLetterMsgs", "{'selector':'size > 5','throughMsgId':9}");
+
+        assertThat(queue(DMQ)).hasSize(4);
+        assertThat(queue("q")).extracting(MessageView::msgId).hasSize(19).doesNotContain(6L, 7L, 8L, 9L);
+    }
+
+    @Test
     void retriesDeletesAndReleasesASingleMessage() {
         server.vpn().messages(EndpointKind.QUEUE, "q").deadLetter("size <= 2");
         String deadLetterPath = DMQ_PATH + "/msgs/" + queue(DMQ).get(0).msgId();
