@@ -5,6 +5,8 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HexFormat;
+import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
 /** Recognises a MariaDB server that is read-only, as the old primary is in a switchover. Stateless. */
@@ -29,6 +31,18 @@ public final class ReadOnlyServer {
 
     static boolean isReachedBy(Connection connection) throws SQLException {
         return holds(connection, ServerCheck.IS_READ_ONLY);
+    }
+
+    /** Checks the server and prepares the branch in one round trip. Returns false, and leaves the branch as it is, if the server is read-only. */
+    static boolean prepareIfWritable(Connection connection, Xid xid) throws SQLException {
+        HexFormat hex = HexFormat.of();
+        String prepare = "XA PREPARE X''" + hex.formatHex(xid.getGlobalTransactionId()) + "'',X''"
+                + hex.formatHex(xid.getBranchQualifier()) + "''," + Integer.toUnsignedString(xid.getFormatId());
+        try (Statement statement = connection.createStatement()) {
+            boolean hasRows = statement.execute(
+                    "EXECUTE IMMEDIATE IF(" + ServerCheck.IS_READ_ONLY + ", 'SELECT 1', '" + prepare + "')");
+            return !hasRows;
+        }
     }
 
     static boolean hasBinaryLog(Connection connection) throws SQLException {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SwitchoverGuard {
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
+    private static final String ROLLED_BACK_STATES = "XA1";
 
     private final XAConnection connection;
     private final XAResource driver;
@@ -27,6 +28,10 @@ public final class SwitchoverGuard {
 
     /** Whether the server has a binary log, without which it has no replica. Null until the first prepare. */
     private volatile @Nullable Boolean mayHaveReplica;
+
+    private interface Question {
+        boolean askOn(Connection session) throws SQLException;
+    }
 
     private interface Completion {
         void runOn(XAResource resource) throws XAException;
@@ -41,16 +46,27 @@ public final class SwitchoverGuard {
 
     /** The first check keeps the old primary's binary log unchanged. Only the second proves that the replica gets the branch. */
     public int prepare(Xid xid) throws XAException {
-        boolean readOnly = isDemoted();
-        if (readOnly && !unhindered && wouldRefuseCommit(xid)) {
+        if (!mayHaveReplica()) {
+            return prepareUnchecked(xid);
+        }
+        if (ask(session -> ReadOnlyServer.prepareIfWritable(session, xid))) {
+            lastPrepared = xid;
+            unhindered = false;
+            if (ask(ReadOnlyServer::isReachedBy)) {
+                throw abort(xid);
+            }
+            return XAResource.XA_OK;
+        }
+        if (!unhindered && wouldRefuseCommit(xid)) {
             throw abort(xid);
         }
-        unhindered = readOnly;
+        unhindered = true;
+        return prepareUnchecked(xid);
+    }
+
+    private int prepareUnchecked(Xid xid) throws XAException {
         int vote = driver.prepare(xid);
         lastPrepared = xid;
-        if (!readOnly && isDemoted()) {
-            throw abort(xid);
-        }
         return vote;
     }
 
@@ -154,14 +170,19 @@ public final class SwitchoverGuard {
         }
     }
 
-    private boolean isDemoted() throws XAException {
+    private boolean mayHaveReplica() throws XAException {
+        if (mayHaveReplica == null) {
+            mayHaveReplica = ask(ReadOnlyServer::hasBinaryLog);
+        }
+        return mayHaveReplica;
+    }
+
+    private boolean ask(Question question) throws XAException {
         try {
-            if (mayHaveReplica == null) {
-                mayHaveReplica = ReadOnlyServer.hasBinaryLog(connection.getConnection());
-            }
-            return mayHaveReplica && ReadOnlyServer.isReachedBy(connection.getConnection());
+            return question.askOn(connection.getConnection());
         } catch (SQLException e) {
-            throw failure(XAException.XAER_RMFAIL, e);
+            boolean rolledBack = String.valueOf(e.getSQLState()).startsWith(ROLLED_BACK_STATES);
+            throw failure(rolledBack ? XAException.XA_RBROLLBACK : XAException.XAER_RMFAIL, e);
         }
     }
 

@@ -49,7 +49,7 @@ class XaSwitchoverTest {
             Branch preparing = insert(database, 6);
 
             SwitchoverGuard overtaken = new SwitchoverGuard(
-                    preparing.connection, readOnlyJustBeforePrepare(preparing, database), Duration.ZERO);
+                    readOnlyOncePrepared(preparing, database), preparing.connection.getXAResource(), Duration.ZERO);
             assertFails(() -> overtaken.prepare(preparing.xid), XAException.XAER_RMFAIL);
             database.stopWrites();
             SwitchoverGuard impatient =
@@ -71,18 +71,22 @@ class XaSwitchoverTest {
         }
     }
 
-    private static XAResource readOnlyJustBeforePrepare(Branch branch, ReplicatedDatabase database) {
-        Class<?>[] types = {XAResource.class};
-        return (XAResource) Proxy.newProxyInstance(Branch.class.getClassLoader(), types, (proxy, method, arguments) -> {
-            if (method.getName().equals("prepare")) {
-                database.query("SET GLOBAL read_only = ON");
-            }
-            try {
-                return method.invoke(branch.connection.getXAResource(), arguments);
-            } catch (InvocationTargetException e) {
-                throw e.getTargetException();
-            }
-        });
+    /** The guard cannot tell this from a server that became read-only between its first check and the prepare. */
+    private static XAConnection readOnlyOncePrepared(Branch branch, ReplicatedDatabase database) throws SQLException {
+        String position = "SELECT @@gtid_binlog_pos";
+        String before = database.query(position);
+        Class<?>[] types = {XAConnection.class};
+        return (XAConnection) Proxy.newProxyInstance(
+                Branch.class.getClassLoader(), types, (proxy, method, arguments) -> {
+                    if (!database.query(position).equals(before)) {
+                        database.query("SET GLOBAL read_only = ON");
+                    }
+                    try {
+                        return method.invoke(branch.connection, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getTargetException();
+                    }
+                });
     }
 
     private static Branch insert(ReplicatedDatabase database, int number) throws SQLException, XAException {
