@@ -101,6 +101,11 @@ record BenchOptions(
                 || repeats.stream().anyMatch(repeat -> repeat.added().networked());
     }
 
+    /** {@code bench.journalStore}: whether Narayana uses its journal store, instead of the file store of an installed server. */
+    static boolean usesJournalStore() {
+        return Boolean.getBoolean("bench.journalStore");
+    }
+
     /** Touching the heap in advance keeps page faults out of the measurements. */
     static String[] serverJavaOptions() {
         return new String[] {"-Xms2g", "-Xmx2g", "-XX:+AlwaysPreTouch", "-XX:+UseTransparentHugePages"};

@@ -86,7 +86,7 @@ final class BenchServer implements AutoCloseable {
                         .with(datasource(TableQueue.DATASOURCE, ApplicationDatasource.Kind.LAST_RESOURCE, database)))
                 .withDatabase(database)
                 .withJavaOptions(BenchOptions.serverJavaOptions())
-                // The default delays each two-phase commit by milliseconds.
+                // The journal store's default delays each two-phase commit by milliseconds.
                 .withProperty("HornetqJournalEnvironmentBean.bufferFlushesPerSecond", "4000")
                 .withProperties(BenchOptions.engineProperties())
                 .withProperties(FullLog.systemProperties())
@@ -128,7 +128,10 @@ final class BenchServer implements AutoCloseable {
         }
         artemis().run();
         artemis().listenOn(artemisPort);
-        tuneTransactions();
+        xaDataSources().forEach(this::tuneDataSource);
+        if (BenchOptions.usesJournalStore()) {
+            useJournalStore();
+        }
         if (options.artemisJdbc()) {
             artemis().storeIn(database);
         }
@@ -152,8 +155,8 @@ final class BenchServer implements AutoCloseable {
         }
     }
 
-    /** These settings apply to both brokers. */
-    private void tuneTransactions() throws IOException {
+    /** Both brokers share the transaction manager. */
+    private void useJournalStore() throws IOException {
         ModelNode transactions = Operations.createAddress("subsystem", "transactions");
         Stream.of(
                         Operations.createWriteAttributeOperation(transactions, "use-journal-store", true),
@@ -162,7 +165,6 @@ final class BenchServer implements AutoCloseable {
                                 "journal-store-enable-async-io",
                                 artemisJournal().equals("libaio")))
                 .forEach(server.management()::call);
-        xaDataSources().forEach(this::tuneDataSource);
     }
 
     private static Stream<ModelNode> xaDataSources() {

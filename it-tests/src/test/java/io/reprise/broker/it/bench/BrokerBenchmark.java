@@ -154,13 +154,14 @@ public final class BrokerBenchmark {
 
     private void printEnvironment() throws Exception {
         out.printf(
-                "%d processors, load %.1f, Java %s, MariaDB %s, binary log %s; Artemis on %s journal; %d rounds of %d s%n",
+                "%d processors, load %.1f, Java %s, MariaDB %s, binary log %s; Artemis on %s journal; Narayana on its %s store; %d rounds of %d s%n",
                 Runtime.getRuntime().availableProcessors(),
                 systemLoad(),
                 Runtime.version(),
                 server.databaseVersion(),
                 server.environment().binlog() ? "on" : "off",
                 options.artemisJdbc() ? "JDBC" : server.artemisJournal(),
+                BenchOptions.usesJournalStore() ? "journal" : "file",
                 options.rounds(),
                 options.window().toSeconds());
         out.println(server.databaseLatency());

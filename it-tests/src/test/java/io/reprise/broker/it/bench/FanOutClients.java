@@ -20,6 +20,8 @@ final class FanOutClients implements AutoCloseable {
 
     private static final int CONNECTING_AT_ONCE = 20;
     private static final long TIMEOUT_MILLIS = 10_000;
+    private static final byte PING = (byte) 0x89;
+    private static final String PONG = bytes(0x8a, 0x80, 0, 0, 0, 0);
 
     enum Kind {
         EVENTS,
@@ -28,8 +30,14 @@ final class FanOutClients implements AutoCloseable {
     }
 
     private static final class Counter {
+        final Kind kind;
+        byte lastByte;
         int markBytes;
         long messages;
+
+        Counter(Kind kind) {
+            this.kind = kind;
+        }
     }
 
     private final Selector selector = Selector.open();
@@ -63,7 +71,7 @@ final class FanOutClients implements AutoCloseable {
                                                     + text(user.password()))
                                     + packet(0x82, bytes(0, 1) + text(subject) + bytes(0)));
             }
-            channel.configureBlocking(false).register(selector, SelectionKey.OP_READ, new Counter());
+            channel.configureBlocking(false).register(selector, SelectionKey.OP_READ, new Counter(kind));
             if (i % CONNECTING_AT_ONCE == 0 || i == count) {
                 await(0);
             }
@@ -121,6 +129,11 @@ final class FanOutClients implements AutoCloseable {
     private void read(SocketChannel channel, Counter counter) throws IOException {
         int length = channel.read(buffer.clear());
         for (int i = 0; i < length; i++) {
+            // The broker's pings are empty, and no short text frame has these two bytes.
+            if (counter.kind == Kind.WEBSOCKET && counter.lastByte == PING && buffer.get(i) == 0) {
+                write(channel, PONG);
+            }
+            counter.lastByte = buffer.get(i);
             counter.markBytes = buffer.get(i) == MARK.charAt(0) ? counter.markBytes + 1 : 0;
             if (counter.markBytes == MARK.length()) {
                 counter.messages++;
