@@ -104,6 +104,7 @@ final class OwnedVpn implements VpnEpoch {
     private volatile RepeatingTask ownershipChecks = () -> {};
     private volatile boolean stopped;
     private volatile boolean failed;
+    private volatile boolean restartRequested;
 
     private OwnedVpn(
             VpnStore store,
@@ -275,7 +276,7 @@ final class OwnedVpn implements VpnEpoch {
             } catch (RuntimeException | Error e) {
                 recoverFrom(e);
             }
-            end(onEnd, failed ? CommitterStopReason.REBUILD : stopReason);
+            end(onEnd, failed || restartRequested ? CommitterStopReason.REBUILD : stopReason);
         } catch (Error error) {
             failures.lost(label, error);
         }
@@ -469,8 +470,12 @@ final class OwnedVpn implements VpnEpoch {
 
     @Override
     public void restart() {
-        failed = true;
+        restartRequested = true;
         core.close(new CommitOutcome.Rejected(ErrorCode.VPN_DOWN, "VPN '" + store.vpn() + "' is restarting"));
+    }
+
+    boolean isRestartRequested() {
+        return restartRequested;
     }
 
     @Override

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class VpnSupervisor implements LocalVpn {
     private static final System.Logger LOG = SafeLogger.of(VpnSupervisor.class);
     private static final long RETRY_MILLIS = 1_000;
+    private static final String REQUESTED_RESTART = "restarted by a test";
 
     private final String vpn;
     private final Supplier<VpnStore> opener;
@@ -326,7 +327,8 @@ final class VpnSupervisor implements LocalVpn {
         if (!status.allowedSuccessors().contains(to)) {
             throw new IllegalStateException("VPN '" + vpn + "' can't go from " + status + " to " + to + ": " + reason);
         }
-        boolean abnormal = to == VpnStatus.RECOVERING || (to == VpnStatus.FENCED && !standby);
+        boolean abnormal = (to == VpnStatus.RECOVERING && !reason.equals(REQUESTED_RESTART))
+                || (to == VpnStatus.FENCED && !standby);
         LOG.log(
                 abnormal ? System.Logger.Level.ERROR : System.Logger.Level.INFO,
                 "VPN ''{0}'': {1} -> {2}: {3}",
@@ -476,7 +478,7 @@ final class VpnSupervisor implements LocalVpn {
             standby = true;
             transitionTo(VpnStatus.FENCED, "handed over to node '" + handover.successor() + "'");
         } else if (stopReason == CommitterStopReason.REBUILD) {
-            transitionTo(VpnStatus.RECOVERING, "recovering");
+            transitionTo(VpnStatus.RECOVERING, epoch.isRestartRequested() ? REQUESTED_RESTART : "recovering");
         } else {
             transitionTo(VpnStatus.FENCED, "another broker took it over");
         }

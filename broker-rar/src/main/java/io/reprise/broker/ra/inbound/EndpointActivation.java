@@ -524,6 +524,22 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                 DestinationSplit.describe(endpoint.destination(), endpoint.otherBroker(), artemis));
     }
 
+    @Override
+    public void reconnect() {
+        synchronized (this) {
+            awaitBinding();
+        }
+        rebind("reconnecting");
+        resume();
+        synchronized (this) {
+            if (status.is(ActivationState.WAITING) && !bindInProgress) {
+                cancelScheduledTask();
+                attempts = 0;
+                environment.executor().execute(this::bind);
+            }
+        }
+    }
+
     private void rebind(String reason) {
         FlowDelivery stopping;
         synchronized (this) {

@@ -93,6 +93,11 @@ final class InvalidActivation implements Activation, ManagedActivation {
     }
 
     @Override
+    public void reconnect() {
+        resume();
+    }
+
+    @Override
     public void resume() {
         throw mustBeRedeployed();
     }

@@ -125,6 +125,46 @@ class ActivationPauseTest {
     }
 
     @Test
+    void reconnectBindsAtOnceAndReportsNoPause() throws Exception {
+        vpn.put("q", "a");
+        activate();
+        executor.runAll();
+        activations.reconnect(activation().name());
+        assertThat(activation().state()).isEqualTo(ActivationState.WAITING);
+        executor.runAll();
+        assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
+
+        queue().set("egressEnabled", false);
+        activations.reconnect(activation().name());
+        executor.runAll();
+        queue().set("egressEnabled", true);
+        vpn.put("q", "b");
+        activations.reconnect(activation().name());
+        executor.runAll();
+
+        assertThat(received).containsExactly("a", "b");
+        assertThat(queue().openFlows()).isOne();
+        assertThat(broker.shared(Events.class, Events::new).count(EventCode.ACTIVATION_PAUSED, "default"))
+                .isZero();
+    }
+
+    @Test
+    void reconnectEndsAPauseAfterFailures() throws Exception {
+        putPoison("a", "b");
+        spec.setMaxSequentialDeliveryFailures("2");
+        spec.setMaxSession("2");
+        activate();
+        runRetryRounds(20);
+        assertThat(activation().state()).isEqualTo(ActivationState.PAUSED);
+        poison.clear();
+
+        activations.reconnect(activation().name());
+        runRetryRounds(2);
+
+        assertThat(vpn.acknowledged()).hasSize(2);
+    }
+
+    @Test
     void pausedActivationStaysBoundWithoutMessages() throws Exception {
         putPoison("a", "b");
         vpn.put("q", "c");

@@ -99,6 +99,11 @@ public final class Activations {
         return activation.view(name);
     }
 
+    /** See {@link ManagedActivation#reconnect}. Throws {@code NOT_FOUND} if there is no such activation. */
+    public void reconnect(String name) {
+        required(name).reconnect();
+    }
+
     private ManagedActivation required(String name) {
         ManagedActivation activation = byName.get(name);
         if (activation == null) {

@@ -17,6 +17,9 @@ public interface ManagedActivation {
     /** Ends a pause, or retries binding if the activation had given up. Otherwise has no effect. */
     void resume();
 
+    /** Like {@link #resume}, but an activation that is bound, or waits for its next attempt, also binds anew at once. */
+    void reconnect();
+
     /** Returns the calls of the bean that are in progress. */
     List<Call> calls();
 

@@ -36,6 +36,11 @@ public final class StubActivation implements ManagedActivation {
     }
 
     @Override
+    public void reconnect() {
+        resume();
+    }
+
+    @Override
     public void resume() {
         state = ActivationState.RUNNING;
     }

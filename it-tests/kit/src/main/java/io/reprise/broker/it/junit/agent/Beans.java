@@ -54,8 +54,7 @@ record Beans(Activations activations) {
         for (ActivationView bean : activations.list()) {
             if (names.contains(lastingName(bean))) {
                 deployed.add(lastingName(bean));
-                activations.pause(bean.name());
-                activations.resume(bean.name());
+                activations.reconnect(bean.name());
             }
         }
         if (!Polling.until(BIND_TIMEOUT, () -> running().containsAll(deployed))) {
