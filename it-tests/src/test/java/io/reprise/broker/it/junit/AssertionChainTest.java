@@ -123,6 +123,17 @@ class AssertionChainTest extends KitFixture {
         now().wasPublishedTo("news/late", 1).on("audit").isQueued();
     }
 
+    @Test
+    void aForbiddenPublicationFailsAChainAboutAnotherMessage() {
+        broker.publish("invoices/7", "order 7");
+        broker.publish("refunds/8", "order 8");
+
+        now().withBody("order 7").wasPublishedTo("invoices/>").wasPublishedTo("refunds/>", 0);
+        assertFails(() -> now().wasPublishedTo("invoices/>").wasPublishedTo("refunds/>", 0));
+        assertFails(() ->
+                now().wasPublishedTo("invoices/>").wasPublishedTo("mail", 0).wasPublishedTo("refunds/>"));
+    }
+
     private void deadLetter(String body) {
         broker.sendToQueue("orders", body);
         for (int attempt = 0; attempt < 3; attempt++) {

@@ -65,4 +65,15 @@ class KeeperSettingsTest {
         assertThatThrownBy(KeeperSettings::isKeepingRequested).hasMessageContaining("keepServer = 'always'");
         assertThatThrownBy(KeeperSettings::new).hasMessageContaining("idleSeconds = '0'");
     }
+
+    @Test
+    void fingerprintChangesWithASettingOrTheJdk() throws IOException {
+        for (String property : List.of("reprise.test.javaOptions", "java.home")) {
+            String before = new KeeperSettings().fingerprint();
+
+            System.setProperty(property, System.getProperty(property) + "/.");
+
+            assertThat(new KeeperSettings().fingerprint()).as(property).isNotEqualTo(before);
+        }
+    }
 }

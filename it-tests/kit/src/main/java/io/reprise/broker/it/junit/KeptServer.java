@@ -47,7 +47,7 @@ final class KeptServer {
     }
 
     private static ServerAccess reuseOrStart(KeeperFolder folder, KeeperSettings settings) throws IOException {
-        String obstacle = obstacle(folder, settings.fingerprint());
+        String obstacle = obstacle(isRunning(folder) ? folder.read() : new Properties(), settings.fingerprint());
         if (obstacle == null) {
             report("reusing the kept server");
         } else {
@@ -72,9 +72,8 @@ final class KeptServer {
     }
 
     /** Prepares the kept server for this run, or returns why it cannot be used. */
-    private static @Nullable String obstacle(KeeperFolder folder, String fingerprint) throws IOException {
-        Properties description = folder.read();
-        if (description.isEmpty() || !isRunning(folder)) {
+    static @Nullable String obstacle(Properties description, String fingerprint) {
+        if (description.isEmpty()) {
             return "none is running";
         }
         if (!fingerprint.equals(description.getProperty(FINGERPRINT))) {

@@ -77,8 +77,14 @@ public final class MessageAssert {
         return await(publication(topicFilter, "to be published"), SOME);
     }
 
+    /** A count of 0 applies to all selected messages. Within a chain about another topic's message, it could never fail. */
     public MessageAssert wasPublishedTo(String topicFilter, int times) {
-        return await(publication(topicFilter, "to be published " + times(times)), count -> count == times);
+        Step step = publication(topicFilter, "to be published " + times(times));
+        if (times == 0) {
+            new MessageAssert(driver, filter, timeout, AssertionChain.EMPTY).await(step, SOME.negate());
+            return this;
+        }
+        return await(step, count -> count == times);
     }
 
     /** Waits until a message is on an endpoint, whether it is ready, delayed or in flight. */

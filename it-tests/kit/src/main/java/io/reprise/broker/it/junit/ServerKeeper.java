@@ -22,7 +22,10 @@ final class ServerKeeper {
         folder.lock(Lock.RUNNING);
         int status = 1;
         try {
+            KeeperChildren children = new KeeperChildren(KeeperFolder.PATH.resolve("processes"));
+            children.kill();
             Properties description = KeptServer.describe(ServerEnvironment.bootUntilExit(), arguments[0]);
+            children.write(ProcessHandle.current().children());
             folder.write(description);
             System.out.println(READY);
             awaitEnd(folder, description, Duration.ofSeconds(Long.parseLong(arguments[1])));
