@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
@@ -188,7 +189,7 @@ class CliIT {
         cli.run("publish --queue q -p customer=7 other").ok();
         cli.run("consume q -n 2").ok();
 
-        assertThat(answerOnTerminal("replay start q", "n")).contains("would deliver 2 messages", "Cancelled.");
+        assertThat(answerOnTerminal("replay start q", () -> "n")).contains("would deliver 2 messages", "Cancelled.");
         assertThat(cli.object("replay status q").getInt("replayStartCount")).isZero();
 
         cli.run("publish --queue q waiting").ok();
@@ -568,17 +569,41 @@ class CliIT {
         assertThat(cli.run("completion").ok()).contains("complete -F", "--dry-run");
     }
 
-    /** Runs the launcher on a pseudo-terminal, and returns what it shows. */
-    private String answerOnTerminal(String command, String answer) throws IOException {
+    @Test
+    @NeedsPosix
+    void aPurgeOnATerminalLeavesWhatArrivesDuringItsQuestion() throws IOException {
+        cli.run("queue create asked").ok();
+        cli.pipe("a\nb", "publish -q asked").ok();
+
+        String shown = answerOnTerminal("queue purge asked", () -> {
+            cli.run("publish -q asked late").ok();
+            return "y";
+        });
+
+        assertThat(shown).contains("This deletes 2 messages", "Deleted 2 messages");
+        assertThat(cli.rows("queue browse asked"))
+                .extracting(row -> row.getString("payloadPreview"))
+                .containsExactly("late");
+    }
+
+    /** Runs the launcher on a pseudo-terminal, answers once it has asked, and returns what it shows. */
+    private String answerOnTerminal(String command, Supplier<String> answer) throws IOException {
         var builder = new ProcessBuilder("script", "-qc", "sh \"$LAUNCHER\" " + command, "/dev/null");
         builder.environment().putAll(cli.environment);
         builder.environment()
                 .put("LAUNCHER", Cli.DISTRIBUTION.resolve("server/reprise").toString());
         Process process = builder.redirectErrorStream(true).start();
         try (var keyboard = process.outputWriter(UTF_8)) {
-            keyboard.write(answer + "\n");
+            var shown = new ByteArrayOutputStream();
+            while (!shown.toString(UTF_8).endsWith("[y/N]")) {
+                int next = process.getInputStream().read();
+                assertThat(next).as("the question after: %s", shown).isNotNegative();
+                shown.write(next);
+            }
+            keyboard.write(answer.get() + "\n");
             keyboard.flush();
-            return new String(process.getInputStream().readAllBytes(), UTF_8);
+            process.getInputStream().transferTo(shown);
+            return shown.toString(UTF_8);
         } finally {
             process.destroy();
         }

@@ -14,9 +14,11 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.zip.ZipInputStream;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -318,5 +320,51 @@ class IncidentCommandsIT {
         assertThat(cli.run("snapshot price").ok()).contains("1O");
         assertThat(cli.run("message history " + newId).ok()).containsIgnoringCase("acknowledged");
         cli.pipe("11", edit + " --file -").failed(5);
+    }
+
+    @Test
+    void theManualsCommandsRetryOneCauseAndDeleteAnother() throws IOException {
+        createVpn("incident-causes", "");
+        cli.run("queue create payments --set respectTtlEnabled=true").ok();
+        cli.pipe("a\nb\nc", "publish -q payments --ttl 1s").ok();
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> cli.rows("dead list payments").size() == 3);
+        cli.run("queue update payments --set respectTtlEnabled=false").ok();
+        for (String queue : List.of("payments", "q")) {
+            cli.pipe("d\ne", "publish -q " + queue).ok();
+            cli.rows("queue browse " + queue)
+                    .forEach(row -> cli.run("message dead-letter " + queue + " " + row.get("msgId"))
+                            .ok());
+        }
+        List<JsonObject> causes = cli.rows("dead causes payments");
+        String section = Files.readString(Path.of("../docs/redelivery.md"))
+                .replaceFirst("(?s).*# Dead letters by cause(.*?)\n#.*", "$1")
+                .replace("5be0c1a47d92", causes.get(0).getString("groupId"))
+                .replace("0f83d26b9c15", causes.get(1).getString("groupId"));
+        List<String> commands = Pattern.compile("(?m)^[ $]*reprise (.+)")
+                .matcher(section)
+                .results()
+                .map(line -> line.group(1))
+                .toList();
+
+        assertThat(commands).hasSize(4);
+        assertThat(section)
+                .containsIgnoringWhitespaces(
+                        cli.run(commands.get(0)).ok().lines().findFirst().orElseThrow());
+        assertThat(cli.run(commands.get(1)).ok()).contains("Retried 3 messages");
+        assertThat(payloads(commands.get(2))).containsExactly("e", "d");
+        assertThat(cli.run(commands.get(3)).failed(2)).contains("deletes 2 messages");
+        cli.run(commands.get(3), "--yes").ok();
+
+        assertThat(payloads("queue browse payments")).containsExactlyInAnyOrder("a", "b", "c");
+        assertThat(cli.rows("dead list"))
+                .extracting(row -> row.getString("deathEndpointName"))
+                .containsExactly("q", "q");
+    }
+
+    private List<String> payloads(String command) {
+        return cli.rows(command).stream()
+                .map(row -> row.getString("payloadPreview"))
+                .toList();
     }
 }
