@@ -60,6 +60,17 @@ class MirrorTest {
     }
 
     @Test
+    void reconnectionGetsNoDeletionOutsideItsFilter() {
+        market.set(PERSISTENT, "salaries/7");
+        mirror.disconnect();
+        market.delete("salaries/7");
+
+        mirror.reconnect();
+
+        assertThat(market.check(mirror)).containsExactly("LIVE");
+    }
+
+    @Test
     void forgottenDeletionResetsOnlyAMirrorThatMissedIt() {
         TableClient away = market.connect(Rules.MIRROR);
         away.drain();

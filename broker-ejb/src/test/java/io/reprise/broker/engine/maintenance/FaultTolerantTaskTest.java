@@ -6,11 +6,13 @@ import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.spi.management.Alarms;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,5 +97,20 @@ class FaultTolerantTaskTest {
         }
 
         assertThat(alarms.list()).singleElement().asString().contains("TASK_FAILING", "discovery", "broken");
+    }
+
+    @Test
+    void alarmOfATaskThatNoLongerRunsIsCleared() {
+        Alarms alarms = new Alarms();
+        SettableClock clock = new SettableClock();
+        TaskAlarm alarm = new TaskAlarm(alarms, "default", clock, () -> "");
+        alarm.observeAll(Map.of("expiry", "broken"));
+        clock.advance(Duration.ofMinutes(1));
+        alarm.observeAll(Map.of("expiry", "broken"));
+        assertThat(alarms.isActive(AlarmCode.TASK_FAILING, "default", "expiry")).isTrue();
+
+        alarm.observeAll(Map.of());
+
+        assertThat(alarms.isActive(AlarmCode.TASK_FAILING, "default", "expiry")).isFalse();
     }
 }

@@ -18,6 +18,7 @@ import io.reprise.broker.model.management.ActionCounts;
 import io.reprise.broker.model.management.ActionOutcome;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
+import io.reprise.broker.model.management.MessageSelection;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
@@ -267,5 +268,16 @@ class SingleMessageActionsTest {
 
         session.release(second);
         awaitCounts(0, 1, 0);
+    }
+
+    @Test
+    void aBoundSparesANewerMessageThatIsBeingRedelivered() {
+        session.release(TestVpn.next(session));
+        long running = TestVpn.next(session).msgId();
+
+        assertThat(messages("q").actOnSelected(new MessageSelection("", "", running - 1), DELETE, Duration.ZERO))
+                .isEqualTo(new ActionCounts(0, 0));
+        assertThat(messages("q").actOnSelected(new MessageSelection("", "", running), DELETE, Duration.ZERO))
+                .isEqualTo(new ActionCounts(0, 1));
     }
 }

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.room;
 
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.vpn.TestVpn;
@@ -55,6 +56,26 @@ class BacklogMemoryTest extends RoomFixture {
         assertThat(broker.drain(broker.consume(STALLED))).hasSize((int) accepted);
         assertThat(alarm(AlarmCode.HEAP_FILLING)).isEmpty();
         broker.publish(grouped(0).build()).orThrow();
+    }
+
+    @Test
+    void theLargeHolderCanStillRejectAMessage() {
+        fill(BacklogMemoryTest::grouped);
+
+        broker.vpn.reject(TestVpn.next(broker.consume(STALLED))).await().orThrow();
+
+        assertThat(broker.spooled(DMQ)).isOne();
+    }
+
+    @Test
+    void theLargeHolderTakesNoCopy() {
+        broker.publish(SMALL, "original").orThrow();
+        var original =
+                broker.administration.messages(QUEUE, SMALL).after(0, 1).get(0).replicationGroupMsgId();
+        fill(BacklogMemoryTest::grouped);
+
+        assertThatThrownBy(() -> broker.administration.messages(QUEUE, STALLED).copyFrom(SMALL, original))
+                .hasMessageContaining("reprise.engine.backlogMemory");
     }
 
     @Test

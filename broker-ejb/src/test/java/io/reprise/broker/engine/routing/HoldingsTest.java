@@ -20,6 +20,7 @@ import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.MessageAction;
+import io.reprise.broker.model.management.MessageSelection;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -87,6 +88,19 @@ class HoldingsTest {
                 .isOne();
         assertThat(broker.administration().purge(QUEUE.kind(), "q")).isOne();
         assertThat(backlog(QUEUE)).returns(0L, EndpointBacklog::allMessages).returns(true, EndpointBacklog::staged);
+    }
+
+    @Test
+    void aBoundedPurgeSparesMessagesThatWereStagedLater() {
+        publish("t", 0);
+        EndpointMessages messages = broker.administration().messages(QUEUE.kind(), "q");
+        MessageSelection counted =
+                new MessageSelection("", "", messages.after(0, 1).get(0).msgId());
+        stageThree(QUEUE, "t");
+
+        messages.actOnSelected(counted, new MessageAction.Delete(), Duration.ZERO);
+
+        assertThat(backlog(QUEUE).allMessages()).isEqualTo(3);
     }
 
     @Test

@@ -26,6 +26,7 @@ import jakarta.jms.Message;
 import jakarta.transaction.TransactionManager;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -159,6 +160,40 @@ class BeanRejectionTest {
         assertThat(engine.administration().messages(EndpointKind.QUEUE, "dead").after(0, 9))
                 .extracting(letter -> letter.deadLetter().orElseThrow().reason())
                 .containsExactly(DeathReason.REJECTED);
+    }
+
+    @Test
+    void aMessageIsNotRejectedIfItsBeanCannotBeCreated() throws Exception {
+        failCreationOnce(1);
+
+        deploy("bad");
+        passDelay();
+
+        assertThat(ScriptedBean.deadLetters(engine.vpn())).isEmpty();
+        assertThat(vpn.acknowledged()).hasSize(1);
+    }
+
+    @Test
+    void aMessageIsRejectedIfItsBeanCallsOneThatCannotBeCreated() throws Exception {
+        failCreationOnce(2);
+
+        deploy("bad");
+
+        assertThat(ScriptedBean.deadLetters(engine.vpn())).containsOnlyKeys("bad");
+    }
+
+    /** Throws with the frames that WildFly has around {@code @PostConstruct}. {@code BeanCreationIT} checks them on a server. */
+    private void failCreationOnce(int beanCalls) {
+        StackTraceElement[] stack = new StackTraceElement[1 + beanCalls];
+        Arrays.fill(stack, new StackTraceElement(ContainerWait.BEAN_CALL, "invoke", null, -1));
+        stack[0] = new StackTraceElement(
+                "org.jboss.as.ee.component.BasicComponent", "constructComponentInstance", null, -1);
+        NumberFormatException mistyped = new NumberFormatException("a setting");
+        mistyped.setStackTrace(stack);
+        failure = () -> {
+            failure = () -> {};
+            throw mistyped;
+        };
     }
 
     private void use(String mode) {
