@@ -1,5 +1,7 @@
 package io.reprise.broker.ra.jms.options;
 
+import static io.reprise.broker.ra.live.LiveSubscriptionSpec.MIRROR;
+
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.ra.live.LiveSubscriptionSpec;
@@ -60,17 +62,21 @@ public record DestinationOptions(String name, Optional<ReplayOptions> replay, Op
             return address.indexOf('?');
         }
         int optionsIndex = address.lastIndexOf('?');
-        boolean hasOptions = optionsIndex >= 0
-                && Arrays.stream(address.substring(optionsIndex + 1).split("&", -1))
-                        .anyMatch(DestinationOptions::looksLikeAnOption);
-        return hasOptions ? optionsIndex : -1;
+        return optionsIndex >= 0 && looksLikeOptions(address.substring(optionsIndex + 1)) ? optionsIndex : -1;
+    }
+
+    /** Programs older than the option {@code mirror} may use a topic such as {@code files?mirror=eu}, so that name alone is not enough. */
+    private static boolean looksLikeOptions(String text) {
+        return text.equalsIgnoreCase(MIRROR + "=true")
+                || text.equalsIgnoreCase(MIRROR + "=false")
+                || Arrays.stream(text.split("&", -1)).anyMatch(DestinationOptions::looksLikeAnOption);
     }
 
     private static boolean looksLikeAnOption(String text) {
         int equals = text.indexOf('=');
         String name = equals < 0 ? text : text.substring(0, equals);
         return name.toLowerCase(Locale.ROOT).startsWith("replay")
-                || LiveOptions.NAMES.stream().anyMatch(name::equalsIgnoreCase);
+                || (!name.equalsIgnoreCase(MIRROR) && LiveOptions.NAMES.stream().anyMatch(name::equalsIgnoreCase));
     }
 
     private static Map<String, String> parseOptions(String address, String options) {

@@ -197,7 +197,15 @@ public class DestinationOptionsTest extends ClientFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"search?q=x", "what?", "a?b?c=replayFrom"})
+    @ValueSource(
+            strings = {
+                "search?q=x",
+                "what?",
+                "a?b?c=replayFrom",
+                "files/get?mirror=eu",
+                "car?Mirror",
+                "get?file=7&mirror=true"
+            })
     void otherTextAfterAQuestionMarkIsPartOfTheTopic(String topic) throws JMSException {
         session.createProducer(session.createTopic(topic)).send(session.createTextMessage("a"));
 

@@ -88,7 +88,8 @@ final class LiveConsumerTest extends ClientFixture {
                 "snapshot=yes | snapshot='yes'; allowed: true, false",
                 "topicDelivery=live | topicDelivery='live'; allowed: guaranteed, direct",
                 "topicDelivery=guaranteed&history=2 | topicDelivery=guaranteed with options",
-                "mirror=yes | mirror='yes'; allowed: true, false",
+                "mirror=TRUE | mirror='TRUE'; allowed: true, false",
+                "conflate=5&mirror=yes | mirror='yes'; allowed: true, false",
                 "mirror=true&history=2 | mirror with",
                 "mirror=true&epoch=1&seq=1 | mirror with",
                 "mirror=true&topicDelivery=guaranteed | topicDelivery=guaranteed with options",
@@ -119,7 +120,15 @@ final class LiveConsumerTest extends ClientFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"what?", "s?x=1", "s?historybook=1"})
+    @ValueSource(
+            strings = {
+                "what?",
+                "s?x=1",
+                "s?historybook=1",
+                "files/get?mirror=eu",
+                "car?Mirror",
+                "get?file=7&mirror=true"
+            })
     void aTopicMayHaveAQuestionMark(String topic) throws JMSException {
         session.createConsumer(session.createTopic(topic));
 
