@@ -302,9 +302,7 @@ public final class LiveEngine implements LiveFeed {
     private void requireServed() {
         String reason = endReason;
         if (reason != null) {
-            String notServed = "VPN '" + context.vpn() + "' is not served here now";
-            throw new BrokerException(
-                    ErrorCode.VPN_DOWN, reason.equals(notServed) ? reason : notServed + ": " + reason);
+            throw new BrokerException(ErrorCode.VPN_DOWN, reason);
         }
     }
 

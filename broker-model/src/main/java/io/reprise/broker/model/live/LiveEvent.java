@@ -17,9 +17,10 @@ public sealed interface LiveEvent {
 
     /**
      * Ends a recovery, in which a reconnecting subscriber catches up. It is sent before {@link Begun} if recovery was requested.
-     * A subscriber that falls behind the history also gets the retained messages that changed, this event, and {@link Begun} again.
+     * A subscriber that falls behind the history also gets all retained messages, this event, and {@link Begun} again.
      *
-     * @param complete true if all missed messages were sent (DATA_SYNC); false if retained messages were sent instead (DATA_RESYNC)
+     * @param complete true if all missed guaranteed messages were sent, and the snapshots that direct messages set meanwhile (DATA_SYNC);
+     *     false if all retained messages were sent instead (DATA_RESYNC)
      */
     record Recovered(boolean complete) implements LiveEvent {}
 

@@ -4,7 +4,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The event stream of a live subscriber (a topic subscriber without a queue). Thread-safe, but only one thread may poll at a time. */
-public interface LiveSubscription extends AutoCloseable {
+public interface LiveSubscription extends SubscriptionLifecycle {
     /**
      * Returns the next event, or null if none is available or the subscription has ended. Retained, recent and
      * recovered messages that are no longer in memory are read from the database. If a message is no longer available,
@@ -20,14 +20,4 @@ public interface LiveSubscription extends AutoCloseable {
     default OptionalLong idlePosition() {
         return OptionalLong.empty();
     }
-
-    /** Returns whether the broker ended the subscription and {@link #poll} will never return an event again. */
-    boolean isEnded();
-
-    /** Returns why the broker ended the subscription; otherwise empty. */
-    String endReason();
-
-    /** Ends the subscription. Idempotent. */
-    @Override
-    void close();
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The events that keep a subscriber's table equal to the broker's snapshots. Messages that are not retained are left out. Thread-safe, but
  * only one thread may poll at a time.
  */
-public interface MirrorSubscription extends AutoCloseable {
+public interface MirrorSubscription extends SubscriptionLifecycle {
     /** Returns the next event, or null if none is available or the subscription has ended. May read from the database. */
     @Nullable
     MirrorEvent poll();
@@ -17,14 +17,4 @@ public interface MirrorSubscription extends AutoCloseable {
      * has returned null. The subscriber is signalled when it changes.
      */
     Optional<MirrorPosition> idlePosition();
-
-    /** Returns whether the broker ended the subscription and {@link #poll} will never return an event again. */
-    boolean isEnded();
-
-    /** Returns why the broker ended the subscription; otherwise empty. */
-    String endReason();
-
-    /** Ends the subscription. Idempotent. */
-    @Override
-    void close();
 }

@@ -106,7 +106,7 @@ public final class LiveFlow implements ConsumerFlow {
         synchronized (this) {
             closed = true;
         }
-        source.close();
+        source.subscription().close();
         signal();
     }
 
@@ -141,22 +141,21 @@ public final class LiveFlow implements ConsumerFlow {
 
     /** Resubscribes if the broker ended the subscription, and returns whether it did. Ends the flow if that one had no events. */
     private boolean resubscribeIfEnded() {
-        if (!source.isEnded()) {
+        if (!source.subscription().isEnded()) {
             return false;
         }
-        String reason = source.endReason();
         if (!source.hasReceived()) {
-            end(reason);
+            end(source.subscription().endReason());
             return false;
         }
         try {
             source.resubscribe();
         } catch (BrokerException e) {
-            end(reason.equals(e.getMessage()) ? reason : reason + "; " + e.getMessage());
+            end(String.valueOf(e.getMessage()));
             return false;
         }
         if (isFinished()) {
-            source.close();
+            source.subscription().close();
         }
         return !isFinished();
     }

@@ -1,8 +1,9 @@
 package io.reprise.broker.ra.live;
 
+import io.reprise.broker.model.live.SubscriptionLifecycle;
 import org.jspecify.annotations.Nullable;
 
-/** The subscription that a {@link LiveFlow} reads. Any thread may close it. The other methods need the flow's poll lock. */
+/** The subscription that a {@link LiveFlow} reads. All methods but {@link #subscription} need the flow's poll lock. */
 interface LiveSource {
     /** Returns the next delivery, or null if none is available. */
     @Nullable
@@ -17,9 +18,6 @@ interface LiveSource {
     /** Replaces an ended subscription with one that continues after its last event. */
     void resubscribe();
 
-    boolean isEnded();
-
-    String endReason();
-
-    void close();
+    /** Returns the current subscription. */
+    SubscriptionLifecycle subscription();
 }

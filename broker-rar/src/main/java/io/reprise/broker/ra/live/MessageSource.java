@@ -110,17 +110,7 @@ final class MessageSource implements LiveSource {
     }
 
     @Override
-    public boolean isEnded() {
-        return subscription.isEnded();
-    }
-
-    @Override
-    public String endReason() {
-        return subscription.endReason();
-    }
-
-    @Override
-    public void close() {
-        subscription.close();
+    public LiveSubscription subscription() {
+        return subscription;
     }
 }

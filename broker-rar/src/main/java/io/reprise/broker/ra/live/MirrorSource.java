@@ -89,17 +89,7 @@ final class MirrorSource implements LiveSource {
     }
 
     @Override
-    public boolean isEnded() {
-        return subscription.isEnded();
-    }
-
-    @Override
-    public String endReason() {
-        return subscription.endReason();
-    }
-
-    @Override
-    public void close() {
-        subscription.close();
+    public MirrorSubscription subscription() {
+        return subscription;
     }
 }

@@ -25,7 +25,7 @@ final class EventStream implements LiveConnection, WriteListener {
     private final StreamMemory memory;
     private volatile boolean started;
     private volatile boolean heartbeatDue = true;
-    private @Nullable FrameSource subscription;
+    private @Nullable FrameSource frames;
     private @Nullable AsyncContext context;
     private @Nullable ServletOutputStream out;
     private boolean unflushed;
@@ -59,10 +59,10 @@ final class EventStream implements LiveConnection, WriteListener {
         }
     }
 
-    private synchronized void attachSubscription(FrameSource newSubscription) {
-        subscription = newSubscription;
+    private synchronized void attachSubscription(FrameSource source) {
+        frames = source;
         if (closed) {
-            newSubscription.close();
+            source.subscription().close();
         }
     }
 
@@ -92,7 +92,7 @@ final class EventStream implements LiveConnection, WriteListener {
         FrameSource source;
         ServletOutputStream sink;
         synchronized (this) {
-            source = subscription;
+            source = frames;
             sink = out;
             if (!started || closed || source == null || sink == null) {
                 return;
@@ -126,14 +126,14 @@ final class EventStream implements LiveConnection, WriteListener {
             work.signal();
         } else {
             flush(sink);
-            closeIf(source.isEnded(), source);
+            closeIf(source.subscription().isEnded(), source);
         }
     }
 
     /** Returns whether the connection has taken all that was written. If not, the container calls {@link #onWritePossible} later. */
     private boolean isReady(FrameSource source, ServletOutputStream sink) {
         if (!sink.isReady()) {
-            closeIf(!source.endReason().isEmpty(), source);
+            closeIf(!source.subscription().endReason().isEmpty(), source);
             return false;
         }
         memory.sent();
@@ -159,7 +159,7 @@ final class EventStream implements LiveConnection, WriteListener {
     /** Closes the stream if the subscription has ended. The client recovers the unwritten events when it reconnects. */
     private void closeIf(boolean ended, FrameSource source) {
         if (ended) {
-            close(source.endReason());
+            close(source.subscription().endReason());
         }
     }
 
@@ -191,8 +191,8 @@ final class EventStream implements LiveConnection, WriteListener {
             closed = true;
             memory.end();
             connections.remove(this);
-            if (subscription != null) {
-                subscription.close();
+            if (frames != null) {
+                frames.subscription().close();
             }
         }
         return true;

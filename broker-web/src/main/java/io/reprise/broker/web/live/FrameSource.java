@@ -1,6 +1,7 @@
 package io.reprise.broker.web.live;
 
 import io.reprise.broker.model.live.LiveSubjects;
+import io.reprise.broker.model.live.SubscriptionLifecycle;
 import org.jspecify.annotations.Nullable;
 
 /** A subscription as the frames that its client gets. Only one thread may take frames at a time. */
@@ -18,11 +19,5 @@ interface FrameSource {
     /** Returns the server-sent event that keeps a quiet connection open. */
     byte[] heartbeat();
 
-    /** Returns whether the broker has ended the subscription, and all its frames were taken. */
-    boolean isEnded();
-
-    /** Returns why the broker ended the subscription; otherwise empty. */
-    String endReason();
-
-    void close();
+    SubscriptionLifecycle subscription();
 }

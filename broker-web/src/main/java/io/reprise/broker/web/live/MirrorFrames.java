@@ -71,17 +71,7 @@ final class MirrorFrames implements FrameSource {
     }
 
     @Override
-    public boolean isEnded() {
-        return subscription.isEnded();
-    }
-
-    @Override
-    public String endReason() {
-        return subscription.endReason();
-    }
-
-    @Override
-    public void close() {
-        subscription.close();
+    public MirrorSubscription subscription() {
+        return subscription;
     }
 }

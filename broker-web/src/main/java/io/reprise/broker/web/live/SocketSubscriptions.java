@@ -43,14 +43,14 @@ final class SocketSubscriptions {
         subscriptions.removeIf(subscription -> {
             boolean matches = subscription.subject().equals(subject);
             if (matches) {
-                subscription.events().close();
+                subscription.lifecycle().close();
             }
             return matches;
         });
     }
 
     void closeAll() {
-        subscriptions.forEach(subscription -> subscription.events().close());
+        subscriptions.forEach(subscription -> subscription.lifecycle().close());
         subscriptions.clear();
     }
 
@@ -69,9 +69,9 @@ final class SocketSubscriptions {
     /** Returns why the broker ended a subscription that is fully read, or an empty string if there is none. */
     String endReason() {
         for (SocketSubscription subscription : subscriptions) {
-            if (subscription.events().isEnded()
-                    && !subscription.events().endReason().isEmpty()) {
-                return subscription.events().endReason();
+            if (subscription.lifecycle().isEnded()
+                    && !subscription.lifecycle().endReason().isEmpty()) {
+                return subscription.lifecycle().endReason();
             }
         }
         return "";

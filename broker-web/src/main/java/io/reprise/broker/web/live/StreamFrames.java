@@ -69,18 +69,8 @@ final class StreamFrames implements FrameSource {
     }
 
     @Override
-    public boolean isEnded() {
-        return subscription.isEnded();
-    }
-
-    @Override
-    public String endReason() {
-        return subscription.endReason();
-    }
-
-    @Override
-    public void close() {
-        subscription.close();
+    public LiveSubscription subscription() {
+        return subscription;
     }
 
     private static StreamFrame message(LiveEvent.Received received, long origin) {
