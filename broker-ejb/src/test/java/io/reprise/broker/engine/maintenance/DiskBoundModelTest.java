@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs random traffic of mixed sizes with failing storage tasks and restarts. Disk usage must stay bounded, and queues and the
  * history kept for reconnecting subscribers must stay correct.
  */
-@Tag("campaign")
+@Tag("system")
 class DiskBoundModelTest {
     private static final int[] SIZES = {0, 10, 10, 2_000, 2_000, 60_000, 200_000, 400_000};
     private static final List<String> QUEUES = List.of("a", "b");

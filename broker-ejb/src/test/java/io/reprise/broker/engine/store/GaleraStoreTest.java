@@ -53,7 +53,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @NullMarked
-@Tag("campaign")
+@Tag("system")
 class GaleraStoreTest {
     private static final String VPN = Broker.DEFAULT_VPN;
     private static final DatabaseOptions OPTIONS =

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A second node tries to join with one mistake after another. */
-@Tag("campaign")
+@Tag("system")
 class MisconfiguredNodeIT {
     private static final Duration LIMIT = Duration.ofSeconds(40);
     private static final Path FOLDER = Path.of("target", "it", "misconfigured");

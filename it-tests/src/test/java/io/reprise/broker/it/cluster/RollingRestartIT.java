@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two nodes are restarted in turn, and their VPNs are then moved, while clients keep sending. {@link RollingUpgradeIT} has the short form. */
-@Tag("campaign")
+@Tag("system")
 class RollingRestartIT {
 
     @Test

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Halts a server in replace mode while a bean that names Artemis's adapter commits, before and after the decision. */
-@Tag("campaign")
+@Tag("system")
 class NamedAdapterRecoveryIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** The slow cases: a consumer that outlives its test, and a test that exceeds the journal. */
-@Tag("campaign")
+@Tag("system")
 @RepriseTest(definitions = "junit/shop.json")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KitLimitsTest {

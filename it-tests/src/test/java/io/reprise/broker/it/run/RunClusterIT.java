@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The demonstration with {@code -Drun.nodes=2}. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-@Tag("campaign")
+@Tag("system")
 class RunClusterIT {
     @Test
     void matchesEveryCountAlthoughTheOwnerIsKilled() throws Exception {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kills the server while the shipped bridge forwards the messages of a remote Artemis client. */
-@Tag("campaign")
+@Tag("system")
 class BridgeCrashIT {
     private static final int MESSAGES = 15_000;
     private static final int KILLS = 3;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code reprise-cluster.cli} and its undo on an unmodified WildFly. */
-@Tag("campaign")
+@Tag("system")
 class ClusterScriptIT {
     /** The server is not started, because the HA profile's own channel uses multicast. */
     @Test
