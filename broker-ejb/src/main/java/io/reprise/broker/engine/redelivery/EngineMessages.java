@@ -173,8 +173,7 @@ public record EngineMessages(CallScope scope, EndpointKind kind, String name) im
 
     @Override
     public ActionCounts actOnAll(String selector, MessageAction action, Duration wait) {
-        Selector compiled = compile(selector);
-        return withSingleActions(action, ActionRange.ALL, actions -> actions.actOnAll(compiled, action, wait));
+        return actOnSelected(new MessageSelection(selector, "", Long.MAX_VALUE), action, wait);
     }
 
     private <T> T withSingleActions(MessageAction action, ActionRange range, Function<SingleMessageActions, T> work) {

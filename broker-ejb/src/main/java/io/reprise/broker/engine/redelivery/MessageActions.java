@@ -43,6 +43,12 @@ import org.jspecify.annotations.Nullable;
 final class MessageActions {
     private static final int BATCH_SIZE = 1_000;
 
+    /** A retry costs the commit thread about three times as much as a deletion [LOG.md L56]. */
+    private static final int SELECTED_BATCH_SIZE = 500;
+
+    /** To remove a message from the middle of a backlog, the commit thread may search every partition. This bounds a batch's searches. */
+    private static final int MAX_SEARCHED_PARTITIONS = 50_000;
+
     private final VpnCore core;
     private final EndpointConfig endpoint;
     private final EndpointDispatch dispatch;
@@ -60,7 +66,7 @@ final class MessageActions {
         this.range = range;
     }
 
-    /** A selected message without its body, because a batch of 1,000 bodies could be large. See {@link DeadMessage}. */
+    /** A selected message without its body, because a batch of bodies could be large. See {@link DeadMessage}. */
     private record Candidate(
             MessageSlot slot,
             boolean isDamaged,
@@ -371,9 +377,12 @@ final class MessageActions {
     }
 
     private List<Long> idsAfter(long msgId) {
+        int size = Math.min(
+                SELECTED_BATCH_SIZE,
+                MAX_SEARCHED_PARTITIONS / Math.max(1, endpoint.settings().partitionCount()));
         return range.group() != null
-                ? range.group().read(msgId, BATCH_SIZE)
-                : core.callOnCommitter(state -> MessagePages.after(state, endpoint.id(), msgId, BATCH_SIZE));
+                ? range.group().read(msgId, size)
+                : core.callOnCommitter(state -> MessagePages.after(state, endpoint.id(), msgId, size));
     }
 
     /** Returns empty if the message is gone or does not match. A corrupt message matches no selector. */

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Retries up to 1,000 reserved dead letters to their source endpoints, at an administrator's request. Messages that
+ * Retries a batch of reserved dead letters to their source endpoints, at an administrator's request. Messages that
  * cannot be moved stay, and become available again.
  */
 final class RetryOperation extends Operation {

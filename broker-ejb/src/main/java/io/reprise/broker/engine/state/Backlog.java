@@ -4,11 +4,14 @@ import io.reprise.broker.engine.collection.LaneBounds;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.state.CheckpointKey.ChunkKey;
 import io.reprise.broker.engine.state.CheckpointKey.NoteKey;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
  * A group of an endpoint's messages that a replay sets aside, restores or drops as a whole. It holds their ids in
@@ -23,6 +26,13 @@ final class Backlog {
     final int number;
     final long endpointId;
     private final TreeMap<Integer, Lane> lanes = new TreeMap<>();
+
+    /** The lanes that were created first, up to {@link #MAX_LANES_FOR_LINEAR_SEARCH}. */
+    private final List<Lane> firstLanes = new ArrayList<>(1);
+
+    /** The ids of all later lanes, so that {@link #contains} need not search a thousand partitions. Null while there is no such lane. */
+    private @Nullable Roaring64NavigableMap inLaterLanes;
+
     private final Notes notes;
     private final RowMarker dirty;
     private @Nullable LaneBounds bounds;
@@ -45,9 +55,18 @@ final class Backlog {
     }
 
     boolean contains(long msgId) {
-        return laneOf(msgId) != LaneBounds.NONE;
+        if (inLaterLanes != null && inLaterLanes.contains(msgId)) {
+            return true;
+        }
+        for (int i = 0; i < firstLanes.size(); i++) {
+            if (firstLanes.get(i).contains(msgId)) {
+                return true;
+            }
+        }
+        return false;
     }
 
+    /** May try every lane, unless the id is near an end of its own. */
     private int laneOf(long msgId) {
         if (bounds != null) {
             return bounds.find(msgId, lane -> lane(lane).contains(msgId));
@@ -129,6 +148,9 @@ final class Backlog {
         Lane target = lane(lane);
         long before = target.size();
         target.add(msgId, commitNo, chunkMarker(lane));
+        if (inLaterLanes != null && target.size() > before && !firstLanes.contains(target)) {
+            inLaterLanes.addLong(msgId);
+        }
         resized(lane, target.size() - before);
         return target.size() - before;
     }
@@ -138,6 +160,9 @@ final class Backlog {
         boolean removed = lane != LaneBounds.NONE && lane(lane).remove(msgId, commitNo, chunkMarker(lane));
         if (removed) {
             resized(lane, -1);
+            if (inLaterLanes != null) {
+                inLaterLanes.removeLong(msgId);
+            }
         }
         notes.drop(msgId, commitNo);
         return removed;
@@ -148,7 +173,15 @@ final class Backlog {
     }
 
     void loadChunk(int lane, Chunk chunk) {
-        lane(lane).load(chunk);
+        Lane target = lane(lane);
+        target.load(chunk);
+        Roaring64NavigableMap later = inLaterLanes;
+        if (later != null && !firstLanes.contains(target)) {
+            chunk.forEachFrom(0, msgId -> {
+                later.addLong(msgId);
+                return true;
+            });
+        }
         resized(lane, chunk.cardinality());
     }
 
@@ -163,7 +196,17 @@ final class Backlog {
     }
 
     private Lane lane(int lane) {
-        return lanes.computeIfAbsent(lane, none -> new Lane());
+        return lanes.computeIfAbsent(lane, none -> newLane());
+    }
+
+    private Lane newLane() {
+        Lane created = new Lane();
+        if (firstLanes.size() < MAX_LANES_FOR_LINEAR_SEARCH) {
+            firstLanes.add(created);
+        } else if (inLaterLanes == null) {
+            inLaterLanes = new Roaring64NavigableMap();
+        }
+        return created;
     }
 
     private void resized(int lane, long added) {
