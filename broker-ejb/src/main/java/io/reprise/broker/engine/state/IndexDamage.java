@@ -72,10 +72,14 @@ public final class IndexDamage {
 
     /** Returns the details of the first few findings, by range. Those that could not be rebuilt come first. */
     public Map<String, String> describe() {
+        int all = findings.size();
+        String cut = all > MAX_DESCRIBED
+                ? ". Only " + MAX_DESCRIBED + " of " + all + " damaged parts have an alarm; repairLog checks them all"
+                : "";
         return findings.values().stream()
                 .sorted(Comparator.comparing(Finding::isRebuilt))
                 .limit(MAX_DESCRIBED)
-                .collect(Collectors.toMap(Finding::range, Finding::detail));
+                .collect(Collectors.toMap(Finding::range, finding -> finding.detail() + cut));
     }
 
     public int unwrittenRows() {
