@@ -88,23 +88,23 @@ class LargeLogScalingTest {
         report("entry_block, B a commit", (double) broker.query("SELECT SUM(LENGTH(content)) FROM entry_block") / size);
         long quotaMegabytes = (long) size * SyntheticLog.MESSAGE_BYTES / 900_000;
         setQuota(quotaMegabytes);
-        slowestSendMillis(LargeLogScalingTest::letTimePass); // warm-up
+        addedWaitMillis(LargeLogScalingTest::letTimePass); // warm-up
 
         double replayKilobytes = report("replay of the last ten, kB read", replayLastTen() / 1e3);
-        report("slowest send without a point, ms", slowestSendMillis(LargeLogScalingTest::letTimePass));
+        report("added wait without a point, ms", addedWaitMillis(LargeLogScalingTest::letTimePass));
         double idle = report("idle without a point, % of a core", idlePercent());
         broker.engine()
                 .broker
                 .replay()
                 .restorePoints(Caller.management(Broker.DEFAULT_VPN))
                 .create(RestorePointRequest.named("nightly"));
-        double withPoint = report("slowest send with a point, ms", slowestSendMillis(LargeLogScalingTest::letTimePass));
+        double withPoint = report("added wait with a point, ms", addedWaitMillis(LargeLogScalingTest::letTimePass));
         double idleWithPoint = report("idle with a point, % of a core", idlePercent());
-        double lowering = report("slowest send while the quota is lowered, ms", slowestSendMillis(() -> {
+        double lowering = report("added wait while the quota is lowered, ms", addedWaitMillis(() -> {
             report("lowering the quota to a half, ms", 1e3 * ScalingBroker.seconds(() -> setQuota(quotaMegabytes / 2)));
             report("rows deleted a second", 5e4 / ScalingBroker.seconds(() -> awaitDeleted(50_000)));
         }));
-        double deleting = report("slowest send while the log is deleted, ms", slowestSendMillis(() -> {
+        double deleting = report("added wait while the log is deleted, ms", addedWaitMillis(() -> {
             administration().deleteReplayLog(ReplayLogs.NAME, -1);
             letTimePass();
         }));
@@ -189,8 +189,11 @@ class LargeLogScalingTest {
         return sentBytes() - sentBefore;
     }
 
-    /** Sends one message after another during the work, beside plain inserts as a control. A refused send fails the test. */
-    private double slowestSendMillis(Runnable work) {
+    /**
+     * Sends one message after another during the work, beside plain inserts as a control. Returns by how much the slowest send exceeded the
+     * slowest insert. A refused send fails the test.
+     */
+    private double addedWaitMillis(Runnable work) {
         CompletableFuture<Void> running = CompletableFuture.runAsync(work);
         CompletableFuture<Double> control = CompletableFuture.supplyAsync(
                 () -> broker.slowestInsertSeconds(running::isDone), task -> new Thread(task).start());
@@ -204,8 +207,8 @@ class LargeLogScalingTest {
                             .orThrow()));
         }
         running.join();
-        report("slowest insert without the broker, ms", 1e3 * control.join());
-        return 1e3 * slowest;
+        return report("slowest send, ms", 1e3 * slowest)
+                - report("slowest insert without the broker, ms", 1e3 * control.join());
     }
 
     private void awaitDeleted(int rows) {
