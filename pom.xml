@@ -125,7 +125,7 @@
     <test.tags.system>system &amp; !campaign</test.tags.system>
     <test.tags.ci>smoke &amp; !campaign</test.tags.ci>
     <!-- The JVMs for the server suites, and for each module's unit tests. The execution "unit-forks" sets test.cores -->
-    <test.forks>1</test.forks>
+    <test.forks>2</test.forks>
     <test.unit.forks>${test.cores}</test.unit.forks>
     <!-- What a test prints goes to a file beside its report -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -813,7 +813,6 @@
         <keycloak.phase>pre-integration-test</keycloak.phase>
         <test.tags>(${test.tags.system}) | slow</test.tags>
         <test.tags.ci>${test.tags.system}</test.tags.ci>
-        <test.forks>2</test.forks>
         <test.timeout>10m</test.timeout>
         <test.sample.percent>100</test.sample.percent>
       </properties>
@@ -823,7 +822,6 @@
       <id>ci</id>
       <properties>
         <test.tags>(${test.tags.default}) | (${test.tags.ci})</test.tags>
-        <test.forks>2</test.forks>
         <test.timeout>10m</test.timeout>
         <test.sample.percent>100</test.sample.percent>
       </properties>

@@ -10,6 +10,7 @@ import io.reprise.broker.model.testing.Samples;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ class PartialFailureTest {
 
     @ParameterizedTest
     @MethodSource("workloads")
+    @Tag("slow")
     void recommendedSettingsKeepUpWithBackoffAlone(FailingWorkload workload) {
         Totals control = WorkloadRun.withBackoffOnly(workload, RUN);
 

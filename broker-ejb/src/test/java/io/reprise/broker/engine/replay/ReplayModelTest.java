@@ -2,6 +2,7 @@ package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.model.testing.Samples;
 import io.reprise.broker.model.testing.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ class ReplayModelTest {
      * seeds.
      */
     @Test
+    @Tag("slow")
     void endpointsMatchTheModelInManyShortRuns() {
         int runs = Integer.getInteger("campaign.replay", RUNS);
         long first = Long.getLong("campaign.replay.seed", SEED_OFFSET + Seeds.seed());

@@ -13,18 +13,31 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SteadyStateReplayTest {
     @ParameterizedTest
-    @CsvSource({"FOUR, 1", "FIVE, 1", "FIVE, 10"})
-    void eachUseCaseCompletes(FormatLevel level, int quotaMegabytes) {
+    @MethodSource("levels")
+    void eachUseCaseCompletes(FormatLevel level) {
         try (InMemoryBroker broker = InMemoryBroker.startAt(level)) {
-            runAll(broker.broker(), quotaMegabytes);
+            runAll(broker.broker(), 1);
         }
     }
 
+    static Stream<FormatLevel> levels() {
+        return Stream.of(FormatLevel.PREVIOUS, FormatLevel.LATEST);
+    }
+
+    @Tag("slow")
+    @Test
+    void eachUseCaseCompletesOnTenTimesTheLog() {
+        try (InMemoryBroker broker = InMemoryBroker.startAt(FormatLevel.LATEST)) {
+            runAll(broker.broker(), 10);
+        }
+    }
+
+    @Tag("slow")
     @Test
     void eachUseCaseCompletesOnMariaDb() {
         try (TestBroker broker = TestBroker.onNewDatabase()) {

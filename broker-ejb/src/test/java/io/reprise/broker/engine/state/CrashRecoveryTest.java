@@ -22,6 +22,7 @@ class CrashRecoveryTest {
     }
 
     @Test
+    @Tag("slow")
     void recoveryMatchesTheModelWhileTheIndexIsPagedOutAndIn() {
         long runs = Long.getLong("fold.runs", Samples.of(60));
         long from = Seeds.seed();

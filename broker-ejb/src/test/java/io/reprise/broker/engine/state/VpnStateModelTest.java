@@ -4,6 +4,7 @@ import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.state.EntryGenerator.Profile;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -14,12 +15,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class VpnStateModelTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @Tag("slow")
     void matchesTheModelWithSmallEntries(long seed) {
         compare(Profile.SMALL, seed, 1_500);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
+    @Tag("slow")
     void matchesTheModelWithIdsFarApart(long seed) {
         compare(Profile.FAR_APART, seed, 1_500);
     }

@@ -27,7 +27,9 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -65,6 +67,9 @@ final class DeclaredFormats {
             "engine.cluster.live.LiveCall$CursorState",
             "model.live.LiveStatistics");
 
+    /** By package. An import takes a second, and every level needs the same ones. */
+    private static final Map<String, List<Class<?>>> CLASSES = new HashMap<>();
+
     private final Set<String> lines = new TreeSet<>();
     private final FormatLevel level;
 
@@ -98,12 +103,17 @@ final class DeclaredFormats {
     }
 
     private Stream<Field> fieldsIn(String packageName) {
+        return CLASSES.computeIfAbsent(packageName, DeclaredFormats::classesIn).stream()
+                .filter(this::isReleased)
+                .flatMap(type -> Stream.of(type.getDeclaredFields()));
+    }
+
+    private static List<Class<?>> classesIn(String packageName) {
         return new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages(ROOT + packageName).stream()
                         .filter(type -> !type.getPackageName().endsWith(".jgroups"))
-                        .map(JavaClass::reflect)
-                        .filter(this::isReleased)
-                        .flatMap(type -> Stream.of(type.getDeclaredFields()));
+                        .<Class<?>>map(JavaClass::reflect)
+                        .toList();
     }
 
     /** Hibernate selects every field of an entity, so none can be excused by its level. */

@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import org.apache.activemq.artemis.core.protocol.core.impl.PacketImpl;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.activemq.artemis.jms.client.ActiveMQTopic;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what applications do on Artemis without meeting a limit. */
@@ -65,6 +66,7 @@ final class CoreLimitsTest extends CoreFixture {
     }
 
     @Test
+    @Tag("slow")
     void aConnectionMayCacheAConsumerPerRequestWithinTheBufferBudget() {
         set("bufferSize", 1);
         JMSContext context = context();

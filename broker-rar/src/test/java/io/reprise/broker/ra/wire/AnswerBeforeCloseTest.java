@@ -131,6 +131,7 @@ class AnswerBeforeCloseTest {
     }
 
     @Test
+    @Tag("slow")
     void aReconnectingClientReceivesEveryMessageThroughHandovers() {
         List<String> sent = IntStream.range(0, 600).mapToObj(Integer::toString).toList();
         sent.forEach(text -> nodes.put(0, text));

@@ -19,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -153,6 +154,7 @@ class AccessTableTest {
     }
 
     @Test
+    @Tag("slow")
     void roleForAVpnAllowsThereWhatItAllowsOnTheServer() {
         for (ExampleRequest request : ExampleRequest.all()) {
             for (String role : ROLES) {

@@ -7,6 +7,7 @@ import io.reprise.broker.web.TestResponse;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -26,6 +27,7 @@ class ConditionalRequestsTest {
     }
 
     @Test
+    @Tag("slow")
     void malformedOrUndocumentedPreconditionsAreRejected() {
         for (ExampleRequest request : operations().toList()) {
             List<Object> before = fixture.brokerState();

@@ -192,6 +192,7 @@ class LifecycleIT {
     }
 
     @Test
+    @Tag("slow")
     void beanReconnectsAfterTheBrokerIsRedeployed() {
         IntStream.range(0, 100).forEach(i -> client.sendToQueue("it.live", "old" + i));
         client.awaitDrained("it.live", TIMEOUT);

@@ -25,6 +25,7 @@ import org.jboss.as.arquillian.api.ServerSetup;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 @ArquillianTest
 @RunAsClient
 @ServerSetup(SharedBroker.class)
+@Tag("slow")
 class ReplayUnderLoadIT {
     static final int TOPICS = 50;
     private static final int PUBLISHERS = 8;

@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
  * healthy afterwards.
  */
 @RunAsClient
+@Tag("slow")
 class MutatedRequestsIT extends ManagementSuite {
     private static final int BATCH = 100;
 

@@ -18,6 +18,7 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.EmptyAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ class RestorePointUpkeepIT {
 
     @Test
     @NeedsPosix
+    @Tag("slow")
     void theLimitIsAnnouncedAndCheckedBeforeTheBackupAndKeepMakesRoom(@TempDir Path folder) {
         createNights(1, 198);
         assertThat(cli.run("restore-point create night199 --queue orders").err())

@@ -19,6 +19,7 @@ import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,6 +129,7 @@ class SecondInstallIT {
         "1.3.0, cannot ask",
         "1.3.3, cannot ask"
     })
+    @Tag("slow")
     void thePlanSaysWhenOnlyABackupLeadsBack(String version, String plan) throws IOException {
         deployed(version);
         edit("reprise.cluster.channelFactory", "other");

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RestorePointTest extends RestorePointFixture {
@@ -215,6 +216,7 @@ class RestorePointTest extends RestorePointFixture {
     }
 
     @Test
+    @Tag("slow")
     void namesAreUniqueAndTheirNumberIsBounded() {
         IntStream.range(0, RestorePoints.MAX_POINTS).forEach(n -> create("p" + n));
 
