@@ -49,7 +49,7 @@ public final class SwitchoverGuard {
         if (!mayHaveReplica()) {
             return prepareUnchecked(xid);
         }
-        if (ask(session -> ReadOnlyServer.prepareIfWritable(session, xid))) {
+        if (prepareIfWritable(xid)) {
             lastPrepared = xid;
             unhindered = false;
             if (ask(ReadOnlyServer::isReachedBy)) {
@@ -62,6 +62,18 @@ public final class SwitchoverGuard {
         }
         unhindered = true;
         return prepareUnchecked(xid);
+    }
+
+    /** MariaDB's driver may be connected to MySQL, which needs a statement of its own for the check. */
+    private boolean prepareIfWritable(Xid xid) throws XAException {
+        if (ask(session -> session.getMetaData().getDatabaseProductName().equals("MariaDB"))) {
+            return ask(session -> ReadOnlyServer.prepareIfWritable(session, xid));
+        }
+        boolean writable = !ask(ReadOnlyServer::isReachedBy);
+        if (writable) {
+            driver.prepare(xid);
+        }
+        return writable;
     }
 
     private int prepareUnchecked(Xid xid) throws XAException {

@@ -61,7 +61,24 @@ class GuardedPrepareTest {
             recovery.getXAResource().commit(XID, false);
             assertThat(run(recovery, "SELECT COUNT(*) FROM t")).isEqualTo(4);
             recovery.close();
+
+            assertPreparesSeparatelyOnMySql(database);
         }
+    }
+
+    /** The driver also serves MySQL, which has no {@code EXECUTE IMMEDIATE}. The option makes it report that product. */
+    private static void assertPreparesSeparatelyOnMySql(EmbeddedMariaDb database) throws SQLException, XAException {
+        String url = database.jdbcUrl() + (database.jdbcUrl().contains("?") ? "&" : "?") + "useMysqlMetadata=true";
+        XAConnection connection = new MariaDbDataSource(url).getXAConnection(database.user(), database.password());
+        SwitchoverGuard guard = new SwitchoverGuard(connection, connection.getXAResource(), Duration.ZERO);
+        insert(connection);
+
+        guard.prepare(XID);
+        guard.commit(XID, false);
+
+        assertThat(status(connection, "COM_EXECUTE_IMMEDIATE")).isZero();
+        assertThat(run(connection, "SELECT COUNT(*) FROM t")).isEqualTo(5);
+        connection.close();
     }
 
     private static XAConnection connect(EmbeddedMariaDb database) throws SQLException {
@@ -75,9 +92,13 @@ class GuardedPrepareTest {
     }
 
     private static long statements(XAConnection connection) throws SQLException {
+        return status(connection, "QUESTIONS");
+    }
+
+    private static long status(XAConnection connection, String name) throws SQLException {
         return run(
                 connection,
-                "SELECT variable_value FROM information_schema.session_status WHERE variable_name = 'QUESTIONS'");
+                "SELECT variable_value FROM information_schema.session_status WHERE variable_name = '" + name + "'");
     }
 
     /** Returns the first value, or 0 if there is none. */
