@@ -190,8 +190,8 @@ class LargeLogScalingTest {
     }
 
     /**
-     * Sends one message after another during the work, beside plain inserts as a control. Returns by how much the slowest send exceeded the
-     * slowest insert. A refused send fails the test.
+     * Sends one message after another during the work, beside plain inserts as a control. Returns by how much the slowest send exceeded
+     * two of the slowest inserts: a send can wait for the entry that is being written, and then for its own. A refused send fails the test.
      */
     private double addedWaitMillis(Runnable work) {
         CompletableFuture<Void> running = CompletableFuture.runAsync(work);
@@ -208,7 +208,7 @@ class LargeLogScalingTest {
         }
         running.join();
         return report("slowest send, ms", 1e3 * slowest)
-                - report("slowest insert without the broker, ms", 1e3 * control.join());
+                - 2 * report("slowest insert without the broker, ms", 1e3 * control.join());
     }
 
     private void awaitDeleted(int rows) {
