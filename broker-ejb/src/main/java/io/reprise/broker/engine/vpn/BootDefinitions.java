@@ -97,7 +97,7 @@ final class BootDefinitions implements Runnable {
             if (refusal.code().retryable()
                     || refusal.code() == ErrorCode.VERSION_CONFLICT
                     || refusal.code() == ErrorCode.ALREADY_EXISTS) {
-                // The broker is starting, has no database, or another node is applying its file.
+                // The broker is starting or has no database, or an application or another node has changed a VPN.
                 reportHealth(false, String.valueOf(refusal.getMessage()));
                 return;
             }
@@ -149,6 +149,11 @@ final class BootDefinitions implements Runnable {
         ImportPlan plan = definitions.importDocument(
                 new DefinitionsDocument(new Definitions(ready), parsed.problems(), parsed.named()),
                 ImportOptions.of(onConflict));
+        for (DefinitionProblem problem : plan.problems()) {
+            if (problem.code() == ErrorCode.VERSION_CONFLICT) {
+                throw new BrokerException(problem.code(), problem.text());
+            }
+        }
         if (!plan.problems().isEmpty()) {
             done = true;
             onFailure("no definitions were applied: "
