@@ -144,14 +144,15 @@ public final class LiveFlow implements ConsumerFlow {
         if (!source.subscription().isEnded()) {
             return false;
         }
+        String reason = source.subscription().endReason();
         if (!source.hasReceived()) {
-            end(source.subscription().endReason());
+            end(reason);
             return false;
         }
         try {
             source.resubscribe();
         } catch (BrokerException e) {
-            end(String.valueOf(e.getMessage()));
+            end(reason.equals(e.getMessage()) ? reason : reason + "; " + e.getMessage());
             return false;
         }
         if (isFinished()) {

@@ -316,7 +316,7 @@ class LiveFlowTest {
         assertThat(woken).containsExactly("end");
 
         assertThat(session.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
-        assertThat(flow.end().orElseThrow().reason()).isEqualTo("VPN is not served");
+        assertThat(flow.end().orElseThrow().reason()).contains("VPN steps down").contains("not served");
         session.whenAvailable(() -> woken.add("at once"));
         assertThat(woken).containsExactly("end", "at once");
     }
