@@ -17,18 +17,26 @@ public final class RepeatedFailures {
         return CONSUMERS.levelFor(level, failure);
     }
 
+    /** The same for a mistake that throws nothing. Its kind must be a constant. */
+    public static Level level(Level level, String kind) {
+        return CONSUMERS.levelFor(level, kind, System.nanoTime());
+    }
+
     /** Returns the given level once a minute for each root cause, and {@code DEBUG} in between. */
     public Level levelFor(Level level, Throwable failure) {
         return levelFor(level, failure, System.nanoTime());
     }
 
-    synchronized Level levelFor(Level level, Throwable failure, long nowNanos) {
+    Level levelFor(Level level, Throwable failure, long nowNanos) {
         Throwable root = failure;
         for (int depth = 0; depth < 20 && root.getCause() != null; depth++) {
             root = root.getCause();
         }
         StackTraceElement[] trace = root.getStackTrace();
-        String key = root.getClass().getName() + (trace.length == 0 ? "" : trace[0]);
+        return levelFor(level, root.getClass().getName() + (trace.length == 0 ? "" : trace[0]), nowNanos);
+    }
+
+    private synchronized Level levelFor(Level level, String key, long nowNanos) {
         loggedNanos.values().removeIf(nanos -> nowNanos - nanos >= TimeUnit.MINUTES.toNanos(1));
         return loggedNanos.putIfAbsent(key, nowNanos) == null ? level : Level.DEBUG;
     }

@@ -11,6 +11,8 @@ import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.RepeatedFailures;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ClockLead;
 import io.reprise.broker.model.spi.QueueChange;
@@ -33,6 +35,8 @@ import java.util.List;
  * start times. Thread-safe.
  */
 public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, InstantSource clock) {
+    private static final System.Logger LOG = SafeLogger.of(ConsumerFlows.class);
+
     /** Binds a consumer and starts any replay that it requests. Blocks. After a failure nothing is bound. */
     public ConsumerFlow open(ConsumerRequest request) {
         request.destination().replay().ifPresent(options -> requireReplayable(request, options));
@@ -96,6 +100,7 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
         DestinationOptions destination = request.destination();
         if (request.kind() != Kind.QUEUE) {
             DeclarationRefresh.of(broker).prepareTopic(vpn.name(), destination.name());
+            reportApparentMirror(destination);
         }
         return switch (request.kind()) {
             case QUEUE -> bindQueue(request, EndpointName.of(destination.name()).text());
@@ -103,6 +108,15 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
             case TOPIC, SHARED ->
                 destination.live().map(options -> openLive(request, options)).orElseGet(() -> openTemporary(request));
         };
+    }
+
+    private static void reportApparentMirror(DestinationOptions topic) {
+        if (topic.endsLikeAMirror()) {
+            LOG.log(
+                    RepeatedFailures.level(System.Logger.Level.WARNING, "apparent mirror"),
+                    "A consumer subscribes to the topic ''{0}'', where mirror=true is part of the name. For a mirror, write topicDelivery=direct&mirror=true",
+                    topic.name());
+        }
     }
 
     /** A missing queue may have been declared a moment ago. */

@@ -16,7 +16,7 @@ class MirrorLinkTest extends AmqpFixture {
     @Test
     void receiverGetsResetAndDeletedAsAnAnnotation() throws JMSException {
         prices.set("tea", "3.09", 4);
-        JMSConsumer consumer = context().createConsumer(new JmsTopic("prices/*?mirror=true"));
+        JMSConsumer consumer = context().createConsumer(new JmsTopic("prices/*?topicDelivery=direct&mirror=true"));
 
         assertThat(next(consumer)).isEqualTo("RESET prices/*");
         assertThat(next(consumer)).isEqualTo("SNAPSHOT prices/tea");

@@ -22,7 +22,9 @@ class MirrorConsumerTest extends CoreFixture {
         prices.set("tea", "3.09", 9);
         JMSContext context = remote ? context() : local();
         JMSConsumer consumer = context.createConsumer(
-                remote ? new ActiveMQTopic("prices/*;mirror=true") : context.createTopic("prices/*?mirror=true"));
+                remote
+                        ? new ActiveMQTopic("prices/*;topicDelivery=direct&mirror=true")
+                        : context.createTopic("prices/*?topicDelivery=direct&mirror=true"));
 
         assertThat(describe(consumer.receive(WAIT_MILLIS))).isEqualTo("RESET prices/* null");
         Message snapshot = consumer.receive(WAIT_MILLIS);

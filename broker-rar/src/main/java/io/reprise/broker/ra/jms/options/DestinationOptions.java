@@ -44,6 +44,11 @@ public record DestinationOptions(String name, Optional<ReplayOptions> replay, Op
                 address.substring(0, optionsIndex), replay(address, values), LiveOptions.read(address, values));
     }
 
+    /** Returns whether the name ends like the option {@code mirror}, which without another option is part of a topic's name. */
+    public boolean endsLikeAMirror() {
+        return name.endsWith("?" + MIRROR + "=true") || name.endsWith(";" + MIRROR + "=true");
+    }
+
     /** Throws {@code code} if the destination has options, which the named operation would ignore. */
     public static void requireNone(JmsDestination destination, ErrorCode code, String operation) {
         int optionsIndex = optionsIndex(destination.isQueue(), destination.getAddress());
@@ -65,13 +70,11 @@ public record DestinationOptions(String name, Optional<ReplayOptions> replay, Op
         return optionsIndex >= 0 && looksLikeOptions(address.substring(optionsIndex + 1)) ? optionsIndex : -1;
     }
 
-    /** Programs older than the option {@code mirror} may use a topic such as {@code files?mirror=eu}, so that name alone is not enough. */
     private static boolean looksLikeOptions(String text) {
-        return text.equalsIgnoreCase(MIRROR + "=true")
-                || text.equalsIgnoreCase(MIRROR + "=false")
-                || Arrays.stream(text.split("&", -1)).anyMatch(DestinationOptions::looksLikeAnOption);
+        return Arrays.stream(text.split("&", -1)).anyMatch(DestinationOptions::looksLikeAnOption);
     }
 
+    /** Programs older than the option {@code mirror} may use a topic such as {@code files?mirror=true}, so that name alone is not enough. */
     private static boolean looksLikeAnOption(String text) {
         int equals = text.indexOf('=');
         String name = equals < 0 ? text : text.substring(0, equals);

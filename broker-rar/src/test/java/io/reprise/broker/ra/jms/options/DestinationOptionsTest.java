@@ -203,6 +203,8 @@ public class DestinationOptionsTest extends ClientFixture {
                 "what?",
                 "a?b?c=replayFrom",
                 "files/get?mirror=eu",
+                "files/get?mirror=true",
+                "files/get?mirror=false",
                 "car?Mirror",
                 "get?file=7&mirror=true"
             })

@@ -4,11 +4,13 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.ra.jms.ClientFixture;
+import io.reprise.broker.ra.jms.ConsumerFlows;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -63,13 +65,26 @@ final class LiveConsumerTest extends ClientFixture {
     }
 
     @Test
+    void topicThatLooksLikeAMirrorIsReported() throws JMSException {
+        try (LogLines log = new LogLines(ConsumerFlows.class)) {
+            consumer(session, "mirror=eu");
+            assertThat(log.count()).isZero();
+
+            consumer(session, "mirror=true");
+
+            assertThat(log.count()).isOne();
+        }
+    }
+
+    @Test
     void mirrorRefusesASelector() {
-        assertThatThrownBy(() -> session.createConsumer(session.createTopic("s?mirror=true"), "size > 1"))
+        assertThatThrownBy(() ->
+                        session.createConsumer(session.createTopic("s?topicDelivery=direct&mirror=true"), "size > 1"))
                 .hasMessageContaining("selector of a mirror");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"topicDelivery=guaranteed", "mirror=false"})
+    @ValueSource(strings = {"topicDelivery=guaranteed", "topicDelivery=guaranteed&mirror=false"})
     void guaranteedTopicDeliveryUsesATemporaryEndpoint(String option) throws JMSException {
         consumer(session, option);
 
@@ -88,7 +103,7 @@ final class LiveConsumerTest extends ClientFixture {
                 "snapshot=yes | snapshot='yes'; allowed: true, false",
                 "topicDelivery=live | topicDelivery='live'; allowed: guaranteed, direct",
                 "topicDelivery=guaranteed&history=2 | topicDelivery=guaranteed with options",
-                "mirror=TRUE | mirror='TRUE'; allowed: true, false",
+                "topicDelivery=direct&mirror=TRUE | mirror='TRUE'; allowed: true, false",
                 "conflate=5&mirror=yes | mirror='yes'; allowed: true, false",
                 "mirror=true&history=2 | mirror with",
                 "mirror=true&epoch=1&seq=1 | mirror with",
@@ -126,6 +141,8 @@ final class LiveConsumerTest extends ClientFixture {
                 "s?x=1",
                 "s?historybook=1",
                 "files/get?mirror=eu",
+                "files/get?mirror=true",
+                "files/get?mirror=false",
                 "car?Mirror",
                 "get?file=7&mirror=true"
             })
