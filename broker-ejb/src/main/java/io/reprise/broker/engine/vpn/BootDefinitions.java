@@ -151,7 +151,9 @@ final class BootDefinitions implements Runnable {
                 ImportOptions.of(onConflict));
         for (DefinitionProblem problem : plan.problems()) {
             if (problem.code() == ErrorCode.VERSION_CONFLICT) {
-                throw new BrokerException(problem.code(), problem.text());
+                // An application or another node has changed the VPN. The next run plans again.
+                reportHealth(false, problem.text());
+                return;
             }
         }
         if (!plan.problems().isEmpty()) {

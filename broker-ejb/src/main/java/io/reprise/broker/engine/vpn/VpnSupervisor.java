@@ -39,7 +39,6 @@ import org.jspecify.annotations.Nullable;
 final class VpnSupervisor implements LocalVpn {
     private static final System.Logger LOG = SafeLogger.of(VpnSupervisor.class);
     private static final long RETRY_MILLIS = 1_000;
-    private static final String REQUESTED_RESTART = "restarted by a test";
 
     private final String vpn;
     private final Supplier<VpnStore> opener;
@@ -322,20 +321,17 @@ final class VpnSupervisor implements LocalVpn {
                 opened.recoveredEntries());
     }
 
-    /** Changes the status. No other method assigns it. */
     private synchronized void transitionTo(VpnStatus to, String reason) {
+        boolean abnormal = to == VpnStatus.RECOVERING || (to == VpnStatus.FENCED && !standby);
+        transitionTo(to, reason, abnormal ? System.Logger.Level.ERROR : System.Logger.Level.INFO);
+    }
+
+    /** Changes the status. No other method assigns it. */
+    private synchronized void transitionTo(VpnStatus to, String reason, System.Logger.Level level) {
         if (!status.allowedSuccessors().contains(to)) {
             throw new IllegalStateException("VPN '" + vpn + "' can't go from " + status + " to " + to + ": " + reason);
         }
-        boolean abnormal = (to == VpnStatus.RECOVERING && !reason.equals(REQUESTED_RESTART))
-                || (to == VpnStatus.FENCED && !standby);
-        LOG.log(
-                abnormal ? System.Logger.Level.ERROR : System.Logger.Level.INFO,
-                "VPN ''{0}'': {1} -> {2}: {3}",
-                vpn,
-                status,
-                to,
-                reason);
+        LOG.log(level, "VPN ''{0}'': {1} -> {2}: {3}", vpn, status, to, reason);
         status = to;
         detail = reason;
         failure = "";
@@ -477,8 +473,10 @@ final class VpnSupervisor implements LocalVpn {
         } else if (handover != null) {
             standby = true;
             transitionTo(VpnStatus.FENCED, "handed over to node '" + handover.successor() + "'");
+        } else if (stopReason == CommitterStopReason.REBUILD && epoch.isRestartRequested()) {
+            transitionTo(VpnStatus.RECOVERING, "restarted by a test", System.Logger.Level.INFO);
         } else if (stopReason == CommitterStopReason.REBUILD) {
-            transitionTo(VpnStatus.RECOVERING, epoch.isRestartRequested() ? REQUESTED_RESTART : "recovering");
+            transitionTo(VpnStatus.RECOVERING, "recovering");
         } else {
             transitionTo(VpnStatus.FENCED, "another broker took it over");
         }
