@@ -13,6 +13,10 @@ public final class HeapCosts {
     /** An expired message gets a row of its own while its dead message queue refuses it. */
     private static final int EXPIRY_BYTES = 6;
 
+    /** Ids that are spread over many lanes compress badly. */
+    private static final int SPREAD_BYTES = 6;
+
+    private static final int LANE_BYTES = 1_000;
     private static final int NOTE_BYTES = 24;
     private static final int GROUP_BYTES = 24;
     private static final int KEY_BYTES = 32;
@@ -29,7 +33,9 @@ public final class HeapCosts {
     private HeapCosts() {}
 
     static long ofEndpoint(EndpointState endpoint, long messages, VpnState state) {
-        return messages * MESSAGE_BYTES
+        long lanes = endpoint.laterLaneCount();
+        return messages * (lanes == 0 ? MESSAGE_BYTES : MESSAGE_BYTES + SPREAD_BYTES)
+                + lanes * LANE_BYTES
                 + endpoint.expiringCount() * EXPIRY_BYTES
                 + endpoint.noteCount() * NOTE_BYTES
                 + state.keys().groupedCount(endpoint) * GROUP_BYTES

@@ -54,6 +54,11 @@ final class Backlog {
         return expiringMessages;
     }
 
+    /** Returns how many lanes there are beyond the first few. Empty lanes are kept, and count only up to the number of messages. */
+    long laterLanes() {
+        return Math.min(lanes.size() - firstLanes.size(), messages);
+    }
+
     boolean contains(long msgId) {
         if (inLaterLanes != null && inLaterLanes.contains(msgId)) {
             return true;

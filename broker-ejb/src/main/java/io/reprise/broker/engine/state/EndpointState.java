@@ -506,6 +506,11 @@ public final class EndpointState {
         return sumOfBacklogs(Backlog::expiringMessages);
     }
 
+    /** Returns how many lanes the backlogs have beyond their first few. Each partition has its own. */
+    public long laterLaneCount() {
+        return sumOfBacklogs(Backlog::laterLanes);
+    }
+
     long sumOfBacklogs(ToLongFunction<Backlog> counter) {
         long count = 0;
         for (Backlog backlog : backlogs.all()) {

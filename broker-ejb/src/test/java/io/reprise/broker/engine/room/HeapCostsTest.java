@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.room;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.ChildJvm;
 import io.reprise.broker.engine.fixture.ReplayLogs;
@@ -14,6 +15,7 @@ import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.testing.Seeds;
 import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -36,6 +38,8 @@ final class HeapCostsTest {
         BATCHED,
         SINGLE,
         GROUPED,
+        PARTITIONED,
+        PARTITIONED_TENFOLD,
         LAST_VALUE,
         DUPLICATE_ID,
         DELAYED,
@@ -43,7 +47,15 @@ final class HeapCostsTest {
         HELD,
         SNAPSHOT,
         LONG_SNAPSHOT,
-        SUBJECT
+        SUBJECT;
+
+        int messages() {
+            return switch (this) {
+                case EMPTY -> 1_000;
+                case PARTITIONED_TENFOLD -> 10 * MESSAGES;
+                default -> MESSAGES;
+            };
+        }
     }
 
     private record Heap(long countedBytes, long realBytes) {}
@@ -60,9 +72,9 @@ final class HeapCostsTest {
             for (Shape shape : EnumSet.complementOf(EnumSet.of(Shape.EMPTY))) {
                 Heap heap = measure(shape);
                 double real = ScalingBroker.report(
-                        shape + ", real B each", (double) (heap.realBytes() - emptyBytes) / MESSAGES);
-                double counted =
-                        ScalingBroker.report(shape + ", counted B each", (double) heap.countedBytes() / MESSAGES);
+                        shape + ", real B each", (double) (heap.realBytes() - emptyBytes) / shape.messages());
+                double counted = ScalingBroker.report(
+                        shape + ", counted B each", (double) heap.countedBytes() / shape.messages());
                 softly.assertThat(counted).as("%s", shape).isBetween(0.9 * real, 2 * real + 10);
             }
         });
@@ -71,24 +83,34 @@ final class HeapCostsTest {
     /** The store is in memory too, so the engine's heap is what its end frees. */
     private static Heap measure(Shape shape) {
         List<InMemoryVpnStore> store = new ArrayList<>();
-        Heap running = run(shape, store);
+        List<WeakReference<VpnUsage>> engine = new ArrayList<>();
+        Heap running = run(shape, store, engine);
+        await("the end of the engine's threads").until(() -> {
+            System.gc();
+            return engine.get(0).refersTo(null);
+        });
         long freedBytes = running.realBytes() - ScalingBroker.heapBytes();
         Reference.reachabilityFence(store);
         return new Heap(running.countedBytes(), freedBytes);
     }
 
-    private static Heap run(Shape shape, List<InMemoryVpnStore> store) {
+    private static Heap run(Shape shape, List<InMemoryVpnStore> store, List<WeakReference<VpnUsage>> engine) {
         RoomFixture vpn = new RoomFixture(
                 TestVpn.start(settings -> settings.withCacheBytes(200_000).withBacklogMemoryBytes(1L << 30))) {};
         try (TestVpn broker = vpn.broker) {
             store.add(broker.rows());
+            engine.add(new WeakReference<>(vpn.usage()));
             ReplayLogs.enable(broker);
             broker.administration.changeVpn(VpnSettings.DEFAULTS.with(VpnAttributes.MAX_SNAPSHOTS, 0L), -1);
-            vpn.change(RoomFixture.STALLED, Map.of("lastValueKey", "sku"));
+            vpn.change(
+                    RoomFixture.STALLED,
+                    shape == Shape.PARTITIONED || shape == Shape.PARTITIONED_TENFOLD
+                            ? Map.of("accessType", "non-exclusive", "partitionCount", 1_000)
+                            : Map.of("lastValueKey", "sku"));
             vpn.change(RoomFixture.DMQ, Map.of("ingressEnabled", shape != Shape.HELD));
             Random random = new Random(Seeds.seed());
             int perCommit = shape == Shape.SINGLE ? 1 : 50;
-            for (int sent = 0; sent < (shape == Shape.EMPTY ? 1_000 : MESSAGES); sent += perCommit) {
+            for (int sent = 0; sent < shape.messages(); sent += perCommit) {
                 broker.clock.advance(Duration.ofMillis(random.nextInt(20)));
                 List<Message> messages = Stream.generate(() ->
                                 message(shape, random, broker.clock.millis()).build())
@@ -110,7 +132,7 @@ final class HeapCostsTest {
         MessageBuilder queued = ScalingBroker.toQueue(RoomFixture.STALLED, random.nextInt(300));
         return switch (shape) {
             case EMPTY, BATCHED, SINGLE -> queued;
-            case GROUPED -> queued.property("JMSXGroupID", key);
+            case GROUPED, PARTITIONED, PARTITIONED_TENFOLD -> queued.property("JMSXGroupID", key);
             case LAST_VALUE -> queued.property("sku", key);
             case DUPLICATE_ID -> queued.property("_AMQ_DUPL_ID", key);
             case DELAYED -> queued.deliveryTimeMillis(nowMillis + random.nextInt(86_400_000));
