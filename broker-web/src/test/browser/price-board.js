@@ -1,4 +1,4 @@
-// Shows the manual's price board for PriceBoardIT. Reads one command per line, and answers each with the page's prices as JSON.
+// Shows a price board for BoardPage. Reads one command per line, and answers each with the page's prices as JSON.
 import { once } from "node:events";
 import { connect, createServer } from "node:net";
 import { createInterface } from "node:readline";

@@ -102,6 +102,7 @@ class RollingUpgradeIT {
         assertAll(
                 new ProtocolChecks(first, second, SuiteUsers.SUITE)::run,
                 this::assertOldNodeIsReported,
+                this::assertOldOwnerRefusesAMirror,
                 this::assertOldNodeReadsHalfAnEmoji,
                 () -> step("handing over to", second, this::handOverAsOnThePage),
                 new ProtocolChecks(second, first, SuiteUsers.SUITE)::run,
@@ -120,6 +121,11 @@ class RollingUpgradeIT {
         assertThat(runFromPage(second, "reprise status")).contains("Format level 5", "upgrade-unfinished");
         assertThat(cli(second).run(FINALIZE).err()).contains("node 'node1' runs version 1.3.0");
         assertThat(cli(first).run(FINALIZE).err()).contains("node 'node1' runs an older release");
+    }
+
+    private void assertOldOwnerRefusesAMirror() {
+        assertThat(cli(second).run("watch prices/* --mirror").err())
+                .contains("mirror needs release 1.4", "node 'node1'");
     }
 
     private void assertOldNodeReadsHalfAnEmoji() throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.campaign.Campaign;
+import io.reprise.broker.it.console.PriceFeed;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.server.ClusterNode;
@@ -24,11 +25,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Two nodes of the previous release, with a full replay log, are upgraded, taken back, upgraded again and finalized, while the shop takes orders. */
+/**
+ * Two nodes of the previous release, with a full replay log and a backlog, are upgraded, taken back, upgraded again and finalized. Meanwhile the
+ * shop takes orders, and a browser shows its prices.
+ */
 @Tag("system")
 class ShopUpgradeIT {
 
     private static final int ORDERS_AT_ONCE = 3;
+    private static final int PRICES = Campaign.isLongForm() ? 20_000 : 2_000;
     private static final int LOG_MEGABYTES = 6;
     private static final String VISITS = "visits";
 
@@ -46,6 +51,8 @@ class ShopUpgradeIT {
     private Path folder;
 
     private int orders;
+    private PriceFeed prices;
+    private ShopBacklog backlog;
 
     @ParameterizedTest
     @EnumSource(Shop.Transactions.class)
@@ -58,14 +65,15 @@ class ShopUpgradeIT {
             PageShell.wrapDatabaseClients(folder, database);
             mail.start();
             shop.start(previous);
+            backlog = new ShopBacklog(shop, Campaign.backlog());
+            backlog.consumeScattered();
+            prices = new PriceFeed(shop::api);
+            prices.publish(PRICES, "1.00");
             fillLog(shop);
             order(shop);
             shop.backUp("released", folder.resolve("mariadb-dump"), folder);
 
-            onEachNode(shop, ClusterNode::redeploy);
-            onEachNode(shop, node -> node.deployBroker(previous));
-            onEachNode(shop, ClusterNode::redeploy);
-            orderDuring(shop, () -> shop.command().run("upgrade finalize --yes").ok());
+            upgradeTwice(shop, previous);
             assertEveryOrderIsComplete(shop);
             if (Campaign.isLongForm()) {
                 awaitPagedIndex(database);
@@ -74,8 +82,23 @@ class ShopUpgradeIT {
             recover(shop);
             assertEveryOrderIsComplete(shop);
             assertVisitsReplayWithoutAGap(shop);
+            backlog.consumeAll();
             Campaign.recordResult(
                     "upgrade under the shop, " + transactions, 1, "", orders + " orders, each processed once");
+        }
+    }
+
+    private void upgradeTwice(Shop shop, Path previous) throws Exception {
+        try (ShopBoards boards = new ShopBoards(shop, prices)) {
+            boards.awaitOrdinary();
+            onEachNode(shop, boards, ClusterNode::redeploy);
+            boards.awaitMirror();
+            onEachNode(shop, boards, node -> node.deployBroker(previous));
+            onEachNode(shop, boards, ClusterNode::redeploy);
+            orderDuring(shop, () -> shop.command().run("upgrade finalize --yes").ok());
+            boards.awaitOrdinary();
+            prices.changeDurably();
+            boards.awaitMirror();
         }
     }
 
@@ -116,7 +139,7 @@ class ShopUpgradeIT {
     }
 
     /** Begins at the node that owns nothing. Orders go to the other node. */
-    private void onEachNode(Shop shop, Consumer<ClusterNode> maintenance) throws Exception {
+    private void onEachNode(Shop shop, ShopBoards boards, Consumer<ClusterNode> maintenance) throws Exception {
         List<ClusterNode> nodes = shop.cluster().nodes();
         // The previous release refuses a handover to a node that it does not list yet.
         await().atMost(Shop.TIMEOUT)
@@ -127,6 +150,8 @@ class ShopUpgradeIT {
             shop.useNode(1 - index);
             orderDuring(shop, () -> maintenance.accept(nodes.get(index)));
             Shop.QUEUES.forEach(queue -> shop.broker().awaitConsumers(queue, nodes.size(), Shop.TIMEOUT));
+            boards.awaitOrdinary();
+            backlog.consumeScattered();
         }
     }
 
@@ -134,6 +159,7 @@ class ShopUpgradeIT {
         CompletableFuture<Void> running = CompletableFuture.runAsync(step);
         do {
             order(shop);
+            prices.changeOne(orders + ".50");
         } while (!running.isDone());
         running.join();
     }

@@ -2,7 +2,7 @@ package io.reprise.broker.it.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.reprise.broker.it.suite.SuiteUsers;
+import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.model.json.StrictJson;
 import jakarta.json.JsonString;
 import java.io.IOException;
@@ -11,24 +11,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The manual's price board in Chromium. */
-final class BoardPage implements AutoCloseable {
+/** A price board in Chromium. */
+public final class BoardPage implements AutoCloseable {
     private final Process browser;
 
-    BoardPage(URI address) throws IOException {
+    public BoardPage(URI address, ApplicationUser user) throws IOException {
         browser = Playwright.start(
                 "src/test/browser/price-board.js",
-                Map.of(
-                        "BOARD_URL",
-                        address.toString(),
-                        "BOARD_USER",
-                        SuiteUsers.CLIENT.name(),
-                        "BOARD_PASSWORD",
-                        SuiteUsers.CLIENT.password()));
+                Map.of("BOARD_URL", address.toString(), "BOARD_USER", user.name(), "BOARD_PASSWORD", user.password()));
     }
 
     /** Returns the text of each row. */
-    List<String> rows() throws IOException {
+    public List<String> rows() throws IOException {
         return StrictJson.parseTrusted(ask("read")).getJsonArray("rows").getValuesAs(JsonString::getString);
     }
 

@@ -13,13 +13,10 @@ import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.SuiteServer;
 import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.it.suite.TestSchema;
-import io.reprise.broker.model.testing.SubscriberTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
@@ -40,7 +37,7 @@ class PriceBoardIT {
         try (DedicatedServer broker = DedicatedServer.start("price-board");
                 BoardPage page = deployBoards(broker.server())) {
             WildFlyServer server = broker.server();
-            PriceFeed feed = new PriceFeed(broker.api());
+            PriceFeed feed = new PriceFeed(broker::api);
             feed.publish(60_000, "1.00");
             awaitPrices(feed, page, server);
 
@@ -69,7 +66,7 @@ class PriceBoardIT {
             cluster.start();
             WildFlyServer survivor = cluster.node(1).server();
             Api api = Api.at(survivor.httpUri(), SuiteUsers.SUITE);
-            PriceFeed feed = new PriceFeed(api);
+            PriceFeed feed = new PriceFeed(() -> api);
             feed.publish(6_000, "1.00");
             try (BoardPage page = deployBoards(survivor)) {
                 feed.changeDurably();
@@ -97,7 +94,7 @@ class PriceBoardIT {
                         .addClass(BoardServlet.class)
                         .addAsResource(classes.resolve(bean).toFile(), bean)
                         .addAsWebResource(new ByteArrayAsset(html.getBytes(UTF_8)), "board.html"));
-        return new BoardPage(server.httpUri().resolve("/board/board.html"));
+        return new BoardPage(server.httpUri().resolve("/board/board.html"), SuiteUsers.CLIENT);
     }
 
     private static void invokeOnBean(WildFlyServer server, String operation) {
@@ -122,14 +119,8 @@ class PriceBoardIT {
         Api root = Api.at(server.httpUri(), SuiteUsers.CLIENT).atServerRoot();
         patiently()
                 .alias("the bean")
-                .untilAsserted(() -> check(root.get("board/bean").text().lines(), feed));
-        patiently().alias("the page").untilAsserted(() -> check(page.rows().stream(), feed));
-    }
-
-    private static void check(Stream<String> rows, PriceFeed feed) {
-        SubscriberTable.check(
-                rows.map(row -> row.split(": ", 2)).collect(Collectors.toMap(row -> row[0], row -> row[1])),
-                feed.prices());
+                .untilAsserted(() -> feed.check(root.get("board/bean").text().lines()));
+        patiently().alias("the page").untilAsserted(() -> feed.check(page.rows().stream()));
     }
 
     private static ConditionFactory patiently() {

@@ -59,7 +59,7 @@ public final class Shop implements AutoCloseable {
                 reservations INT, timeouts INT, mails INT)""";
 
     private static final String DATASOURCE = "java:jboss/datasources/Shop";
-    static final ApplicationUser OWNER =
+    public static final ApplicationUser OWNER =
             ApplicationUser.withGeneratedPassword("owner", "reprise-admin", "reprise-client");
 
     /** How the beans commit their rows with their messages. */
@@ -186,6 +186,10 @@ public final class Shop implements AutoCloseable {
         servers.forEach(each -> each.management().deploy(another));
     }
 
+    public Api api() {
+        return Api.at(server.httpUri(), OWNER);
+    }
+
     public RepriseClient broker() {
         return new RepriseClient(server.httpUri(), OWNER.name(), OWNER.password());
     }
@@ -208,8 +212,7 @@ public final class Shop implements AutoCloseable {
 
     /** Returns the first 100 dead letters, as the monitor API describes them. */
     public List<JsonObject> deadLetters() {
-        return Api.at(server.httpUri(), OWNER)
-                .get("SEMP/v2/monitor/msgVpns/default/queues/%23DEAD_MSG_QUEUE/msgs?count=100")
+        return api().get("SEMP/v2/monitor/msgVpns/default/queues/%23DEAD_MSG_QUEUE/msgs?count=100")
                 .json()
                 .getJsonArray("data")
                 .getValuesAs(JsonObject.class);
@@ -238,7 +241,7 @@ public final class Shop implements AutoCloseable {
     /** Returns the HTTP statuses of the broker's readiness probe and of the server's MicroProfile probe. */
     public List<Integer> readiness() throws IOException, InterruptedException {
         return List.of(
-                Api.at(server.httpUri(), OWNER).get("health/ready").status(),
+                api().get("health/ready").status(),
                 get(URI.create("http://127.0.0.1:" + server.managementPort() + "/health/ready"))
                         .statusCode());
     }
