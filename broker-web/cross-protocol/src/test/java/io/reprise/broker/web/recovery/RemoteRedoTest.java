@@ -194,6 +194,11 @@ class RemoteRedoTest {
                 .commit(WorkUnit.publishing(TestVpn.message("t", text)))
                 .orThrow());
         process(consumer, TEXTS, batch);
+        // Some clients do not wait for the broker to store an acknowledgement.
+        soon().until(() -> broker.administration()
+                        .endpointStatistics(EndpointKind.QUEUE, queue)
+                        .spooledMsgCount()
+                == 0);
         return consumer;
     }
 
