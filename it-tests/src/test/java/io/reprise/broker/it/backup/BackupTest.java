@@ -67,8 +67,7 @@ class BackupTest {
 
     @BeforeEach
     void emptyTheSchema() throws SQLException {
-        execute("DROP DATABASE " + EmbeddedMariaDb.DATABASE);
-        execute("CREATE DATABASE " + EmbeddedMariaDb.DATABASE);
+        execute("CREATE OR REPLACE DATABASE " + EmbeddedMariaDb.DATABASE);
     }
 
     @AfterAll
