@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ReleasedFormatsTest {
     /** The file of a level holds the lines that differ from the level below. */
     @ParameterizedTest
-    @EnumSource(names = {"ONE", "TWO", "THREE", "FOUR", "FIVE"})
+    @EnumSource(names = {"ONE", "TWO", "THREE", "FOUR", "FIVE", "SIX"})
     void theFormatsOfAReleasedLevelAreUnchanged(FormatLevel level) throws Exception {
         Path baseline = Path.of("src/test/resources/format-level-" + level.number() + ".txt");
         Set<String> current = describe(level);
