@@ -250,6 +250,13 @@ public final class ObservedVpn {
             return outcome;
         }
 
+        /** Waits as after a failure, because the messages of an ordered queue are blocked until the rejection is stored. */
+        public PendingOutcome reject(Delivery delivery) {
+            PendingOutcome outcome = target.reject(delivery);
+            engine.flush(name);
+            return outcome;
+        }
+
         public CommitOutcome prepare(Xid xid, WorkUnit unit) {
             prepared.put(key(xid), unit);
             return call("prepare", null, () -> target.prepare(xid, unit));
