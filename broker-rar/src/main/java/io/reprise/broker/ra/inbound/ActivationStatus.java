@@ -7,12 +7,13 @@ import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** The state of an activation, with its reason and start time. Guarded by the activation's monitor. */
+/** The phase of an activation, and the state, reason and start time that administrators see. Guarded by its {@link ActivationLifecycle}. */
 final class ActivationStatus {
     private static final Logger LOG = SafeLogger.of(ActivationStatus.class);
 
     private final String name;
     private final InstantSource clock;
+    private ActivationPhase phase = ActivationPhase.WAITING;
     private ActivationState state = ActivationState.WAITING;
     private String reason = "activated";
     private Instant since;
@@ -23,30 +24,12 @@ final class ActivationStatus {
         this.since = clock.instant();
     }
 
-    boolean is(ActivationState expected) {
-        return state == expected;
+    ActivationPhase phase() {
+        return phase;
     }
 
-    boolean isBound() {
-        return is(ActivationState.RUNNING) || is(ActivationState.STANDBY);
-    }
-
-    /**
-     * Moves a bound activation between running and standby.
-     *
-     * @param cause why it receives nothing; empty if it is active
-     */
-    void setStandby(String cause) {
-        boolean standby = !cause.isEmpty();
-        String standbyReason = "Receives nothing: " + cause;
-        if (standby && is(ActivationState.RUNNING)) {
-            transitionTo(ActivationState.STANDBY, standbyReason);
-        } else if (standby && is(ActivationState.STANDBY)) {
-            reason = standbyReason;
-        } else if (!standby && is(ActivationState.STANDBY)) {
-            transitionTo(ActivationState.RUNNING, "");
-            LOG.log(Level.INFO, "{0} is now an active consumer", name);
-        }
+    boolean is(ActivationPhase expected) {
+        return phase == expected;
     }
 
     ActivationState state() {
@@ -61,20 +44,50 @@ final class ActivationStatus {
         return since;
     }
 
-    /** Changes the state. Returns false, and changes nothing, if the transition is not allowed. */
-    boolean transitionTo(ActivationState next, String newReason) {
-        if (!state.next().contains(next)) {
-            return false;
+    /** Makes a move that administrators do not see. */
+    void moveTo(ActivationPhase next) {
+        moveTo(next, reason);
+    }
+
+    void moveTo(ActivationPhase next, String newReason) {
+        if (!phase.next().contains(next)) {
+            throw new IllegalStateException(name + " cannot move from " + phase + " to " + next);
         }
+        boolean visible = next.shownAs() != phase.shownAs() || next == ActivationPhase.PAUSED;
+        phase = next;
+        reason = newReason;
+        if (visible) {
+            show(next.shownAs(), newReason);
+        }
+    }
+
+    /**
+     * Shows an activation that has a flow as running or on standby.
+     *
+     * @param cause why it receives nothing; empty if it is active
+     */
+    void setStandby(String cause) {
+        boolean standby = !cause.isEmpty();
+        String standbyReason = "Receives nothing: " + cause;
+        if (standby && state == ActivationState.RUNNING) {
+            show(ActivationState.STANDBY, standbyReason);
+        } else if (standby && state == ActivationState.STANDBY) {
+            reason = standbyReason;
+        } else if (!standby && state == ActivationState.STANDBY) {
+            show(ActivationState.RUNNING, "");
+            LOG.log(Level.INFO, "{0} is now an active consumer", name);
+        }
+    }
+
+    void updateReason(String newReason) {
+        reason = newReason;
+    }
+
+    private void show(ActivationState next, String newReason) {
         Level level = next == ActivationState.PAUSED || next == ActivationState.STANDBY ? Level.WARNING : Level.DEBUG;
         LOG.log(level, "{0}: {1} -> {2} {3}", name, state, next, newReason);
         state = next;
         reason = newReason;
         since = clock.instant();
-        return true;
-    }
-
-    void updateReason(String newReason) {
-        reason = newReason;
     }
 }

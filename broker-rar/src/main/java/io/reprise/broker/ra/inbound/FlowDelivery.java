@@ -84,6 +84,10 @@ final class FlowDelivery {
         return openSessions.get();
     }
 
+    boolean hasClosedSession() {
+        return running() < closedSessions.size();
+    }
+
     private void sessionClosed(CompletableFuture<Void> closed) {
         closed.complete(null);
         if (openSessions.decrementAndGet() == 0) {
