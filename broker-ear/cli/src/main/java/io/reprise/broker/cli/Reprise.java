@@ -157,7 +157,7 @@ public final class Reprise {
     }
 
     /** Builds every command. The compatibility tests call this by name, also in released jars. */
-    private static CommandLine commands(Session session) {
+    static CommandLine commands(Session session) {
         return tree(session, branches(session));
     }
 

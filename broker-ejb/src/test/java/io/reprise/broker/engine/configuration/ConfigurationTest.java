@@ -190,6 +190,19 @@ class ConfigurationTest {
             table.row("`" + key.name() + "`", key.allowed(), "`" + key.defaultValue() + "`", key.text());
         }
 
-        CheckedInDocument.named("reference/system-properties.md").assertSectionEquals("Engine", table);
+        MarkdownTable common = table.take(
+                "reprise.engine.backlogMemory",
+                "reprise.engine.memoryBudget",
+                "reprise.engine.definitionsFile",
+                "reprise.engine.definitionsConflict",
+                "reprise.engine.publishTimeout",
+                "reprise.engine.stuckDeliveryAge",
+                "reprise.engine.maxFailurePause",
+                "reprise.engine.maxPublisherIds",
+                "reprise.upgrade.hold");
+
+        CheckedInDocument page = CheckedInDocument.named("reference/system-properties.md");
+        page.assertSectionEquals("Engine", common);
+        page.assertSectionEquals("Tuning the engine", "Few installations need to change these.\n\n" + table);
     }
 }

@@ -19,10 +19,11 @@ public final class CheckedInDocument {
     }
 
     /**
-     * Returns the page at a path under {@code docs/}. Tests run in their module's directory.
+     * Returns the page at a path under {@code docs/}. Tests run in their module's directory, which may be nested.
      */
     public static CheckedInDocument named(String fileName) {
-        return new CheckedInDocument(Path.of("..", "docs", fileName));
+        Path docs = Path.of("..", "docs");
+        return new CheckedInDocument((Files.isDirectory(docs) ? docs : Path.of("..", "..", "docs")).resolve(fileName));
     }
 
     /** Fails unless the page equals the generated text. */

@@ -1,27 +1,53 @@
 package io.reprise.broker.model.documentation;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** Builds a Markdown table for a generated page, row by row. */
 public final class MarkdownTable {
-    private final StringBuilder text = new StringBuilder();
+    private final String[] titles;
+    private final List<String> rows = new ArrayList<>();
 
     public MarkdownTable(String... titles) {
-        row(titles);
-        text.append("|").append("---|".repeat(titles.length)).append('\n');
+        this.titles = titles;
     }
 
     /** Adds a row, escaping any {@code |} in its cells. */
     public MarkdownTable row(String... cells) {
-        text.append(Arrays.stream(cells)
-                .map(cell -> cell.replace("|", "\\|"))
-                .collect(Collectors.joining(" | ", "| ", " |\n")));
+        rows.add(line(cells));
         return this;
+    }
+
+    /** Removes the rows of these settings, and returns them as a table of their own. A row begins with its setting's name as code. */
+    public MarkdownTable take(String... names) {
+        MarkdownTable taken = new MarkdownTable(titles);
+        for (String name : names) {
+            String row = rows.stream()
+                    .filter(each -> each.startsWith("| `" + name + "`"))
+                    .findFirst()
+                    .orElseThrow(() -> new AssertionError("The table has no row for " + name));
+            rows.remove(row);
+            taken.rows.add(row);
+        }
+        return taken;
+    }
+
+    /** Returns the table without the rows of these settings, and then those rows under a heading of their own. */
+    public String withLast(String heading, String... names) {
+        MarkdownTable last = take(names);
+        return this + "\n### " + heading + "\n\n" + last;
+    }
+
+    private static String line(String... cells) {
+        return Arrays.stream(cells)
+                .map(cell -> cell.replace("|", "\\|"))
+                .collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 
     @Override
     public String toString() {
-        return text.toString();
+        return line(titles) + "|" + "---|".repeat(titles.length) + "\n" + String.join("", rows);
     }
 }

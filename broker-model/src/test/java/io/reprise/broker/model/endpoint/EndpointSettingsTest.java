@@ -287,7 +287,17 @@ class EndpointSettingsTest {
         for (EndpointAttribute<?> attribute : EndpointAttributes.ALL) {
             addRow(table, attribute);
         }
-        return "The column *Topic endpoint* shows where topic endpoints differ from queues.\n\n" + table;
+        return "The column *Topic endpoint* shows where topic endpoints differ from queues.\n\n"
+                + table.withLast(
+                        "Rarely changed on endpoints",
+                        "maxMsgSpoolBytes",
+                        "maxBindCount",
+                        "maxDeliveredUnackedMsgsPerFlow",
+                        "prefetch",
+                        "countLostDeliveries",
+                        "respectDmqEligibleEnabled",
+                        "rejectLowPriorityMsgEnabled",
+                        "rejectLowPriorityMsgLimit");
     }
 
     private static <T> void addRow(MarkdownTable table, EndpointAttribute<T> attribute) {

@@ -33,6 +33,17 @@ class VpnSettingsTest {
     @Test
     void documentIsCurrent() {
         CheckedInDocument.named("reference/settings.md")
-                .assertSectionEquals("VPNs", SettingsTable.of(VpnAttributes.ALL));
+                .assertSectionEquals(
+                        "VPNs",
+                        SettingsTable.of(VpnAttributes.ALL)
+                                .withLast(
+                                        "Rarely changed on VPNs",
+                                        "promotionPolicy",
+                                        "maxSnapshots",
+                                        "maxSnapshotBytes",
+                                        "maxCachedMessagesPerSubject",
+                                        "maxCacheBytes",
+                                        "maxDuplicateIds",
+                                        "expireWhileDisabled"));
     }
 }

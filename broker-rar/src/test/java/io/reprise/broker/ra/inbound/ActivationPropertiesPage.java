@@ -34,8 +34,39 @@ final class ActivationPropertiesPage {
                 is logged, the `adapter` health check is down and the alarm `activation-invalid` names the properties. Mistakes that Artemis
                 tolerates, such as `subscriptionDurability=Durable` on a queue, only cause a warning.
 
+                ## Most used
+
+                A bean needs only its destination. These are the usual additions:
+
+                | To | Set |
+                |---|---|
+                | Name the [queue or topic](../jakarta-messaging.md#a-beans-destination) | `destinationLookup` or `destination`, and `destinationType` |
+                | Process more or fewer messages at once | `maxSession` |
+                | Receive only some messages | `messageSelector` |
+                | Keep a topic's messages while the bean is undeployed | `subscriptionDurability=Durable`, `subscriptionName` |
+                | Create the queue, and fill it from topics | `autoCreate`, `subscriptions` |
+                | Use [a team's VPN](../security.md#a-vpn-for-each-team) | `vpn` |
+                | [Limit the attempts](../redelivery.md#limits-and-delays) at a message | `maxRedelivery` |
+                | [Wait out an outage](../redelivery.md#outages), or [reject a malformed message](../redelivery.md#rejecting-a-message) | `outageExceptions`, `rejectExceptions` |
+                | Commit rows and messages [without XA](../shared-transactions.md) | `sharedDataSource` |
+
+                ## All properties
+
                 %s
                 These are accepted for compatibility, and have no effect on Reprise: %s.
-                """.formatted(table, String.join(", ", ignored));
+                """.formatted(
+                        table.withLast(
+                                "Rarely needed",
+                                "prefetch",
+                                "stopTimeout",
+                                "setupAttempts",
+                                "setupInterval",
+                                "reconnectInterval",
+                                "connectionFactoryLookup",
+                                "useDLQ",
+                                "dLQMaxResent",
+                                "dLQJNDIName",
+                                "partitionCount"),
+                        String.join(", ", ignored));
     }
 }

@@ -68,11 +68,21 @@ final class WireSettingsTest {
                 key.defaultValue().equals("") ? "empty" : "`" + key.defaultValue() + "`",
                 key.text()));
 
-        CheckedInDocument.named("reference/system-properties.md")
-                .assertSectionEquals("Listeners", """
+        CheckedInDocument.named("reference/system-properties.md").assertSectionEquals("Listeners", """
                 %s
                 `amqps`, `mqtts`, `wss` and `cores` use TLS. WildFly's port offset is added to each port, and 0 picks a free one.
 
-                %s""".formatted(ports, table));
+                %s""".formatted(
+                        ports,
+                        table.withLast(
+                                "Tuning the listeners",
+                                "reprise.wire.loginTimeout",
+                                "reprise.wire.maxLoginSize",
+                                "reprise.wire.idleTimeout",
+                                "reprise.wire.maxLinks",
+                                "reprise.wire.maxUnconfirmed",
+                                "reprise.wire.bufferSize",
+                                "reprise.wire.amqp.maxFrameSize",
+                                "reprise.wire.mqtt.maxKeepAlive")));
     }
 }
