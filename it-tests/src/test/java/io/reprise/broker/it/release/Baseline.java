@@ -45,7 +45,10 @@ enum Baseline {
     /** Release 1.3.0, with schema V29. */
     static final String V29 = "f912b788";
 
-    static final List<String> RELEASES = List.of(V9, V12, V18, V22, V24, V27, V29);
+    /** Release 1.4.0, with schema V30. */
+    static final String V30 = "3fb28625";
+
+    static final List<String> RELEASES = List.of(V9, V12, V18, V22, V24, V27, V29, V30);
 
     private static final Path FOLDER = Path.of("src", "test", "release");
 

@@ -20,6 +20,7 @@ import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
@@ -177,6 +178,9 @@ final class SampleData {
         }
         if (broker.level().allows(FormatLevel.FIVE)) {
             new SchemaV29Data(this).write();
+        }
+        if (broker.level().allows(FormatLevel.SIX)) {
+            administration.changeVpn(administration.vpn().settings().with(VpnAttributes.SPOOL_RESERVE_PERCENT, 15L), -1);
         }
     }
 
