@@ -141,6 +141,16 @@ class SecondInstallIT {
     }
 
     @Test
+    void anUpgradeAtTheSameFormatLevelDoesNotAdviseHoldingIt() throws IOException {
+        deployed("1.4.0");
+        edit("reprise.cluster.channelFactory", "other");
+
+        assertThat(cli().run("server install").failed(2))
+                .contains("upgrade from 1.4.0")
+                .doesNotContain("--hold-format-level", "only a backup leads back");
+    }
+
+    @Test
     void firstInstallationNeedsTheUrl() throws IOException {
         edit("RepriseDS", "OtherDS");
 

@@ -249,7 +249,7 @@ public final class InstallCommand implements Runnable {
             boolean held = holdFormatLevel || state.isClusterNode() || Boolean.parseBoolean(state.hold());
             session.confirm("The deployed broker will be replaced. The " + change
                     + " may migrate its database. Take a backup first."
-                    + (held || levels.skipsARelease() ? "" : " To keep a way back, add --hold-format-level."));
+                    + (held || !levels.holdingKeepsAWayBack() ? "" : " To keep a way back, add --hold-format-level."));
         } else if (state.hasApplications() && target.runningAt().isEmpty()) {
             if (!state.isClusterNode()) {
                 session.confirm("The check starts the server for a moment, with its applications.");

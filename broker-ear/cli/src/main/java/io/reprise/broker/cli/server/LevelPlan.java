@@ -20,9 +20,9 @@ record LevelPlan(ServerTarget target, ServerState state, Administrator administr
     private static final String WAY_BACK = ". After that, only a backup leads back to a release before " + RELEASE;
     private static final Pattern MINOR_RELEASE = Pattern.compile("\\d+\\.\\d+");
 
-    /** Whether the deployed broker is older than the previous release. */
-    boolean skipsARelease() {
-        return compareWithPrevious() < 0;
+    /** Whether holding the level keeps a way back. An older broker's level is raised anyway, and a newer one has this release's. */
+    boolean holdingKeepsAWayBack() {
+        return compareWithPrevious() == 0;
     }
 
     /** The earliest releases did not record their version. */
