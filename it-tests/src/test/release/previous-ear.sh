@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Prints the path of the previous release's EAR. The first call builds it from the repository's history, and keeps it in ~/.cache/reprise.
+# Prints the path of the previous release's EAR, or of the commit in the argument. The first call builds it from the repository's history, and keeps it in ~/.cache/reprise.
 set -euo pipefail
-commit=f912b7884b50ac548320f2ea0f287420895bc681
+previous=3fb286257f103847d9569b2d5a7b46c9a9d33ad5
+commit=${1:-$previous}
 ear=~/.cache/reprise/$commit/broker-ear.ear
 
 build() {

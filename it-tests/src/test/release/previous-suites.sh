@@ -19,9 +19,7 @@ suites=(
 )
 
 # Classes that use internals which have changed. They are not compiled. Empty both lists when the previous release changes.
-internal=(
-  junit/TestDatabaseTest # Constructs the kit's package-private ApplicationSchema. The example's BillingIT uses the public TestDatabase.
-)
+internal=()
 
 # Tests that expect a wrong result, as 'package/Class#method', each with the words of the changelog's entry that corrects the result
 corrected=()
@@ -34,7 +32,7 @@ done
 
 fail() { echo "$1" >&2; exit 1; }
 own_element() { sed -n "s|^  <$1>\(.*\)</$1>|\1|p" "$2"; }
-commit=$(sed -n 's/^commit=//p' $scripts/previous-ear.sh)
+commit=$(sed -n 's/^previous=//p' $scripts/previous-ear.sh)
 version=$(own_element version pom.xml)
 git cat-file -e "$commit" || fail "Commit $commit is missing. A shallow clone needs 'git fetch --unshallow'."
 [[ -f it-tests/target/it-tests.jar ]] || fail "This checkout is not built. Run 'mvn -DskipTests package' first."

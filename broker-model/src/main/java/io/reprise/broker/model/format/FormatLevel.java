@@ -19,7 +19,7 @@ public enum FormatLevel {
     FOUR,
     /** Release 1.3: schemas V28 and V29. */
     FIVE,
-    /** Release 1.4: schema V30 and later. */
+    /** Releases 1.4 and 1.5: schema V30 and later. */
     SIX;
 
     /** The level of a format that declares none. */

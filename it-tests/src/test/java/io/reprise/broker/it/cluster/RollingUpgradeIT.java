@@ -25,13 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/upgrading.md with the previous release's real EAR. During each step on one node, all protocols send to the other. */
+/** Follows docs/upgrading.md with the real EARs of earlier releases. During each step on one node, all protocols send to the other. */
 class RollingUpgradeIT {
 
     private static final String FINALIZE = "upgrade finalize --yes";
@@ -45,9 +45,8 @@ class RollingUpgradeIT {
     private ClusterNode second;
     private RemoteConsumers consumers;
 
-    @BeforeEach
-    void startThePreviousRelease() throws Exception {
-        previous = PreviousRelease.ear(folder);
+    private void start(Path release) throws Exception {
+        previous = release;
         Campaign.log("starting the previous release");
         cluster = new OrderCluster("upgrade");
         cluster.start(previous);
@@ -78,9 +77,23 @@ class RollingUpgradeIT {
     @Test
     @Tag("system")
     @Tag("smoke")
-    void nothingIsLostWhenOneNodeGoesBackBeforeTheUpgradeIsFinalized() throws Throwable {
+    void nothingIsLostWhenOneNodeGoesBackToTheLastRelease() throws Throwable {
+        start(PreviousRelease.ear(folder));
+
         assertAll(
-                this::upgradeSecondAndMakeItTheOwner,
+                () -> upgradeSecondAndMakeItTheOwner(this::assertNothingIsLeftToFinalize),
+                () -> step("taking back", second, this::takeBack),
+                this::upgradeBoth,
+                this::audit);
+    }
+
+    @Test
+    @Tag("system")
+    void nothingIsLostWhenOneNodeGoesBackBeforeTheUpgradeIsFinalized() throws Throwable {
+        start(PreviousRelease.earOfPreviousLevel(folder));
+
+        assertAll(
+                () -> upgradeSecondAndMakeItTheOwner(this::assertOldNodeHoldsTheLevel),
                 () -> step("taking back", second, this::takeBack),
                 this::upgradeBothAndFinalize);
     }
@@ -88,21 +101,22 @@ class RollingUpgradeIT {
     @Test
     @Tag("campaign")
     void nothingIsLostWhenBothNodesGoBackBeforeTheUpgradeIsFinalized() throws Throwable {
-        upgradeSecondAndMakeItTheOwner();
+        start(PreviousRelease.earOfPreviousLevel(folder));
+
+        upgradeSecondAndMakeItTheOwner(this::assertOldNodeHoldsTheLevel);
         step("upgrading", first, ClusterNode::redeploy);
         step("taking back", second, this::takeBack);
         step("taking back", first, this::takeBack);
         upgradeBothAndFinalize();
     }
 
-    private void upgradeSecondAndMakeItTheOwner() throws Throwable {
+    private void upgradeSecondAndMakeItTheOwner(Executable whileOldNodeOwns) throws Throwable {
         List<String> released = schemaDefinition();
         assertThat(runFromPage(first, "reprise nodes\n")).containsPattern("node2 +member +\\w+ +0 ");
         step("upgrading", second, this::upgradeAsOnThePage);
         assertAll(
                 new ProtocolChecks(first, second, SuiteUsers.SUITE)::run,
-                this::assertOldNodeIsReported,
-                this::assertOldOwnerRefusesAMirror,
+                whileOldNodeOwns,
                 this::assertOldNodeReadsHalfAnEmoji,
                 () -> step("handing over to", second, this::handOverAsOnThePage),
                 new ProtocolChecks(second, first, SuiteUsers.SUITE)::run,
@@ -114,16 +128,20 @@ class RollingUpgradeIT {
                 () -> assertThat(schemaDefinition()).isEqualTo(released));
     }
 
-    private void assertOldNodeIsReported() throws InterruptedException {
+    private void assertNothingIsLeftToFinalize() throws InterruptedException {
+        assertThat(cli(second).run("nodes").ok())
+                .containsPattern("node1 .* 1.4.0 +6 +6")
+                .containsPattern("node2 .* 6 +6");
+        assertThat(runFromPage(second, "reprise status")).contains("Format level 6").doesNotContain("upgrade-unfinished");
+    }
+
+    private void assertOldNodeHoldsTheLevel() throws InterruptedException {
         assertThat(cli(second).run("nodes").ok())
                 .containsPattern("node1 .* 1.3.0 +5 +5")
                 .containsPattern("node2 .* 5 +6");
         assertThat(runFromPage(second, "reprise status")).contains("Format level 5", "upgrade-unfinished");
         assertThat(cli(second).run(FINALIZE).err()).contains("node 'node1' runs version 1.3.0");
         assertThat(cli(first).run(FINALIZE).err()).contains("node 'node1' runs an older release");
-    }
-
-    private void assertOldOwnerRefusesAMirror() {
         assertThat(cli(second).run("watch prices/* --mirror").err())
                 .contains("mirror needs release 1.4", "node 'node1'");
     }
@@ -143,16 +161,22 @@ class RollingUpgradeIT {
         second.client().changeReplayLog("log", Map.of("maxSpoolUsage", 200));
     }
 
-    private void upgradeBothAndFinalize() throws Throwable {
+    private void upgradeBoth() throws Throwable {
         step("upgrading", second, ClusterNode::redeploy);
         step("upgrading", first, ClusterNode::redeploy);
+    }
+
+    private void upgradeBothAndFinalize() throws Throwable {
+        upgradeBoth();
+        assertAll(() -> step("finalizing on", first, this::finalizeWithAKill), this::audit, this::assertPreviousReleaseIsRefused);
+    }
+
+    private void audit() {
         assertAll(
-                () -> step("finalizing on", first, this::finalizeWithAKill),
                 () -> cluster.stopAsDocumented(second),
                 cluster::assertProcessedOnce,
                 () -> consumers.audit(first, cluster.ledger),
-                this::assertReleasedPointRecovers,
-                this::assertPreviousReleaseIsRefused);
+                this::assertReleasedPointRecovers);
         Campaign.recordResult(
                 "rolling upgrade",
                 1,

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Two nodes of the previous release, with a full replay log and a backlog, are upgraded, taken back, upgraded again and finalized. Meanwhile the
+ * Two nodes of the previous release, with a full replay log and a backlog, are upgraded, taken back and upgraded again. Meanwhile the
  * shop takes orders, and a browser shows its prices.
  */
 @Tag("system")
@@ -91,12 +91,11 @@ class ShopUpgradeIT {
     private void upgradeTwice(Shop shop, Path previous) throws Exception {
         try (ShopBoards boards = new ShopBoards(shop, prices)) {
             boards.awaitOrdinary();
+            boards.awaitMirror();
             onEachNode(shop, boards, ClusterNode::redeploy);
             boards.awaitMirror();
             onEachNode(shop, boards, node -> node.deployBroker(previous));
             onEachNode(shop, boards, ClusterNode::redeploy);
-            orderDuring(shop, () -> shop.command().run("upgrade finalize --yes").ok());
-            boards.awaitOrdinary();
             prices.changeDurably();
             boards.awaitMirror();
         }

@@ -21,7 +21,7 @@ class DowngradeRecoveryIT {
     void thePreviousReleaseCompletesEveryOverlappedCommit(@TempDir Path folder) throws Exception {
         Path previous = PreviousRelease.ear(folder);
         Random random = new Random(Campaign.seed());
-        try (CrashStack stack = CrashStack.start(previous, Map.of("reprise.upgrade.hold", "true"))) {
+        try (CrashStack stack = CrashStack.start(previous, Map.of())) {
             stack.killServer();
             stack.replaceBroker(previous, BrokerEar.file());
             stack.restartServer();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades a cluster of the previous release's real EAR, whose own upgrade was never finalized. */
+/** Upgrades a cluster of release 1.3's real EAR, whose own upgrade was never finalized. */
 @Tag("system")
 class UnfinalizedClusterIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -57,7 +57,7 @@ class UnfinalizedClusterIT {
                 SuiteServer.settings(Path.of("target", "it", "unfinalized").toAbsolutePath(), TestSchema.create())
                         .withProperty(HOLD, "true"),
                 2)) {
-            cluster.start(PreviousRelease.ear(folder));
+            cluster.start(PreviousRelease.earOfPreviousLevel(folder));
             ClusterNode upgraded = cluster.node(1);
 
             upgraded.server().management().deploy(BrokerEar.file());
@@ -83,7 +83,7 @@ class UnfinalizedClusterIT {
         installation.addUser();
         server.start(installation.databasePassword(), "-Djboss.tx.node.id=node1", "-D" + HOLD + "=true");
         try (ServerManagement management = ShippedServer.management()) {
-            management.deploy(PreviousRelease.ear(folder));
+            management.deploy(PreviousRelease.earOfPreviousLevel(folder));
         }
         Installation.client().awaitReady(LIMIT);
         return installation.schema();
