@@ -43,10 +43,13 @@ jobs:
           # The upgrade tests build the previous release from the history.
           fetch-depth: 0
           persist-credentials: false
+      # The cache action evaluates its key again after the tests, when it can no longer read their database folders.
+      - id: poms
+        run: echo "hash=${{ hashFiles('**/pom.xml') }}" >> "$GITHUB_OUTPUT"
       - uses: actions/cache@v4
         with:
           path: /root/.m2/repository
-          key: maven-${{ hashFiles('**/pom.xml') }}
+          key: maven-${{ steps.poms.outputs.hash }}
           restore-keys: maven-
       - if: matrix.part == 'change'
         run: .ci/run
