@@ -78,6 +78,8 @@ class DatasourceCommandIT {
             new TestSchema(postgreSql.jdbcUrl(), PostgreSql.USER, PostgreSql.PASSWORD)
                     .execute("ALTER ROLE shop NOLOGIN");
             assertThat(run("", "Hr").status()).isEqualTo(3);
+
+            addBeforeAPendingRestart(url);
         }
     }
 
@@ -150,6 +152,22 @@ class DatasourceCommandIT {
         assertThat(succeed(PASSWORD, add))
                 .contains("has connected through java:jboss/datasources/Hr", "sharedDataSource=none")
                 .doesNotContain("reload");
+    }
+
+    /** {@code server install --production} changes the node identifier, and leaves the restart to the operator. */
+    private void addBeforeAPendingRestart(String url) throws Exception {
+        try (ServerManagement management = ShippedServer.management()) {
+            management.call(Operations.createWriteAttributeOperation(
+                    Operations.createAddress("subsystem", "transactions"), "node-identifier", "production"));
+        }
+
+        assertThat(succeed(PASSWORD, "Late --db-user shop --db-url " + url))
+                .contains("java:jboss/datasources/Late starts when you restart the server")
+                .doesNotContain("cannot connect", "has connected");
+
+        server.close();
+        server.start("");
+        connect(XA, "Late");
     }
 
     private String succeed(String password, String arguments) {

@@ -25,6 +25,7 @@ import picocli.CommandLine.Parameters;
 public final class DatasourceCommand implements Runnable {
     private static final int DEFAULT_POOL_SIZE = 50;
     private static final String SHARED = "reprise.sharedDataSource";
+    private static final String NO_RUNNING_POOL = "WFLYJCA0042";
     private static final String WARN_OF_PENDING_CHANGES = """
             if (result != running) of :read-attribute(name=server-state)
                 echo "Warning: the server has changes that apply only after a restart"
@@ -263,6 +264,10 @@ public final class DatasourceCommand implements Runnable {
         try {
             target.execute(WARN_OF_PENDING_CHANGES + plan.address() + ":test-connection-in-pool\n", Map.of(), Map.of());
         } catch (CommandFailure failure) {
+            if (String.valueOf(failure.getMessage()).contains(NO_RUNNING_POOL) && target.hasPendingChanges()) {
+                target.report("Configured", boundName + " starts when you restart the server");
+                return;
+            }
             throw failure.followedBy(
                     "The datasource is configured, but the server cannot connect through it. Its log has the cause.");
         }
