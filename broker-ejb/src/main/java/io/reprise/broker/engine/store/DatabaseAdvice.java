@@ -34,6 +34,9 @@ record DatabaseAdvice(Connection connection, Report report) {
         if (ServerCheck.isGalera(connection)) {
             return;
         }
+        if (SessionSettings.repeatsBodies(connection)) {
+            report.add(AdviceCode.DATABASE_SETTING, SUBJECT, SessionSettings.REPEATED_BODIES + ".");
+        }
         replicationGap().ifPresent(gap -> report.add(AdviceCode.NO_REPLICA, SUBJECT, gap));
         if (number("log_bin") == 1
                 && lastColumn("SHOW GRANTS").stream().anyMatch(WRITES_WHEN_READ_ONLY.asPredicate())) {

@@ -16,6 +16,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * depend on the JDBC URL.
  */
 final class SessionSettings {
+    static final String REPEATED_BODIES = "The binary log gets each message body up to three times. To log it once, "
+            + "grant BINLOG ADMIN to the broker's database user and restart the broker, or set binlog_row_image = MINIMAL "
+            + "and binlog_annotate_row_events = OFF in MariaDB";
+
     private static final System.Logger LOG = SafeLogger.of(SessionSettings.class);
 
     /** ER_SPECIFIC_ACCESS_DENIED_ERROR */
@@ -69,7 +73,7 @@ final class SessionSettings {
     /** By default the binary log gets each body three times: in the inserted row, in the text of the insert, and in the deleted row. */
     private void logBodiesOnce(Connection connection) throws SQLException {
         try (Statement sql = connection.createStatement()) {
-            if (repeatsBodies(sql)) {
+            if (repeatsBodies(connection)) {
                 sql.execute("SET SESSION binlog_row_image = 'MINIMAL', binlog_annotate_row_events = OFF");
             }
         } catch (SQLException failure) {
@@ -77,17 +81,13 @@ final class SessionSettings {
                 throw failure;
             }
             if (rowImageReported.compareAndSet(false, true)) {
-                LOG.log(
-                        System.Logger.Level.INFO,
-                        "The binary log gets each message body up to three times. To log it once, set binlog_row_image = "
-                                + "MINIMAL and binlog_annotate_row_events = OFF in MariaDB, or grant BINLOG ADMIN to "
-                                + "the broker's database user");
+                LOG.log(System.Logger.Level.INFO, REPEATED_BODIES);
             }
         }
     }
 
-    private static boolean repeatsBodies(Statement sql) throws SQLException {
-        try (ResultSet row = sql.executeQuery(
+    static boolean repeatsBodies(Connection connection) throws SQLException {
+        try (Statement sql = connection.createStatement(); ResultSet row = sql.executeQuery(
                 "SELECT @@log_bin AND (@@binlog_row_image <> 'MINIMAL' OR @@binlog_annotate_row_events)")) {
             return row.next() && row.getBoolean(1);
         }

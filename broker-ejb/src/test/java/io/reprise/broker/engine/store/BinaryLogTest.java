@@ -7,6 +7,7 @@ import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,6 +54,9 @@ class BinaryLogTest {
 
             assertThat(store.readHeads(first, first)).isEmpty();
             assertThat(loggedBytes() - start).isBetween(copies * BODY_BYTES, copies * BODY_BYTES + 10_000);
+            List<String> advice = new ArrayList<>();
+            database.advise(1, (code, subject, detail) -> advice.add(detail));
+            assertThat(advice).filteredOn(line -> line.contains("BINLOG ADMIN")).hasSize(copies == 1 ? 0 : 1);
         }
     }
 

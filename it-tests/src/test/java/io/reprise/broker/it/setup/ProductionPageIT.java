@@ -62,7 +62,7 @@ class ProductionPageIT {
     /** The server must have the version of the page's tools. */
     @BeforeAll
     static void useTheSystemsMariaDb() {
-        System.setProperty("reprise.test.mariadb", "/usr");
+        System.setProperty("reprise.test.mariadb", PageShell.SYSTEM_MARIADB);
     }
 
     @AfterAll
@@ -142,6 +142,7 @@ class ProductionPageIT {
 
     private static void createUsers(TestSchema root) throws SQLException {
         root.execute("GRANT ALL ON reprise.* TO broker IDENTIFIED BY 'broker-password'");
+        root.execute(PAGE.code("sql", "BINLOG ADMIN").strip().replace("reprise", "broker"));
         for (Team team : TEAMS) {
             root.execute("GRANT ALL ON %1$s.* TO %1$s IDENTIFIED BY 'team-password'".formatted(team.application()));
         }
