@@ -87,8 +87,9 @@ final class SessionSettings {
     }
 
     static boolean repeatsBodies(Connection connection) throws SQLException {
-        try (Statement sql = connection.createStatement(); ResultSet row = sql.executeQuery(
-                "SELECT @@log_bin AND (@@binlog_row_image <> 'MINIMAL' OR @@binlog_annotate_row_events)")) {
+        try (Statement sql = connection.createStatement();
+                ResultSet row = sql.executeQuery(
+                        "SELECT @@log_bin AND (@@binlog_row_image <> 'MINIMAL' OR @@binlog_annotate_row_events)")) {
             return row.next() && row.getBoolean(1);
         }
     }

@@ -27,6 +27,8 @@ class DeclaredClassesTest {
     @ParameterizedTest
     @MethodSource("javaBeans")
     void aJavaBeanOfTheDescriptorIsNotFinal(Class<?> type) {
-        assertThat(Modifier.isFinal(type.getModifiers())).as("%s is final", type).isFalse();
+        assertThat(Modifier.isFinal(type.getModifiers()))
+                .as("%s is final", type)
+                .isFalse();
     }
 }

@@ -47,7 +47,7 @@ class PointInTimeRecoveryTest {
 
     @BeforeAll
     static void backUpAndLoseTheDatabase() throws Exception {
-        System.setProperty("reprise.test.mariadb", "/usr");
+        System.setProperty("reprise.test.mariadb", PageShell.SYSTEM_MARIADB);
         useServerFolder("wildfly");
         Path binlogs = Files.createDirectory(folder.resolve("binlogs"));
         original = EmbeddedMariaDb.start(settings("original")

@@ -101,7 +101,7 @@ class RestoreCommandsTest {
     /** The current log is number 9, which is no octal number, and an older one exists. */
     private EmbeddedMariaDb start(boolean systemsMariaDb) throws Exception {
         if (systemsMariaDb) {
-            System.setProperty("reprise.test.mariadb", "/usr");
+            System.setProperty("reprise.test.mariadb", PageShell.SYSTEM_MARIADB);
         }
         EmbeddedMariaDb server = EmbeddedMariaDb.start(MariaDbSettings.kept(folder.resolve("server"))
                 .with("--innodb-log-file-size=32M")

@@ -132,7 +132,9 @@ class RollingUpgradeIT {
         assertThat(cli(second).run("nodes").ok())
                 .containsPattern("node1 .* 1.4.0 +6 +6")
                 .containsPattern("node2 .* 6 +6");
-        assertThat(runFromPage(second, "reprise status")).contains("Format level 6").doesNotContain("upgrade-unfinished");
+        assertThat(runFromPage(second, "reprise status"))
+                .contains("Format level 6")
+                .doesNotContain("upgrade-unfinished");
     }
 
     private void assertOldNodeHoldsTheLevel() throws InterruptedException {
@@ -168,7 +170,10 @@ class RollingUpgradeIT {
 
     private void upgradeBothAndFinalize() throws Throwable {
         upgradeBoth();
-        assertAll(() -> step("finalizing on", first, this::finalizeWithAKill), this::audit, this::assertPreviousReleaseIsRefused);
+        assertAll(
+                () -> step("finalizing on", first, this::finalizeWithAKill),
+                this::audit,
+                this::assertPreviousReleaseIsRefused);
     }
 
     private void audit() {

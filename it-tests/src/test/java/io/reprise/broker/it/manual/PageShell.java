@@ -15,6 +15,9 @@ import java.util.Map;
 
 /** Runs the manual's commands in Bash, in one folder. It stops at the first command that fails. */
 public final class PageShell {
+    /** The base folder of the MariaDB whose programs the pages' commands use. */
+    public static final String SYSTEM_MARIADB = System.getProperty("reprise.test.systemMariadb", "/usr");
+
     private final Path folder;
     private final Map<String, String> environment = new HashMap<>(Map.of("PATH", System.getenv("PATH")));
 
@@ -76,8 +79,8 @@ public final class PageShell {
     private static void wrap(Path tools, String name, String options) throws IOException {
         Path script = Files.writeString(tools.resolve(name), """
                 #!/bin/sh
-                exec /usr/bin/%s --no-defaults %s "$@"
-                """.formatted(name, options));
+                exec %s/bin/%s --no-defaults %s "$@"
+                """.formatted(SYSTEM_MARIADB, name, options));
         assertThat(script.toFile().setExecutable(true)).isTrue();
     }
 

@@ -180,7 +180,8 @@ final class SampleData {
             new SchemaV29Data(this).write();
         }
         if (broker.level().allows(FormatLevel.SIX)) {
-            administration.changeVpn(administration.vpn().settings().with(VpnAttributes.SPOOL_RESERVE_PERCENT, 15L), -1);
+            administration.changeVpn(
+                    administration.vpn().settings().with(VpnAttributes.SPOOL_RESERVE_PERCENT, 15L), -1);
         }
     }
 

@@ -192,7 +192,8 @@ final class ServerTarget {
 
     /** Whether the running server has changes that it applies only after a reload or a restart. */
     boolean hasPendingChanges() throws IOException, InterruptedException {
-        return cli(true, ":read-attribute(name=server-state)\n", Map.of(), Map.of()).contains("-required\"");
+        return cli(true, ":read-attribute(name=server-state)\n", Map.of(), Map.of())
+                .contains("-required\"");
     }
 
     void restrictPasswordFiles() {
