@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.server;
 
+import java.sql.DatabaseMetaData;
 import io.reprise.broker.model.store.ServerCheck;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -31,6 +32,17 @@ public final class ReadOnlyServer {
 
     static boolean isReachedBy(Connection connection) throws SQLException {
         return holds(connection, ServerCheck.IS_READ_ONLY);
+    }
+
+    /**
+     * Whether {@link #prepareIfWritable} is known to work. MariaDB 10.5 refuses {@code XA PREPARE} in {@code EXECUTE IMMEDIATE}, and 10.11 is the
+     * oldest version that is tested. The driver answers without a round trip.
+     */
+    static boolean canCheckAndPrepareAtOnce(Connection connection) throws SQLException {
+        DatabaseMetaData server = connection.getMetaData();
+        int major = server.getDatabaseMajorVersion();
+        return server.getDatabaseProductName().equals("MariaDB")
+                && (major > 10 || (major == 10 && server.getDatabaseMinorVersion() >= 11));
     }
 
     /** Checks the server and prepares the branch in one round trip. Returns false, and leaves the branch as it is, if the server is read-only. */

@@ -64,9 +64,9 @@ public final class SwitchoverGuard {
         return prepareUnchecked(xid);
     }
 
-    /** MariaDB's driver may be connected to MySQL, which needs a statement of its own for the check. */
+    /** MariaDB's driver may be connected to MySQL or an older MariaDB, which need a statement of their own for the check. */
     private boolean prepareIfWritable(Xid xid) throws XAException {
-        if (ask(session -> session.getMetaData().getDatabaseProductName().equals("MariaDB"))) {
+        if (ask(ReadOnlyServer::canCheckAndPrepareAtOnce)) {
             return ask(session -> ReadOnlyServer.prepareIfWritable(session, xid));
         }
         boolean writable = !ask(ReadOnlyServer::isReachedBy);

@@ -66,10 +66,28 @@ class GuardedPrepareTest {
         }
     }
 
+    /** That version answers {@code XA PREPARE} in {@code EXECUTE IMMEDIATE} with error 1295. The option makes the server report it. */
+    @Test
+    void preparesSeparatelyOnMariaDb105(@TempDir Path folder) throws Exception {
+        try (EmbeddedMariaDb database = EmbeddedMariaDb.start(MariaDbSettings.kept(folder)
+                .with("--innodb-log-file-size=32M")
+                .with("--log-bin=binlog")
+                .with("--version=10.5.27-MariaDB"))) {
+            XAConnection connection = connect(database);
+            run(connection, "CREATE TABLE t (id INT)");
+
+            assertPreparesSeparately(connection);
+        }
+    }
+
     /** The driver also serves MySQL, which has no {@code EXECUTE IMMEDIATE}. The option makes it report that product. */
     private static void assertPreparesSeparatelyOnMySql(EmbeddedMariaDb database) throws SQLException, XAException {
         String url = database.jdbcUrl() + (database.jdbcUrl().contains("?") ? "&" : "?") + "useMysqlMetadata=true";
-        XAConnection connection = new MariaDbDataSource(url).getXAConnection(database.user(), database.password());
+        assertPreparesSeparately(new MariaDbDataSource(url).getXAConnection(database.user(), database.password()));
+    }
+
+    private static void assertPreparesSeparately(XAConnection connection) throws SQLException, XAException {
+        long rows = run(connection, "SELECT COUNT(*) FROM t");
         SwitchoverGuard guard = new SwitchoverGuard(connection, connection.getXAResource(), Duration.ZERO);
         insert(connection);
 
@@ -77,7 +95,7 @@ class GuardedPrepareTest {
         guard.commit(XID, false);
 
         assertThat(status(connection, "COM_EXECUTE_IMMEDIATE")).isZero();
-        assertThat(run(connection, "SELECT COUNT(*) FROM t")).isEqualTo(5);
+        assertThat(run(connection, "SELECT COUNT(*) FROM t")).isEqualTo(rows + 1);
         connection.close();
     }
 
