@@ -1,5 +1,7 @@
 package io.reprise.broker.ra.inbound;
 
+import java.util.Collections;
+import java.util.List;
 import io.reprise.broker.ra.jms.ExceptionChains;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -19,6 +21,9 @@ final class ContainerRefusals {
     private static final Set<String> WILDFLY_CODES = Set.of("WFLYEJB0421", "WFLYEJB0378");
 
     private static final String COMPONENT = "org.jboss.as.ee.component.BasicComponent";
+    /** Passes a call to an instance that exists. */
+    private static final String DISPATCHER = "org.jboss.as.ee.component.interceptors.ComponentDispatcherInterceptor";
+
     private static final int MAX_DEPTH = 5;
 
     private ContainerRefusals() {}
@@ -37,21 +42,28 @@ final class ContainerRefusals {
 
     /**
      * Whether the instance for {@code onMessage} could not be created: its class, constructor, injection or {@code @PostConstruct} failed.
-     * Another bean that {@code onMessage} calls is created under a second bean call.
+     * A helper that {@code onMessage} calls or looks up is created after the call has reached that instance, or on another thread.
      */
     static boolean isCreationFailure(Throwable thrown) {
-        return ExceptionChains.of(thrown).stream().anyMatch(each -> beanCallsAroundCreation(each) == 1);
+        return ExceptionChains.of(thrown).stream().anyMatch(ContainerRefusals::isThrownByCreation);
     }
 
-    private static long beanCallsAroundCreation(Throwable thrown) {
+    private static boolean isThrownByCreation(Throwable thrown) {
+        List<String> callers = callersOfCreation(thrown);
+        return callers.contains(BeanEndpoint.class.getName())
+                && !callers.contains(DISPATCHER)
+                && Collections.frequency(callers, ContainerWait.BEAN_CALL) == 1;
+    }
+
+    private static List<String> callersOfCreation(Throwable thrown) {
         try {
             return Stream.of(thrown.getStackTrace())
                     .dropWhile(frame -> !frame.getClassName().equals(COMPONENT)
                             || !frame.getMethodName().equals("constructComponentInstance"))
-                    .filter(frame -> frame.getClassName().equals(ContainerWait.BEAN_CALL))
-                    .count();
+                    .map(StackTraceElement::getClassName)
+                    .toList();
         } catch (RuntimeException brokenException) {
-            return 0;
+            return List.of();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -26,7 +27,6 @@ import jakarta.jms.Message;
 import jakarta.transaction.TransactionManager;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -164,7 +164,7 @@ class BeanRejectionTest {
 
     @Test
     void aMessageIsNotRejectedIfItsBeanCannotBeCreated() throws Exception {
-        failCreationOnce(1);
+        failCreationOnce(ContainerWait.BEAN_CALL, BeanEndpoint.class.getName());
 
         deploy("bad");
         passDelay();
@@ -173,9 +173,20 @@ class BeanRejectionTest {
         assertThat(vpn.acknowledged()).hasSize(1);
     }
 
-    @Test
-    void aMessageIsRejectedIfItsBeanCallsOneThatCannotBeCreated() throws Exception {
-        failCreationOnce(2);
+    static Stream<List<String>> callersOfAHelpersCreation() {
+        String call = ContainerWait.BEAN_CALL;
+        String dispatcher = "org.jboss.as.ee.component.interceptors.ComponentDispatcherInterceptor";
+        String adapter = BeanEndpoint.class.getName();
+        return Stream.of(
+                List.of(call, dispatcher, call, adapter),
+                List.of(dispatcher, call, adapter),
+                List.of(call, Thread.class.getName()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("callersOfAHelpersCreation")
+    void aMessageIsRejectedIfItsBeanCallsOneThatCannotBeCreated(List<String> callers) throws Exception {
+        failCreationOnce(callers.toArray(String[]::new));
 
         deploy("bad");
 
@@ -183,11 +194,11 @@ class BeanRejectionTest {
     }
 
     /** Throws with the frames that WildFly has around {@code @PostConstruct}. {@code BeanCreationIT} checks them on a server. */
-    private void failCreationOnce(int beanCalls) {
-        StackTraceElement[] stack = new StackTraceElement[1 + beanCalls];
-        Arrays.fill(stack, new StackTraceElement(ContainerWait.BEAN_CALL, "invoke", null, -1));
-        stack[0] = new StackTraceElement(
-                "org.jboss.as.ee.component.BasicComponent", "constructComponentInstance", null, -1);
+    private void failCreationOnce(String... callers) {
+        StackTraceElement[] stack = Stream.concat(
+                        Stream.of("org.jboss.as.ee.component.BasicComponent"), Stream.of(callers))
+                .map(type -> new StackTraceElement(type, "constructComponentInstance", null, -1))
+                .toArray(StackTraceElement[]::new);
         NumberFormatException mistyped = new NumberFormatException("a setting");
         mistyped.setStackTrace(stack);
         failure = () -> {

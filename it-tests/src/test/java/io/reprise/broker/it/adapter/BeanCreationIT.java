@@ -1,5 +1,8 @@
 package io.reprise.broker.it.adapter;
 
+import org.junit.jupiter.api.AfterEach;
+import io.reprise.broker.it.adapter.probe.BrokenCart;
+import io.reprise.broker.it.adapter.probe.CartBean;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -30,7 +33,23 @@ class BeanCreationIT {
 
     @Deployment(testable = false)
     static WebArchive beans() {
-        return ProbeApplication.shared("misconfigured").archive(MisconfiguredBean.class, BrokenHelper.class);
+        return ProbeApplication.shared("misconfigured").archive(MisconfiguredBean.class, BrokenHelper.class, CartBean.class, BrokenCart.class);
+    }
+
+    @AfterEach
+    void purge() {
+        client.purge(DEAD);
+    }
+
+    @Test
+    void aStatefulHelperThatCannotBeCreatedFailsOnlyItsMessage() {
+        List.of("a", "bad", "b", "c").forEach(text -> client.sendToQueue("carts", text));
+
+        await().atMost(TIMEOUT)
+                .until(() -> client.depth("carts") == 0
+                        || client.alarms("activation-unbound").toString().contains("No such cart"));
+        assertThat(client.depth("carts")).isZero();
+        assertThat(client.depth(DEAD)).isOne();
     }
 
     @Test
