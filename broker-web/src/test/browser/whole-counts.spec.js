@@ -52,6 +52,7 @@ test("an action takes the messages that its dialog counted, and none that arrive
 
   await ui.button("Delete group", group).click();
   await expect(ui.dialog).toContainText("Delete 4 dead letters from payments?");
+  await expect(ui.dialog).toContainText(/Cause [0-9a-f]{12}: \w/);
   await fail("payments", 0);
   await ui.confirm("Delete");
   expect(await depth(DEAD)).toBe(5);

@@ -14,14 +14,17 @@ export const canBoundActions = async () =>
 export const aboutNewcomers = (throughMsgId) =>
   h("p", null, `Messages that arrive from now on are ${throughMsgId === undefined ? "included" : "not included"}.`);
 
-/** @typedef {{path: string, origin?: string, where?: string, selection: Row}} Letters `where` lists what `selection` acts on */
+/**
+ * `where` lists what `selection` acts on. `cause` describes a group.
+ * @typedef {{path: string, origin?: string, where?: string, selection: Row, cause?: import("preact").ComponentChildren}} Letters
+ */
 
 /**
  * Counts the dead letters, asks, and acts on no more than it has counted.
  * @param {Letters} letters
  * @param {{submit: string, danger?: boolean, text: string, run: (selection: Row) => Promise<string>}} action
  */
-function confirmCounted({ path, origin, where, selection }, { submit, danger, text, run }) {
+function confirmCounted({ path, origin, where, selection, cause }, { submit, danger, text, run }) {
   perform(async () => {
     const bounded = await canBoundActions();
     const order = bounded ? "desc" : undefined;
@@ -30,7 +33,7 @@ function confirmCounted({ path, origin, where, selection }, { submit, danger, te
     const throughMsgId = bounded ? rows[0].msgId : undefined;
     return confirmChange({
       title: `${submit} ${plural(count, "dead letter")}${origin ? ` from ${origin}` : ""}?`,
-      body: [h("p", null, text), aboutNewcomers(throughMsgId)],
+      body: [cause, h("p", null, text), aboutNewcomers(throughMsgId)],
       submit,
       danger,
       run: () => run({ ...selection, throughMsgId }).finally(() => setQuery({ cause: undefined })),

@@ -24,9 +24,12 @@ export function Causes({ path, origin }) {
   if (page.data && !counting && page.cursors.length === 0 && !page.data.rows.some((group) => group.groupId))
     return null;
   /** @param {Row} group */
-  function buttons({ groupId, deathEndpointName }) {
+  function buttons(group) {
+    const { groupId, deathEndpointName } = group;
     const shown = route.value.query.cause === groupId;
-    const letters = { path, origin: deathEndpointName, where: `deadLetterGroupId==${groupId}`, selection: { groupId } };
+    const where = `deadLetterGroupId==${groupId}`;
+    const cause = [h("p", null, `Cause ${groupId}: ${deathReason(group)}`), failureSummary(group)];
+    const letters = { path, origin: deathEndpointName, where, selection: { groupId }, cause };
     return (
       groupId &&
       !counting && [

@@ -47,11 +47,13 @@ class IncidentAnswersTest {
     void aGroupIsDeletedOnlyUpToItsNewestCountedMessage() {
         broker.answerSemp("monitor/nodes", "[{'formatLevel':6}]")
                 .answerSemp("monitor/" + VPN + "queues/d", "{}")
-                .answerSemp("monitor/" + VPN + "queues/d/msgs", "[{'msgId':91}],'meta':{'count':30}")
+                .answerSemp(
+                        "monitor/" + VPN + "queues/d/msgs",
+                        "[{'msgId':91,'cause':'Duplicate entry'}],'meta':{'count':30}")
                 .answerSemp("action/" + VPN + "queues/d/deleteMsgs", "{'deletedMsgCount':30}");
 
         assertThat(broker.run(2, "dead delete --dead-queue d --cause 0123456789ab"))
-                .contains("deletes 30 messages");
+                .contains("deletes 30 messages", "a cause such as 'Duplicate entry'");
         broker.run(0, "dead delete --dead-queue d --cause 0123456789ab --yes");
 
         assertThat(broker.requests())

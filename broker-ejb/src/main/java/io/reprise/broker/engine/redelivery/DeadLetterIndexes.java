@@ -27,12 +27,18 @@ public final class DeadLetterIndexes {
         return of(queueId, Grouping.at(core.formatLevel()));
     }
 
-    /** Returns the index that can answer for a filter. A group's id that is unknown under the current rule may follow the other one. */
+    /** Returns the index that can answer for a filter. A group's id that is unknown under the current rule may follow another. */
     DeadLetterIndex answering(long queueId, DeadLetterFilter filter, long deadlineMillis) {
-        DeadLetterIndex current = of(queueId);
-        boolean isUnknown = !filter.groupId().isEmpty()
-                && current.read(deadlineMillis, table -> table.uncounted() == 0 && table.size(filter) == 0);
-        return isUnknown ? of(queueId, Grouping.at(core.formatLevel()).other()) : current;
+        DeadLetterIndex index = of(queueId);
+        for (Grouping other : Grouping.at(core.formatLevel()).others()) {
+            boolean isUnknown = !filter.groupId().isEmpty()
+                    && index.read(deadlineMillis, table -> table.uncounted() == 0 && table.size(filter) == 0);
+            if (!isUnknown) {
+                break;
+            }
+            index = of(queueId, other);
+        }
+        return index;
     }
 
     private DeadLetterIndex of(long queueId, Grouping grouping) {

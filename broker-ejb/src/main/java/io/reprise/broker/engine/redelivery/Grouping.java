@@ -6,20 +6,24 @@ import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.DeadLetterGroup;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The rule that gives a dead letter its group. It uses the stored failure, so a message never changes its group while it is on a queue. */
 enum Grouping {
+    BY_CAUSE,
+    /** The rule of release 1.4. */
     BY_FRAME,
     /** The rule of releases up to 1.3, whose nodes compute a message's group themselves. */
     BY_TEXT;
 
     static Grouping at(FormatLevel level) {
-        return level.allows(FormatLevel.SIX) ? BY_FRAME : BY_TEXT;
+        return level.allows(FormatLevel.SIX) ? BY_CAUSE : BY_TEXT;
     }
 
-    Grouping other() {
-        return this == BY_FRAME ? BY_TEXT : BY_FRAME;
+    List<Grouping> others() {
+        return Stream.of(values()).filter(other -> other != this).toList();
     }
 
     /** Returns an empty id if the message is not a dead letter. */
@@ -29,6 +33,10 @@ enum Grouping {
             return "";
         }
         Optional<DeliveryFailure> failure = Optional.ofNullable(slot.alias()).map(Alias::failure);
-        return this == BY_FRAME ? DeadLetterGroup.idOf(death, failure) : DeadLetterGroup.textIdOf(death, failure);
+        return switch (this) {
+            case BY_CAUSE -> DeadLetterGroup.idOf(death, failure);
+            case BY_FRAME -> DeadLetterGroup.frameIdOf(death, failure);
+            case BY_TEXT -> DeadLetterGroup.textIdOf(death, failure);
+        };
     }
 }

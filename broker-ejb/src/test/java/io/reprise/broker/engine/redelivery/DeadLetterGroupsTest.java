@@ -48,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DeadLetterGroupsTest extends QueueFixture {
     private static final Duration ENOUGH = Duration.ofMinutes(5);
     private static final String LOOKUP = "com.shop.Customers.find(Customers.java:31)";
+    private static final String DRIVER = "org.mariadb.jdbc.export.ExceptionFactory.create(ExceptionFactory.java:301)";
 
     private DeadLetterCounts counts(String source, Duration timeLimit) {
         return messages(DMQ).countDeadLetters(new DeadLetterFilter(source, ""), timeLimit);
@@ -75,13 +76,58 @@ class DeadLetterGroupsTest extends QueueFixture {
         return new DeliveryFailure("java.lang.IllegalStateException", text, frames, List.of(), 0, "");
     }
 
+    private static DeliveryFailure thrownByOwnCode(String text, String frames) {
+        return thrown(text, StackFrames.markAsOwn(frames));
+    }
+
+    private List<Long> groupSizes() {
+        return messages(DMQ).deadLetterGroups().stream()
+                .map(DeadLetterGroup::messages)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {DRIVER, DRIVER + "\n" + LOOKUP, "com.bank.sdk.Client.fail(Client.java:7)\n" + LOOKUP})
+    void causesThatALibraryThrowsFromOneLineAreGroupedByTheirText(String frames) {
+        fail(
+                thrown("Duplicate entry 'a'", frames),
+                thrown("A foreign key constraint fails", frames),
+                thrown("Duplicate entry 'b'", frames));
+
+        assertThat(groupSizes()).containsExactly(2L, 1L);
+    }
+
+    @Test
+    void theCallerSeparatesCausesWithTheSameTextOrTheSameHelper() {
+        String orElseThrow = "java.util.Optional.orElseThrow(Optional.java:377)\n".repeat(80);
+        String require = "com.shop.Checks.require(Checks.java:9)\n";
+        fail(
+                thrown("No value present", orElseThrow + LOOKUP),
+                thrown("No value present", orElseThrow + LOOKUP.replace("31", "38")),
+                thrownByOwnCode("Unknown customer", require + LOOKUP),
+                thrownByOwnCode("The card has expired", require + LOOKUP.replace("31", "38")));
+
+        assertThat(groupSizes()).containsExactly(1L, 1L, 1L, 1L);
+    }
+
+    @Test
+    void anIdOfRelease14StillSelectsAllItsMessages() {
+        fail(
+                thrownByOwnCode("Unknown customer ann", LOOKUP),
+                thrown("Unknown customer bob", LOOKUP),
+                thrown("Unknown customer eve", LOOKUP.replace("31", "38")));
+
+        assertThat(messages(DMQ).retryGroup("70678b119dc5").retried()).isEqualTo(2);
+        assertThat(drain("q")).containsExactly("Unknown customer ann", "Unknown customer bob");
+    }
+
     @Test
     void theApplicationsFrameMakesTheGroupAndTheTextIsASample() {
-        String library = "org.hibernate.internal.SessionImpl.find(SessionImpl.java:2400)\n".repeat(80);
+        String container = "\norg.jboss.invocation.InterceptorContext.proceed(InterceptorContext.java:422)".repeat(80);
         fail(
-                thrown("Unknown customer ann@example.org", LOOKUP),
-                thrown("Unknown customer Zoë", library + LOOKUP),
-                thrown("Unknown customer Zoë", library + LOOKUP.replace("31", "38")));
+                thrownByOwnCode("Unknown customer ann@example.org", LOOKUP),
+                thrownByOwnCode("Unknown customer Zoë", LOOKUP + container),
+                thrownByOwnCode("Unknown customer Zoë", LOOKUP.replace("31", "38") + container));
 
         assertThat(messages(DMQ).deadLetterGroups())
                 .allMatch(group ->
@@ -246,7 +292,7 @@ class DeadLetterGroupsTest extends QueueFixture {
             for (String name : List.of("ann", "bob")) {
                 vpn.commit(WorkUnit.publishing(TestVpn.message("t", name))).orThrow();
                 Delivery delivery = TestVpn.next(session);
-                delivery.recordFailure(thrown("Unknown customer " + name, LOOKUP));
+                delivery.recordFailure(thrownByOwnCode("Unknown customer " + name, LOOKUP));
                 session.release(delivery);
             }
             EndpointMessages dead = other.administration("default").messages(EndpointKind.QUEUE, DMQ);

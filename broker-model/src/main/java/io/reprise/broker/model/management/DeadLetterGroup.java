@@ -2,7 +2,9 @@ package io.reprise.broker.model.management;
 
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.logging.StackFrames;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -22,10 +24,28 @@ public record DeadLetterGroup(
             Pattern.compile("(?<!\\p{L})'[^']*+'|\"[^\"]*+\"|(?<![\\w-])(?=[\\w-]*\\d)[\\w-]++");
 
     /**
-     * Returns the id of a dead letter's group. It depends on the source endpoint, the reason, the root cause's class, and
-     * {@linkplain DeliveryFailure#thrownAt where that was thrown}. Without a stack trace, it is the {@link #textIdOf}.
+     * Returns the id of a dead letter's group. It depends on the source endpoint, the reason and the root cause's class. If the consumer's own code
+     * threw that cause, the id also depends on the line and its callers. A driver or library reports many causes from one line, so otherwise it
+     * depends on all that {@link #textIdOf} and {@link #frameIdOf} use. Without a stack trace, it is the {@link #textIdOf}.
      */
     public static String idOf(DeadLetter death, Optional<DeliveryFailure> failure) {
+        String frame = failure.map(DeliveryFailure::thrownAt).orElse("");
+        if (frame.isEmpty()) {
+            return textIdOf(death, failure);
+        }
+        DeliveryFailure.Cause root = failure.orElseThrow().rootCause();
+        List<String> path = StackFrames.ownPath(root.frames());
+        // The prefixes keep these ids apart from those of the earlier rules, which select other messages.
+        return path.isEmpty()
+                ? hash(death, "text\n" + textOf(failure.orElseThrow()) + "\n" + frame)
+                : hash(death, "path\n" + root.exceptionClass() + "\n" + String.join("\n", path));
+    }
+
+    /**
+     * Returns the id by which release 1.4 grouped, and which is accepted wherever a group's id is. It depends on the source endpoint, the reason,
+     * the root cause's class, and {@linkplain DeliveryFailure#thrownAt where that was thrown}. Without a stack trace, it is the {@link #textIdOf}.
+     */
+    public static String frameIdOf(DeadLetter death, Optional<DeliveryFailure> failure) {
         String frame = failure.map(DeliveryFailure::thrownAt).orElse("");
         return frame.isEmpty()
                 ? textIdOf(death, failure)
@@ -37,14 +57,16 @@ public record DeadLetterGroup(
      * the reason, a webhook's status, the exception's class, and the root cause's class and message without its values.
      */
     public static String textIdOf(DeadLetter death, Optional<DeliveryFailure> failure) {
-        String cause = failure.map(each -> String.join(
-                        "\n",
-                        Integer.toString(each.httpStatus()),
-                        each.exceptionClass(),
-                        each.rootCause().exceptionClass(),
-                        VALUE.matcher(each.rootCause().message()).replaceAll("#")))
-                .orElse("");
-        return hash(death, cause);
+        return hash(death, failure.map(DeadLetterGroup::textOf).orElse(""));
+    }
+
+    private static String textOf(DeliveryFailure failure) {
+        return String.join(
+                "\n",
+                Integer.toString(failure.httpStatus()),
+                failure.exceptionClass(),
+                failure.rootCause().exceptionClass(),
+                VALUE.matcher(failure.rootCause().message()).replaceAll("#"));
     }
 
     private static String hash(DeadLetter death, String cause) {

@@ -1,8 +1,8 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.ra.jms.ExceptionChains;
 import java.util.Collections;
 import java.util.List;
-import io.reprise.broker.ra.jms.ExceptionChains;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

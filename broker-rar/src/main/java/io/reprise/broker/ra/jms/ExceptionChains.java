@@ -17,9 +17,12 @@ public final class ExceptionChains {
 
     private ExceptionChains() {}
 
-    public static DeliveryFailure describe(List<Throwable> chain) {
+    /** @param consumer the class of the bean or listener, if the failure is one of its deliveries */
+    public static DeliveryFailure describe(List<Throwable> chain, @Nullable Class<?> consumer) {
+        Throwable root = chain.get(chain.size() - 1);
         return toFailure(chain.stream()
-                .map(each -> new Cause(each.getClass().getName(), messageOf(each), framesOf(each)))
+                .map(each -> new Cause(
+                        each.getClass().getName(), messageOf(each), framesOf(each, each == root ? consumer : null)))
                 .toList());
     }
 
@@ -69,11 +72,25 @@ public final class ExceptionChains {
         }
     }
 
-    private static String framesOf(Throwable thrown) {
+    private static String framesOf(Throwable thrown, @Nullable Class<?> consumer) {
         try {
-            return StackFrames.formatWithApplication(thrown.getStackTrace(), MAX_FRAMES);
+            StackTraceElement[] stack = thrown.getStackTrace();
+            String frames = StackFrames.formatWithApplication(stack, MAX_FRAMES);
+            return consumer != null && stack.length > 0 && isInArchiveOf(consumer, stack[0])
+                    ? StackFrames.markAsOwn(frames)
+                    : frames;
         } catch (RuntimeException broken) {
             return "";
+        }
+    }
+
+    /** The jars in {@code WEB-INF/lib} share the application's class loader, but each has its own protection domain. */
+    private static boolean isInArchiveOf(Class<?> consumer, StackTraceElement frame) {
+        try {
+            Class<?> thrower = Class.forName(frame.getClassName(), false, consumer.getClassLoader());
+            return thrower.getProtectionDomain() == consumer.getProtectionDomain();
+        } catch (ClassNotFoundException | LinkageError | SecurityException notVisible) {
+            return false;
         }
     }
 }

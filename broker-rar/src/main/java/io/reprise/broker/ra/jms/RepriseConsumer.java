@@ -104,7 +104,7 @@ class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, Topic
                 listener.onMessage(message);
             } catch (RuntimeException thrown) {
                 if (delivery != null) {
-                    delivery.recordFailure(ExceptionChains.describe(ExceptionChains.of(thrown)));
+                    delivery.recordFailure(ExceptionChains.describe(ExceptionChains.of(thrown), listener.getClass()));
                 }
                 throw thrown;
             }

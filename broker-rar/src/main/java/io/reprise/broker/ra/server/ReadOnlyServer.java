@@ -1,8 +1,8 @@
 package io.reprise.broker.ra.server;
 
-import java.sql.DatabaseMetaData;
 import io.reprise.broker.model.store.ServerCheck;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -1,12 +1,11 @@
 package io.reprise.broker.it.adapter;
 
-import org.junit.jupiter.api.AfterEach;
-import io.reprise.broker.it.adapter.probe.BrokenCart;
-import io.reprise.broker.it.adapter.probe.CartBean;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.adapter.probe.BrokenCart;
 import io.reprise.broker.it.adapter.probe.BrokenHelper;
+import io.reprise.broker.it.adapter.probe.CartBean;
 import io.reprise.broker.it.adapter.probe.MisconfiguredBean;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SharedBroker;
@@ -18,6 +17,7 @@ import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.as.arquillian.api.ServerSetup;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 @ArquillianTest
@@ -33,7 +33,8 @@ class BeanCreationIT {
 
     @Deployment(testable = false)
     static WebArchive beans() {
-        return ProbeApplication.shared("misconfigured").archive(MisconfiguredBean.class, BrokenHelper.class, CartBean.class, BrokenCart.class);
+        return ProbeApplication.shared("misconfigured")
+                .archive(MisconfiguredBean.class, BrokenHelper.class, CartBean.class, BrokenCart.class);
     }
 
     @AfterEach

@@ -18,7 +18,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
-/** Writes one row through JPA. The message's text chooses how the transaction fails, and the bean itself throws nothing. */
+/** Writes one row through JPA. The message's text chooses how the transaction fails. */
 @SuppressWarnings("NullAway.Init")
 public class LedgerBean implements MessageListener {
     @PersistenceContext
@@ -40,6 +40,8 @@ public class LedgerBean implements MessageListener {
         public String id = UUID.randomUUID().toString();
 
         public String name = id;
+
+        public String parent;
     }
 
     @Override
@@ -49,6 +51,7 @@ public class LedgerBean implements MessageListener {
         try {
             switch (message.getBody(String.class)) {
                 case "duplicate" -> entry.name = "taken";
+                case "orphan" -> entry.parent = "missing";
                 case "long" -> entry.name = "x".repeat(100);
                 case "rollback" -> container.setRollbackOnly();
                 case "swallowed" -> flushQuietly(entry);
@@ -56,6 +59,9 @@ public class LedgerBean implements MessageListener {
                 case "full" -> sendToFullQueue();
                 case "truncate" ->
                     entities.createNativeQuery("TRUNCATE entries").executeUpdate();
+                case "ann", "bob" ->
+                    throw new IllegalArgumentException("Unknown customer " + message.getBody(String.class));
+                case "declined", "expired" -> BankLibrary.refuse(message.getBody(String.class));
                 default -> {}
             }
         } catch (JMSException e) {

@@ -18,12 +18,15 @@ import io.reprise.broker.it.suite.TestSchema;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -51,7 +54,9 @@ class TroubledBeansIT {
     static void start() throws SQLException {
         TestSchema schema = TestSchema.create();
         ledger = TestSchema.create();
-        ledger.execute("CREATE TABLE entries (id VARCHAR(40) PRIMARY KEY, name VARCHAR(40) UNIQUE)");
+        ledger.execute("CREATE TABLE parents (id VARCHAR(40) PRIMARY KEY)");
+        ledger.execute("CREATE TABLE entries (id VARCHAR(40) PRIMARY KEY, name VARCHAR(40) UNIQUE, parent VARCHAR(40),"
+                + " FOREIGN KEY (parent) REFERENCES parents (id))");
         server = WildFlyServer.create(ServerSettings.in(Path.of("target", "it", "troubled-beans"))
                 .withConfiguration(ServerConfiguration.reprise()
                         .withAllSubsystems()
@@ -92,7 +97,7 @@ class TroubledBeansIT {
             throws SQLException {
         String dead = queue + "-dead";
         ledger.execute("DELETE FROM entries");
-        ledger.execute("INSERT INTO entries VALUES ('first', 'taken')");
+        ledger.execute("INSERT INTO entries VALUES ('first', 'taken', NULL)");
         broker.createQueue(dead, Map.of());
         broker.createQueue(queue, Map.of("maxRedelivery", 1, "deadMsgQueue", dead));
         List.of("good", "duplicate", "long", "good", "full", "rollback", "swallowed", "duplicate", "full", "slow")
@@ -112,6 +117,29 @@ class TroubledBeansIT {
         assertThat(broker.depth(dead)).isEqualTo(8);
         assertThat(ledger.column("SELECT id FROM entries")).hasSize(3);
         assertThat(broker.alarms("shared-datasource-unusable")).isEmpty();
+    }
+
+    @Test
+    void causesThatADriverOrALibraryThrowsFromOneLineHaveTheirOwnGroups() throws SQLException {
+        ledger.execute("REPLACE INTO entries VALUES ('first', 'taken', NULL)");
+        List<String> texts = new ArrayList<>(Collections.nCopies(5, "orphan"));
+        texts.addAll(List.of("duplicate", "duplicate", "declined", "expired"));
+
+        assertThat(groupSizesAfter("keys", texts)).containsExactly("5", "2", "1", "1");
+    }
+
+    @Test
+    void whatTheBeanThrowsFromOneLineIsOneGroup() {
+        assertThat(groupSizesAfter("customers", List.of("ann", "bob"))).containsExactly("2");
+    }
+
+    private static List<String> groupSizesAfter(String queue, List<String> texts) {
+        broker.createQueue(queue + "-dead", Map.of());
+        broker.createQueue(queue, Map.of("maxRedelivery", 1, "deadMsgQueue", queue + "-dead"));
+        texts.forEach(text -> broker.sendToQueue(queue, text));
+        deployLedger(queue, "Xa", "maxSession=15");
+        broker.awaitDrained(queue, WAIT);
+        return api.get(MONITOR + "queues/" + queue + "-dead/deadLetterGroups").column("msgCount");
     }
 
     @Test
@@ -243,6 +271,8 @@ class TroubledBeansIT {
                 .deploy(new BeanArchive(queue + ".war")
                         .bean(LedgerBean.class, "destination=" + queue, "transactionTimeout=8", property)
                         .build()
+                        .addAsLibrary(
+                                ShrinkWrap.create(JavaArchive.class, "bank.jar").addClass(BankLibrary.class))
                         .addAsResource(
                                 new StringAsset("""
                         <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">

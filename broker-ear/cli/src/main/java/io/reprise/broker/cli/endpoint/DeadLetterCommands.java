@@ -210,14 +210,24 @@ public record DeadLetterCommands(Session session) {
                     String cause) {
         Endpoint deadQueue = Endpoint.queue(source.deadQueue(session.semp()));
         CountedMessages counted = countGroup(source, cause);
-        session.confirm("This deletes " + Fields.messages(counted.count()) + " from " + deadQueue.describe() + "."
-                + counted.caveat());
+        session.confirm(() -> "This deletes " + Fields.messages(counted.count()) + " from " + deadQueue.describe()
+                + ", with " + describeCause(deadQueue, source.where(cause), cause) + "." + counted.caveat());
         JsonObject result = BulkAction.run(session, deadQueue, "deleteMsgs", counted.bound(Map.of("groupId", cause)));
         session.print(result, "Deleted " + Fields.messages(result, "deletedMsgCount") + ".");
         long missed = counted.count() - Fields.number(result, "deletedMsgCount");
         if (missed > 0) {
             session.terminal().note("In flight or already gone: " + Fields.messages(missed) + ".");
         }
+    }
+
+    /** Without the role for payloads, or a recorded failure, a dead letter shows only its reason. */
+    private String describeCause(Endpoint deadQueue, String where, String id) {
+        return session.semp().list(deadQueue.path() + "/msgs", where, 1).stream()
+                .findFirst()
+                .map(sample -> Fields.text(sample, "cause").isEmpty()
+                        ? "the reason '" + Fields.text(sample, "deathReason") + "'"
+                        : "a cause such as '" + Fields.text(sample, "cause") + "'")
+                .orElse("the cause " + id);
     }
 
     private CountedMessages countGroup(Source source, String id) {

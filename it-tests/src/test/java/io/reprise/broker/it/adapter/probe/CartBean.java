@@ -18,6 +18,7 @@ import javax.naming.NamingException;
         })
 public class CartBean implements MessageListener {
     @Override
+    @SuppressWarnings("BanJNDI") // the name is a constant
     public void onMessage(Message message) {
         try {
             if (message.getBody(String.class).equals("bad")) {
