@@ -26,8 +26,8 @@ final class DirectRange {
     private long throughOrder;
     private long unfound;
 
-    /** @param afterMsgId the newest stored message when it was published */
-    record Found(LiveMessageType type, Selected.Snapshot snapshot, long afterMsgId) {}
+    /** @param point its order, and the newest stored message when it was published */
+    record Found(LiveMessageType type, Selected.Snapshot snapshot, PublishPoint point) {}
 
     private DirectRange(LiveMessageType type, long afterOrder, long throughOrder, BufferMemoryUsage charge) {
         this.charge = charge;
@@ -36,9 +36,9 @@ final class DirectRange {
         this.throughOrder = throughOrder;
     }
 
-    /** A position does not tell which direct messages followed it, so these may be repeats, and have the type {@code SNAPSHOT}. */
+    /** Programs empty their table when snapshots begin, so these have the type {@code RECOVERED}. */
     static DirectRange whileDisconnected(long afterOrder, long throughOrder, BufferMemoryUsage charge) {
-        return new DirectRange(LiveMessageType.SNAPSHOT, afterOrder, throughOrder, charge);
+        return new DirectRange(LiveMessageType.RECOVERED, afterOrder, throughOrder, charge);
     }
 
     /** Returns an empty range, to which a buffer adds the messages that it drops. */
@@ -97,7 +97,8 @@ final class DirectRange {
     }
 
     private void select(SnapshotMemory.Direct direct) {
-        Found found = new Found(type, Selected.Snapshot.of(direct.subject()), direct.afterMsgId());
+        PublishPoint point = new PublishPoint(direct.afterMsgId(), direct.subject().snapshotOrder);
+        Found found = new Found(type, Selected.Snapshot.of(direct.subject()), point);
         page.add(found);
         charge.add(found.snapshot());
         unfound--;
@@ -107,7 +108,7 @@ final class DirectRange {
     @Nullable
     Found pollBefore(long msgId) {
         Found next = page.peek();
-        if (next == null || next.afterMsgId() >= msgId) {
+        if (next == null || next.point().msgId() >= msgId) {
             return null;
         }
         charge.remove(page.remove().snapshot());

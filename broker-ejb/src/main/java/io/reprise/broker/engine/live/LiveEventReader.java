@@ -73,9 +73,9 @@ record LiveEventReader(
         LiveMessage read = snapshot.message();
         LiveMessage message =
                 new LiveMessage(read.message(), false, read.position(), read.position(), read.publishedMillis());
-        return found.type() == LiveMessageType.UPDATE
-                ? new Received(found.type(), message, discardedBefore.getAsLong(), OptionalLong.of(found.afterMsgId()))
-                : new Received(found.type(), message, 0, OptionalLong.empty());
+        long discarded = found.type() == LiveMessageType.UPDATE ? discardedBefore.getAsLong() : 0;
+        return new Received(
+                found.type(), message, discarded, OptionalLong.of(found.point().msgId()));
     }
 
     /** Returns a retained message; null if it has expired or is deleted. Throws if it is unreadable. */

@@ -5,7 +5,8 @@ import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
-import io.reprise.broker.model.live.LiveSubscription;
+import io.reprise.broker.model.spi.MarkedSubscription;
+import io.reprise.broker.model.spi.StreamPosition;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
@@ -17,11 +18,12 @@ import org.jspecify.annotations.Nullable;
  * A subscription to all messages of some topics, without a queue. New messages wait in its {@link StreamBuffer}, its {@link StreamCursor}
  * selects earlier ones, and its {@link StreamQueue} puts both in order. Thread-safe.
  */
-final class LiveStream extends PolledStream<LiveEvent> implements LiveSubscription {
+final class LiveStream extends PolledStream<LiveEvent> implements MarkedSubscription {
     private final LiveRequest request;
     private final StreamBuffer buffer;
     private final StreamQueue queue;
     private final StreamCursor cursor;
+    private final DirectMark mark;
 
     LiveStream(LiveRequest request, Runnable onReady, StreamHost host, ClientCounters client, MemoryBudget memory) {
         super(request.clientName(), request.conflation(), onReady, host, client, memory);
@@ -29,6 +31,7 @@ final class LiveStream extends PolledStream<LiveEvent> implements LiveSubscripti
         this.buffer = new StreamBuffer(request, charge, this::countDropped);
         this.queue = new StreamQueue(buffer, charge);
         this.cursor = new StreamCursor(request, queue, this::add, host.state());
+        this.mark = new DirectMark(host.state().sequenceId());
     }
 
     @Override
@@ -111,6 +114,16 @@ final class LiveStream extends PolledStream<LiveEvent> implements LiveSubscripti
     }
 
     @Override
+    public int markAt(long msgId) {
+        return mark.at(msgId);
+    }
+
+    @Override
+    public void skipThrough(StreamPosition position) {
+        mark.resume(position);
+    }
+
+    @Override
     boolean hasEvents() {
         return queue.hasEvents();
     }
@@ -143,6 +156,7 @@ final class LiveStream extends PolledStream<LiveEvent> implements LiveSubscripti
             return recovered;
         }
         if (item instanceof LiveEvent.Begun begun) {
+            mark.started(startPoint());
             return begun;
         }
         try {
@@ -162,19 +176,39 @@ final class LiveStream extends PolledStream<LiveEvent> implements LiveSubscripti
     private LiveEvent.@Nullable Received readMessage(Object item) {
         LiveEventReader reader = host.reader();
         if (item instanceof Update update) {
+            if (!update.isGuaranteed() && update.change() == Update.SnapshotChange.SET) {
+                mark.delivered(new PublishPoint(update.throughMsgId(), update.order()));
+            }
             return reader.isExpired(update) ? null : reader.read(update, takeDiscarded());
         }
         if (item instanceof Selected.Snapshot snapshot) {
-            return reader.read(snapshot, this::upcomingSnapshots);
-        }
-        if (item instanceof DirectRange.Found found) {
-            LiveEvent.Received received = reader.read(found, this::upcomingDirectSnapshots, this::takeDiscarded);
-            if (received == null) {
-                countLost(found);
+            LiveEvent.Received received = reader.read(snapshot, this::upcomingSnapshots);
+            if (received != null && !received.message().guaranteed()) {
+                mark.deliveredInStart();
             }
             return received;
         }
+        if (item instanceof DirectRange.Found found) {
+            return readDirect(found);
+        }
         return reader.read((Selected.HistoryMessage) item, this::takeDiscarded);
+    }
+
+    private LiveEvent.@Nullable Received readDirect(DirectRange.Found found) {
+        if (found.type() == LiveMessageType.RECOVERED && mark.wasDelivered(found, startPoint())) {
+            return null;
+        }
+        LiveEvent.Received received = host.reader().read(found, this::upcomingDirectSnapshots, this::takeDiscarded);
+        if (received == null) {
+            countLost(found);
+        } else {
+            mark.delivered(found.point());
+        }
+        return received;
+    }
+
+    private synchronized PublishPoint startPoint() {
+        return cursor.startPoint();
     }
 
     /** Makes up for a message that was deleted before it was read. Throws the failure if that is not possible. */

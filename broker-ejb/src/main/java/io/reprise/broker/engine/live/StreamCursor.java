@@ -61,6 +61,10 @@ final class StreamCursor {
         }
     }
 
+    PublishPoint startPoint() {
+        return startPoint;
+    }
+
     private void recover(SubjectPosition after) {
         Subject subject = requireNonNull(subjects.find(request.filters().get(0).pattern()));
         long missed = subject.head.seq() - after.seq();

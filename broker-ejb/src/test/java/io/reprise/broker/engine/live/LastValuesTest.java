@@ -99,7 +99,7 @@ class LastValuesTest {
     void reconnectionSendsOnlyTheDirectPricesThatChanged(int subjects, boolean restarts) {
         market.set(DIRECT, range(0, subjects));
         market.pass(1);
-        TableClient client = connect(Rules.REBUILD_AT_RESYNC, 1);
+        TableClient client = connect(Rules.CLEAR_AT_SNAPSHOTS, 1);
         client.disconnect();
         market.set(DIRECT, "p/7");
         market.pass(1);
@@ -111,7 +111,25 @@ class LastValuesTest {
 
         client.reconnect();
 
-        assertThat(market.check(client)).containsExactly("SNAPSHOT p/7", "RECOVERED p/8", "SNAPSHOT p/8", "DATA_SYNC");
+        assertThat(market.check(client))
+                .containsExactly("RECOVERED p/7", "RECOVERED p/8", "RECOVERED p/8", "DATA_SYNC");
+    }
+
+    @Test
+    void reconnectionRepeatsNoDirectPriceAlthoughNoMessageIdHasFollowedIt() {
+        market.set(DIRECT, "p/before");
+        TableClient client = market.connect(Rules.CLEAR_AT_SNAPSHOTS);
+        market.check(client);
+        client.reconnect();
+        assertThat(market.check(client)).containsExactly("DATA_SYNC");
+
+        market.set(DIRECT, range(0, 3));
+        client.read(1);
+        client.reconnect();
+        client.read(1);
+        client.reconnect();
+
+        assertThat(market.check(client)).containsExactly("UPDATE p/0", "RECOVERED p/1", "RECOVERED p/2", "DATA_SYNC");
     }
 
     @Test
@@ -123,7 +141,7 @@ class LastValuesTest {
 
         assertThat(fixture.eventTexts(
                         fixture.subscribe(new LiveStart.AfterPosition(new SubjectPosition(epoch, 1)), "p/1")))
-                .containsExactly("SNAPSHOT direct", "RECOVERED news", "SYNC", "BEGUN");
+                .containsExactly("RECOVERED direct", "RECOVERED news", "SYNC", "BEGUN");
         assertThat(fixture.eventTexts(
                         fixture.subscribe(new LiveStart.AfterPosition(new SubjectPosition(epoch, 2)), "p/1")))
                 .containsExactly("SYNC", "BEGUN");

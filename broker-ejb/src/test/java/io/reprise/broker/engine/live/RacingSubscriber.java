@@ -1,10 +1,13 @@
 package io.reprise.broker.engine.live;
 
+import static java.util.Objects.requireNonNull;
+
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.SubjectPosition;
+import io.reprise.broker.model.spi.StreamPosition;
 import io.reprise.broker.model.work.SerialWork;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,7 +37,7 @@ final class RacingSubscriber {
     private volatile Map<String, Long> lastSeqBySubject = Map.of();
 
     private @Nullable LiveSubscription subscription;
-    private long completeThroughMsgId = -1;
+    private @Nullable StreamPosition resumeAt;
     private int eventsUntilClose;
 
     RacingSubscriber(LiveEngine engine, String filter, long seed, Executor executor, Consumer<Throwable> failures) {
@@ -91,15 +94,18 @@ final class RacingSubscriber {
 
     private void subscribe() {
         eventsUntilClose = 50 + random.nextInt(3_000);
-        LiveStart start = completeThroughMsgId >= 0
-                ? new LiveStart.AfterMessage(completeThroughMsgId)
+        LiveStart start = resumeAt != null
+                ? resumeAt.start()
                 : random.nextBoolean() ? new LiveStart.Snapshot() : new LiveStart.History(1 + random.nextInt(5));
         subscription = engine.subscribe(LiveEngineFixture.request(start, filter), this::wake);
+        if (resumeAt != null) {
+            resumeAt.applyTo(subscription);
+        }
     }
 
     private void process(LiveEvent event) {
         if (event instanceof LiveEvent.Begun begun) {
-            completeThroughMsgId = begun.covers();
+            advanceTo(begun.covers());
         } else if (event instanceof LiveEvent.Recovered recovered && !recovered.complete()) {
             throw new AssertionError("nothing is ever evicted, and yet " + filter + " missed something");
         } else if (event instanceof LiveEvent.Received received) {
@@ -125,6 +131,10 @@ final class RacingSubscriber {
                 throw new AssertionError("direct " + number + " after " + last + ", " + position + " after " + before);
             }
         }
-        completeThroughMsgId = received.covers().orElse(completeThroughMsgId);
+        received.covers().ifPresent(this::advanceTo);
+    }
+
+    private void advanceTo(long msgId) {
+        resumeAt = StreamPosition.of(requireNonNull(subscription), msgId);
     }
 }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.live;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.live.LiveEvent;
@@ -163,7 +164,15 @@ final class StreamModel {
                         .computeIfAbsent(received.message().message().topic().text(), topic -> new ArrayList<>())
                         .add(number);
             case RECOVERED -> {
-                recovered.add(number);
+                if (received.message().guaranteed()) {
+                    recovered.add(number);
+                } else {
+                    ModelMessage snapshot =
+                            snapshots.get(received.message().message().topic().text());
+                    assertThat(requireNonNull(snapshot).number())
+                            .as("a recovered direct message")
+                            .isEqualTo(number);
+                }
                 advancePosition(received);
             }
             case UPDATE -> checkUpdate(received, number);

@@ -26,9 +26,26 @@ final class LiveSteps {
 
     /** A retained direct message is still unwritten only just after it was sent. */
     static Step drawSnapshotBeforeFault(RandomChoices choices) {
-        Send retained = new Send(
+        Step burst = new Burst(choices.node(), List.of(directSnapshot(choices, "d/0")));
+        return choices.sometimes("faults", 60) ? new Step.Series(List.of(burst, Inject.draw(choices))) : burst;
+    }
+
+    /** A subscriber returns twice: with all direct snapshots, and then without the last. */
+    static List<Step> returnsAfterDirectSnapshots(RandomChoices choices) {
+        return List.of(
+                new Subscribe(0, "d/>", new LiveStart.Snapshot(), Buffer.LARGE, 0, false),
+                new Burst(0, List.of(directSnapshot(choices, "d/1"))),
+                new Recover(0),
+                new PauseReading(0, true),
+                new Burst(0, List.of(directSnapshot(choices, "d/0"))),
+                new Recover(0),
+                new PauseReading(0, false));
+    }
+
+    private static Send directSnapshot(RandomChoices choices, String subject) {
+        return new Send(
                 choices.nextNumber(),
-                "d/0",
+                subject,
                 0,
                 Message.DEFAULT_PRIORITY,
                 0,
@@ -37,8 +54,6 @@ final class LiveSteps {
                 true,
                 DeliveryMode.DIRECT,
                 Send.KeyUse.NONE);
-        Step burst = new Burst(choices.node(), List.of(retained));
-        return choices.sometimes("faults", 60) ? new Step.Series(List.of(burst, Inject.draw(choices))) : burst;
     }
 
     enum Buffer {
@@ -225,7 +240,7 @@ final class LiveSteps {
             if (subscriber.completeThroughMsgId < 0 || subscriber.isRevoked(world.ledger)) {
                 world.subscribers.remove(slot);
             } else {
-                subscriber.subscribe(world, new LiveStart.AfterMessage(subscriber.completeThroughMsgId));
+                subscriber.resume(world);
                 subscriber.mirror.reconnect();
             }
         }

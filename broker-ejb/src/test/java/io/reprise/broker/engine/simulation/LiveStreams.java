@@ -62,7 +62,7 @@ final class LiveStreams implements Invariant {
     }
 
     static void check(Ledger ledger, Subscriber subscriber, LiveEvent event) {
-        subscriber.table.accept(event);
+        subscriber.tables.forEach(table -> table.accept(event));
         if (event instanceof LiveEvent.Received received) {
             int number = Send.numberOf(received.message().message());
             ConfirmedMessage sent = ledger.published(number).orElse(null);
@@ -102,6 +102,8 @@ final class LiveStreams implements Invariant {
             subscriber.skipToSubscription();
         }
         subscriber.uncheckedSnapshots.forEach(sent -> Snapshots.checkReceived(ledger, subscriber, sent));
+        subscriber.uncheckedSnapshots.forEach(
+                sent -> subscriber.markedDirect.add(sent.send().number()));
         subscriber.uncheckedSnapshots.clear();
         subscriber.isResyncing = false;
         subscriber.hasBegun = true;
@@ -124,26 +126,33 @@ final class LiveStreams implements Invariant {
             DirectMessages.checkUpdate(ledger, subscriber, sent);
         }
         if (sent.send().isDirect() && type != LiveMessageType.SNAPSHOT) {
-            Violation.check(
-                    type == LiveMessageType.UPDATE
-                            && subscriber.received.add(sent.send().number()),
-                    "direct message repeated",
-                    "%s got %s as %s",
-                    subscriber,
-                    sent,
-                    type);
+            checkDirect(subscriber, sent, type);
             return;
         }
         switch (type) {
-            case SNAPSHOT -> {
-                // A later pass of a resynchronisation replaces a snapshot.
-                subscriber.uncheckedSnapshots.removeIf(
-                        earlier -> earlier.send().topic().equals(sent.send().topic()));
-                subscriber.uncheckedSnapshots.add(sent);
-            }
+            case SNAPSHOT -> addSnapshot(subscriber, sent);
             case HISTORICAL -> {}
             case UPDATE, RECOVERED -> checkOrder(ledger, subscriber, sent);
         }
+    }
+
+    private static void checkDirect(Subscriber subscriber, ConfirmedMessage sent, LiveMessageType type) {
+        int number = sent.send().number();
+        boolean isUnmarked = subscriber.markedDirect.add(number);
+        boolean isNew = type == LiveMessageType.UPDATE
+                ? subscriber.received.add(number)
+                : type == LiveMessageType.RECOVERED && isUnmarked;
+        Violation.check(isNew, "direct message repeated", "%s got %s as %s", subscriber, sent, type);
+        if (type == LiveMessageType.RECOVERED) {
+            addSnapshot(subscriber, sent);
+        }
+    }
+
+    /** A later pass of a resynchronisation replaces a snapshot. */
+    private static void addSnapshot(Subscriber subscriber, ConfirmedMessage sent) {
+        subscriber.uncheckedSnapshots.removeIf(
+                earlier -> earlier.send().topic().equals(sent.send().topic()));
+        subscriber.uncheckedSnapshots.add(sent);
     }
 
     private static void checkOrder(Ledger ledger, Subscriber subscriber, ConfirmedMessage sent) {

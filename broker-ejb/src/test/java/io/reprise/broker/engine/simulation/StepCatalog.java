@@ -107,6 +107,9 @@ final class StepCatalog {
         }
         PageOutIndex.insert(steps, STEPS, new RandomChoices(seed * 0xD6E8FEB86659FD93L));
         LiveSteps.DeleteSnapshot.insert(steps, STEPS, new RandomChoices(seed * 0xA0761D6478BD642FL));
+        if (choices.uses("direct snapshots")) {
+            steps.addAll(LiveSteps.returnsAfterDirectSnapshots(choices));
+        }
         if (clustered) {
             // Once per trace, because it takes a second of real time.
             steps.addAll(SlotHandover.draw(choices));

@@ -5,6 +5,8 @@ import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.MirrorRequest;
+import io.reprise.broker.model.spi.MarkedSubscription;
+import io.reprise.broker.model.spi.StreamPosition;
 import io.reprise.broker.model.testing.SubscriberTable;
 import io.reprise.broker.model.testing.SubscriberTable.Rules;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -77,7 +79,11 @@ final class Subscriber {
 
     LiveSubscription subscription;
 
-    final SubscriberTable table = SubscriberTables.newTable(Rules.REBUILD_AT_RESYNC);
+    final List<SubscriberTable> tables = List.of(
+            SubscriberTables.newTable(Rules.REBUILD_AT_RESYNC), SubscriberTables.newTable(Rules.CLEAR_AT_SNAPSHOTS));
+
+    /** The numbers of the direct messages that no recovery may repeat. */
+    final Set<Integer> markedDirect = new HashSet<>();
 
     /** Has the same subjects, and pauses and reconnects with the subscription. */
     final TableClient mirror;
@@ -99,7 +105,19 @@ final class Subscriber {
         mirror.disconnect();
     }
 
-    void subscribe(World world, LiveStart start) {
+    /** Subscribes again from its position. The mark is lost on a link, and when the VPN closes. */
+    void resume(World world) {
+        StreamPosition position = StreamPosition.of(subscription, completeThroughMsgId);
+        boolean isMarked = subscription instanceof MarkedSubscription
+                && subscription.endReason().isEmpty();
+        subscribe(world, position.start());
+        position.applyTo(subscription);
+        if (!isMarked || !(subscription instanceof MarkedSubscription)) {
+            markedDirect.clear();
+        }
+    }
+
+    private void subscribe(World world, LiveStart start) {
         subscribedAfterMsgId = world.ledger.lastMsgId();
         subscribedMillis = world.ledger.nowMillis();
         boolean small = request.buffer() == LiveSteps.Buffer.SMALL;

@@ -60,7 +60,7 @@ final class SubscriberTables implements Invariant {
             // Only a mirror learns that a crash has lost a direct snapshot.
             world.ledger.unflushedAtCrash.forEach(
                     sent -> snapshots.remove(sent.send().topic()));
-            subscriber.table.checkIgnoringRemoved(snapshots);
+            subscriber.tables.forEach(table -> table.checkIgnoringRemoved(snapshots));
         }
     }
 }

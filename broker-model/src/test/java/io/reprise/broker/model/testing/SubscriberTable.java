@@ -26,6 +26,8 @@ public final class SubscriberTable {
         MIRROR,
         /** Sets each value, and keeps only the preceding snapshots at {@code DATA_RESYNC}. */
         REBUILD_AT_RESYNC,
+        /** Sets each value, and empties the table when snapshots begin. */
+        CLEAR_AT_SNAPSHOTS,
         /** Sets each value, and ignores every status. */
         KEEP_AT_RESYNC
     }
@@ -49,6 +51,9 @@ public final class SubscriberTable {
     public synchronized void accept(String name, String subject, String value) {
         switch (name) {
             case "SNAPSHOT" -> {
+                if (rules == Rules.CLEAR_AT_SNAPSHOTS && snapshotsSinceStatus.isEmpty()) {
+                    values.clear();
+                }
                 snapshotsSinceStatus.put(subject, value);
                 values.put(subject, value);
             }

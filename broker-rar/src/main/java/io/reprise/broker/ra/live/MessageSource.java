@@ -2,12 +2,11 @@ package io.reprise.broker.ra.live;
 
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveRequest;
-import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.StreamPosition;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +15,7 @@ final class MessageSource implements LiveSource {
     private final LiveSubscriber subscriber;
     private final LiveSubscriptionSpec spec;
     private final @Nullable Predicate<Message> selectorMatches;
-    private final PositionTracker<Long> tracker;
+    private final PositionTracker<StreamPosition> tracker;
     private volatile LiveSubscription subscription;
     private boolean hasReceived;
     private long lastDeliveryNumber;
@@ -27,20 +26,24 @@ final class MessageSource implements LiveSource {
         this.subscriber = subscriber;
         this.spec = spec;
         this.selectorMatches = selector.isBlank() ? null : subscriber.vpn().selector(selector);
-        this.tracker = new PositionTracker<>(subscriber.position().throughMsgId);
+        this.tracker = new PositionTracker<>(subscriber.position().ofMessages);
         this.subscription = subscribe();
     }
 
     private LiveSubscription subscribe() {
-        Long after = tracker.lastTaken();
+        StreamPosition after = tracker.lastTaken();
         LiveRequest request = new LiveRequest(
                 List.of(subscriber.topic()),
-                after == null ? spec.start() : new LiveStart.AfterMessage(after),
+                after == null ? spec.start() : after.start(),
                 spec.conflation(),
                 LiveRequest.DEFAULT_BUFFER_MESSAGES,
                 LiveRequest.DEFAULT_BUFFER_BYTES,
                 subscriber.clientName());
-        return subscriber.vpn().live().subscribe(request, subscriber.ready());
+        LiveSubscription opened = subscriber.vpn().live().subscribe(request, subscriber.ready());
+        if (after != null) {
+            after.applyTo(opened);
+        }
+        return opened;
     }
 
     @Override
@@ -53,8 +56,9 @@ final class MessageSource implements LiveSource {
             }
         }
         long idle = subscription.idlePosition().orElse(-1);
-        if (idle > Objects.requireNonNullElse(tracker.lastTaken(), -1L)) {
-            tracker.pass(idle);
+        StreamPosition taken = tracker.lastTaken();
+        if (idle > (taken == null ? -1 : taken.msgId())) {
+            tracker.pass(StreamPosition.of(subscription, idle));
         }
         return null;
     }
@@ -62,7 +66,9 @@ final class MessageSource implements LiveSource {
     private @Nullable LiveDelivery process(LiveEvent event) {
         if (event instanceof LiveEvent.Received received) {
             discarded += received.discardedBefore();
-            Long covers = received.covers().isPresent() ? received.covers().getAsLong() : null;
+            StreamPosition covers = received.covers().isPresent()
+                    ? StreamPosition.of(subscription, received.covers().getAsLong())
+                    : null;
             if (selects(received.message().message())) {
                 LiveDelivery delivery = new LiveDelivery(
                         ++lastDeliveryNumber,
@@ -80,7 +86,7 @@ final class MessageSource implements LiveSource {
         } else if (event instanceof LiveEvent.Recovered recovery) {
             recoveryComplete = recovery.complete();
         } else if (event instanceof LiveEvent.Begun begun) {
-            tracker.pass(begun.covers());
+            tracker.pass(StreamPosition.of(subscription, begun.covers()));
         }
         return null;
     }

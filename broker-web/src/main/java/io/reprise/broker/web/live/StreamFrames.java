@@ -3,7 +3,7 @@ package io.reprise.broker.web.live;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveSubscription;
-import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.spi.StreamPosition;
 import io.reprise.broker.model.spi.memory.RecentResults;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.time.Duration;
@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 final class StreamFrames implements FrameSource {
     /** The subscribers of a message on one node get the same {@code Message} object. */
     private static final RecentResults<Source, StreamFrame> SHARED = new RecentResults<>(
-            source -> System.identityHashCode(source.event().message().message()),
-            source -> message(source.event(), source.origin()));
+            source -> System.identityHashCode(source.event().message().message()), StreamFrames::message);
 
-    private record Source(LiveEvent.Received event, long origin) {}
+    private record Source(
+            LiveEvent.Received event, @Nullable StreamPosition position, long origin) {}
 
     private final LiveSubscription subscription;
     private final long origin;
@@ -41,7 +41,11 @@ final class StreamFrames implements FrameSource {
                     LiveRequest.DEFAULT_BUFFER_MESSAGES,
                     LiveRequest.DEFAULT_BUFFER_BYTES,
                     clientName);
-            return new StreamFrames(live.subscribe(request, ready), origin, start.status());
+            LiveSubscription subscription = live.subscribe(request, ready);
+            if (start.position() != null) {
+                start.position().applyTo(subscription);
+            }
+            return new StreamFrames(subscription, origin, start.status());
         };
     }
 
@@ -49,18 +53,20 @@ final class StreamFrames implements FrameSource {
     public @Nullable StreamFrame next() {
         for (LiveEvent event = subscription.poll(); event != null; event = subscription.poll()) {
             if (event instanceof LiveEvent.Received received) {
-                positionMsgId = received.covers().orElse(positionMsgId);
-                return SHARED.get(new Source(received, origin));
+                StreamPosition position = received.covers().isPresent()
+                        ? advanceTo(received.covers().getAsLong())
+                        : null;
+                return SHARED.get(new Source(received, position, origin));
             }
             if (event instanceof LiveEvent.Begun begun) {
-                return StreamFrame.status(status.name(), advanceTo(begun.covers()));
+                return StreamFrame.status(status.name(), EventIds.format(advanceTo(begun.covers()), origin));
             }
             if (event instanceof LiveEvent.Recovered recovered) {
                 status = StartStatus.of(recovered.complete());
             }
         }
         long idle = subscription.idlePosition().orElse(-1);
-        return idle > positionMsgId ? StreamFrame.idle(advanceTo(idle)) : null;
+        return idle > positionMsgId ? StreamFrame.idle(EventIds.format(advanceTo(idle), origin)) : null;
     }
 
     @Override
@@ -73,23 +79,18 @@ final class StreamFrames implements FrameSource {
         return subscription;
     }
 
-    private static StreamFrame message(LiveEvent.Received received, long origin) {
+    private static StreamFrame message(Source source) {
+        LiveEvent.Received received = source.event();
         Map<String, Object> data = MessageFrame.withSubject(received.type(), received.message());
         if (received.discardedBefore() > 0) {
             data.put("discarded_before", received.discardedBefore());
         }
-        String position = received.covers().isPresent()
-                ? position(origin, received.covers().getAsLong())
-                : null;
+        String position = source.position() == null ? null : EventIds.format(source.position(), source.origin());
         return new StreamFrame(received.type().name(), position, data);
     }
 
-    private String advanceTo(long msgId) {
+    private StreamPosition advanceTo(long msgId) {
         positionMsgId = msgId;
-        return position(origin, msgId);
-    }
-
-    private static String position(long origin, long msgId) {
-        return new ReplicationGroupMsgId(origin, msgId).format();
+        return StreamPosition.of(subscription, msgId);
     }
 }

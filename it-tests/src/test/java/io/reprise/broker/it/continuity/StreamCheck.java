@@ -126,8 +126,14 @@ final class StreamCheck {
             }
             case "RECOVERED" -> {
                 recovered++;
-                require(guaranteed && recovering, "not to be recovered " + message);
-                requireNextSeq(previous, state, epoch, seq, message);
+                require(
+                        recovering && (guaranteed || message.getBoolean("retained", false)),
+                        "not to be recovered " + message);
+                if (guaranteed) {
+                    requireNextSeq(previous, state, epoch, seq, message);
+                } else {
+                    require(previous == null || number > state.number, "a repeat of " + state.number + ": " + message);
+                }
             }
             case "UPDATE" -> {
                 require(previous == null || number > state.number, "older than " + state.number + ": " + message);

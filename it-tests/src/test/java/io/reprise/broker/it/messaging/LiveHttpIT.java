@@ -25,7 +25,9 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -136,6 +138,42 @@ class LiveHttpIT extends ManagementSuite {
         try (LiveStream events = stream("subject=/it/missed/*", "Last-Event-ID", lastEventId)) {
             assertThat(events.next(1)).containsExactly("DATA_SYNC");
         }
+    }
+
+    /** The subscriber empties its table when snapshots begin. */
+    @Test
+    void reconnectionAfterADirectPriceKeepsTheTableAndRepeatsNothing() throws Exception {
+        Map<String, String> table = new HashMap<>();
+        IntStream.range(0, 100).forEach(i -> produce("/it/board/" + i, "1", ""));
+        String lastEventId;
+        try (LiveStream events = stream("subject=/it/board/*")) {
+            readStart(events, table);
+            produce("/it/board/7", "2", "qos=standard");
+            lastEventId = events.next().id();
+            table.put("/it/board/7", "2");
+        }
+        produce("/it/board/8", "3", "");
+
+        try (LiveStream events = stream("subject=/it/board/*", "Last-Event-ID", lastEventId)) {
+            List<String> start = readStart(events, table);
+
+            assertThat(table).hasSize(100).containsEntry("/it/board/7", "2").containsEntry("/it/board/8", "3");
+            assertThat(start).containsExactly("RECOVERED 3", "DATA_SYNC");
+        }
+    }
+
+    private static List<String> readStart(LiveStream events, Map<String, String> table) throws InterruptedException {
+        List<String> start = new ArrayList<>();
+        Event event = events.next();
+        for (; event.json().containsKey("subject"); event = events.next()) {
+            if (event.name().equals("SNAPSHOT") && start.stream().noneMatch(seen -> seen.startsWith("SNAPSHOT"))) {
+                table.clear();
+            }
+            table.put(event.json().getString("subject"), event.json().getString("content"));
+            start.add(event.toString());
+        }
+        start.add(event.name());
+        return start;
     }
 
     @Test
